@@ -37,8 +37,9 @@ class SaveCharter:
         check.require("title", N_("Type the title of the text."))
         check.require("text", N_("Type or paste the text to be signed."))
         check.require("dated_on", N_("Enter the date the text was adopted."))
-        for field, max_length in (("title", _LONGEST_TITLE), ("text", LONGEST_TEXT)):
-            if len(getattr(self, field)) > max_length:
+
+        for field, text, max_length in (("title", self.title, _LONGEST_TITLE), ("text", self.text, LONGEST_TEXT)):
+            if len(text) > max_length:
                 check.add_error(field, N_("This text is longer than {most} characters. Shorten it."), most=max_length)
         check.check_years()
         check.finish()
@@ -77,6 +78,7 @@ class SaveSignature:
                 "is_signer_public",
                 N_("To publish the signer’s name, also allow the organisation’s name to be published."),
             )
+
         check.parse("email", check_email)
         check.require("signed_on", N_("Enter the signature date."))
         check.parse_choice("means", SigningMethod)

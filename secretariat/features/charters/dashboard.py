@@ -18,24 +18,28 @@ from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item once a person nears or exceeds the HATVP lobbying threshold."""
-    if lobbying is not None and lobbying.is_near_limit:
-        if lobbying.is_over_limit:
-            title = _("Check the registration with the HATVP lobbying register")
-            when = _("until {date}", date=locale_formatting.format_short_day_month(lobbying.declare_by, today))
-        else:
-            title = _("The HATVP lobbying threshold is near")
-            when = ""
-        yield TodoItem(
-            key="lobbying",
-            icon="sign",
-            tone="warn",
-            urgency=Urgency.WEEK,
-            detail=format_lobbying_status(lobbying)[0],
-            title=title,
-            when=when,
-            verb=_("See"),
-            route=ChartersRoute(lobbying.rows[0].pledge_id),
-        )
+    if lobbying is None or not lobbying.is_near_limit:
+        return
+
+    if lobbying.is_over_limit:
+        title = _("Check the registration with the HATVP lobbying register")
+        when = _("until {date}", date=locale_formatting.format_short_day_month(lobbying.declare_by, today))
+    else:
+        title = _("The HATVP lobbying threshold is near")
+        when = ""
+
+    status, _advice = format_lobbying_status(lobbying)
+    yield TodoItem(
+        key="lobbying",
+        icon="sign",
+        tone="warn",
+        urgency=Urgency.WEEK,
+        detail=status,
+        title=title,
+        when=when,
+        verb=_("See"),
+        route=ChartersRoute(lobbying.rows[0].pledge_id),
+    )
 
 
 @TODO_ITEMS.implement(FEATURE, order=71)

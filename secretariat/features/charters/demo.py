@@ -20,6 +20,7 @@ _SEED = 40
 _MAX_MEMBERS = 400
 _CHARTER_AGE = 700  # days
 _MANIFESTO_AGE = 120  # days
+# The shares of the members who sign the charter's current version, only its first, and the manifesto.
 _SIGNED = 121 / 184
 _OUTDATED = 40 / 184
 _SUPPORTING = 47 / 184
@@ -52,90 +53,116 @@ def create_demo_charters(services: Application, profile: DemoProfile, today: dat
     charters = services.service(ChartersService)
     random = Random(_SEED)
 
-    def ago(days: int) -> date:
-        return today - timedelta(days=days)
+    charter_id = _save_charter_version(charters, None, _CHARTER[:4], today - timedelta(days=_CHARTER_AGE))
+    members = list(charters.detail(charter_id).lines[:_MAX_MEMBERS])
+    random.shuffle(members)
+    first_signed_on = today - timedelta(days=_CHARTER_AGE - 20)
+    early_ids = {line.id for line in charters.detail(charter_id, first_signed_on).lines}
+    settled_ids = {line.id for line in charters.detail(charter_id, today - timedelta(days=_MANIFESTO_AGE)).lines}
 
-    def sign(
-        pledge_id: int, ids: list[int], days: int, means: SigningMethod = SigningMethod.PAPER, *, is_public: bool = True
-    ) -> None:
-        if ids:
-            charters.record_signatures(
-                RecordSignatures(
-                    pledge_id=pledge_id, line_ids=tuple(ids), signed_on=ago(days), means=means, is_public=is_public
-                )
-            )
+    first_signer_ids = [member.id for member in members if member.id in early_ids][: len(members) * 3 // 4]
+    outdated_ids = set(first_signer_ids[: round(len(members) * _OUTDATED)])
+    _sign(charters, charter_id, first_signer_ids, first_signed_on, SigningMethod.FORM)
 
-    def save_version(pledge_id: int | None, lines: tuple[str, ...], days: int) -> int:
-        return int(
-            charters.save_charter(
-                SaveCharter(
-                    id=pledge_id,
-                    title="Charte des adhérents",
-                    text="\n".join(lines),
-                    dated_on=ago(days),
-                    adopted_by="Conseil d’administration",
-                )
+    # Those who signed the first version come first among the signatories of the second.
+    signer_ids = [member.id for member in members if member.id in settled_ids and member.id not in outdated_ids]
+    signer_ids.sort(key=lambda member_id: member_id not in first_signer_ids)
+    signer_ids = signer_ids[: round(len(members) * _SIGNED)]
+    random.shuffle(signer_ids)
+    _create_second_version(charters, charter_id, signer_ids, compute_board_dates(profile, today)[-2], today)
+
+    firm_ids = [member.id for member in reversed(members) if member.id in settled_ids and not member.is_person]
+    manifesto_id = _create_manifesto(charters, firm_ids[: round(len(members) * _SUPPORTING)], today)
+    _record_approaches(charters, manifesto_id, profile.territory, today)
+
+
+def _save_charter_version(
+    charters: ChartersService, charter_id: int | None, lines: tuple[str, ...], dated_on: date
+) -> int:
+    return charters.save_charter(
+        SaveCharter(
+            id=charter_id,
+            title="Charte des adhérents",
+            text="\n".join(lines),
+            dated_on=dated_on,
+            adopted_by="Conseil d’administration",
+        )
+    )
+
+
+def _sign(
+    charters: ChartersService,
+    pledge_id: int,
+    line_ids: list[int],
+    signed_on: date,
+    means: SigningMethod = SigningMethod.PAPER,
+    *,
+    is_public: bool = True,
+) -> None:
+    if line_ids:
+        charters.record_signatures(
+            RecordSignatures(
+                pledge_id=pledge_id, line_ids=tuple(line_ids), signed_on=signed_on, means=means, is_public=is_public
             )
         )
 
-    charter = save_version(None, _CHARTER[:4], _CHARTER_AGE)
-    members = list(charters.detail(charter).lines[:_MAX_MEMBERS])
-    random.shuffle(members)
-    count = len(members)
-    early, settled = (
-        {line.id for line in charters.detail(charter, ago(days)).lines} for days in (_CHARTER_AGE - 20, _MANIFESTO_AGE)
-    )
-    first_signers = [member.id for member in members if member.id in early][: count * 3 // 4]
-    outdated = set(first_signers[: round(count * _OUTDATED)])
-    sign(charter, first_signers, _CHARTER_AGE - 20, SigningMethod.FORM)
-    adopted = (today - compute_board_dates(profile, today)[-2]).days
-    save_version(charter, _CHARTER, adopted)
-    second_signers = [member.id for member in members if member.id in settled and member.id not in outdated]
-    second_signers = sorted(second_signers, key=lambda member_id: member_id not in first_signers)[
-        : round(count * _SIGNED)
-    ]
-    random.shuffle(second_signers)
-    half = len(second_signers) // 2
-    most = len(second_signers) * 4 // 5
-    public = len(second_signers) * 19 // 20
-    sign(charter, second_signers[:half], adopted - 7, SigningMethod.MEETING)
-    sign(charter, second_signers[half:most], adopted - 22, SigningMethod.FORM)
-    sign(charter, second_signers[most:public], 19)
-    sign(charter, second_signers[public:], 12, is_public=False)
 
-    manifesto = charters.save_charter(
+def _create_second_version(
+    charters: ChartersService, charter_id: int, signer_ids: list[int], adopted_on: date, today: date
+) -> None:
+    """Add the charter's second version, which is signed in four waves. The last one refuses publication."""
+    _save_charter_version(charters, charter_id, _CHARTER, adopted_on)
+
+    half = len(signer_ids) // 2
+    most = len(signer_ids) * 4 // 5
+    public = len(signer_ids) * 19 // 20
+    _sign(charters, charter_id, signer_ids[:half], adopted_on + timedelta(days=7), SigningMethod.MEETING)
+    _sign(charters, charter_id, signer_ids[half:most], adopted_on + timedelta(days=22), SigningMethod.FORM)
+    _sign(charters, charter_id, signer_ids[most:public], today - timedelta(days=19))
+    _sign(charters, charter_id, signer_ids[public:], today - timedelta(days=12), is_public=False)
+
+
+def _create_manifesto(charters: ChartersService, member_ids: list[int], today: date) -> int:
+    """Create a manifesto signed by some members and by outsiders, and return its id."""
+    dated_on = today - timedelta(days=_MANIFESTO_AGE)
+    manifesto_id = charters.save_charter(
         SaveCharter(
             kind=CharterKind.MANIFESTO,
             title="Manifeste pour le numérique de proximité",
             text="\n".join(_DEMANDS),
-            dated_on=ago(_MANIFESTO_AGE),
+            dated_on=dated_on,
             adopted_by="Bureau",
         )
     )
-    firms = [member.id for member in reversed(members) if member.id in settled and not member.is_person]
-    sign(manifesto, firms[: round(count * _SUPPORTING)], _MANIFESTO_AGE - 9, SigningMethod.FORM)
+
+    _sign(charters, manifesto_id, member_ids, dated_on + timedelta(days=9), SigningMethod.FORM)
     for rank, (name, signer, capacity, email) in enumerate(_OUTSIDE_SIGNATORIES):
         charters.save_signature(
             SaveSignature(
-                pledge_id=manifesto,
+                pledge_id=manifesto_id,
                 name=name,
                 signer=signer,
                 capacity=capacity,
                 email=email,
-                signed_on=ago(100 - 9 * rank),
+                signed_on=today - timedelta(days=100 - 9 * rank),
                 is_public=True,
-                is_signer_public=not rank,
+                is_signer_public=rank == 0,
             )
         )
-    is_metropole = profile.territory is Territory.METROPOLE
-    if is_metropole:
+    return manifesto_id
+
+
+def _record_approaches(charters: ChartersService, manifesto_id: int, territory: Territory, today: date) -> None:
+    if territory is Territory.METROPOLE:
         officials = ["Présidence du conseil régional", "Députée de la circonscription"]
     else:
         officials = ["Présidence de la province Sud"]
+
     for rank, official in enumerate(officials):
+        made_on = today - timedelta(days=60 - 21 * rank)
         charters.record_approach(
             RecordLobbyingApproach(
-                pledge_id=manifesto, made_on=ago(60 - 21 * rank), made_by="La coprésidente", official=official
+                pledge_id=manifesto_id, made_on=made_on, made_by="La coprésidente", official=official
             )
         )
 

@@ -6,7 +6,7 @@ import io
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, document_language
@@ -33,10 +33,13 @@ from secretariat.pdf.multipage_document import paginate_document, write_block_pa
 from secretariat.pdf.styles import BORDER, HAIRLINE, INK, MARGIN, MM, RIGHT, TEXT_WIDTH
 from secretariat.pdf.writer import NothingToPrintError, PdfWriter, create_pdf
 
+SIGNING_FORM_KEY = "sheet"
+"""Enclosure key of the signing form made out to the recipient."""
+
 _TEXT_SIZES = (13.0, 12.0, 11.0, 10.0, 9.0)
 # (columns, font size), largest first
 _POSTER_LAYOUTS = ((2, 14.0), (2, 12.0), (3, 10.0), (3, 9.0), (3, 8.0), (3, 7.0))
-_DENSE = 8.0
+_DENSE_FONT_SIZE = 8.0  # At this size and below, entries have almost no space between them.
 _GUTTER = 6.0
 _FIRST_PAGE_HEIGHT = 236.0
 _NEXT_PAGE_HEIGHT = 248.0
@@ -57,14 +60,20 @@ class CharterSigningForm:
     choices: tuple[str, ...]
 
 
+class PosterEntry(NamedTuple):
+    name: str
+    signed_on: str
+    signer: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignatoryPoster:
-    """Hold a poster of signatories as (name, date, signer) entries; ``note`` ends the list."""
+    """Hold a poster of signatories; ``note`` ends the list."""
 
     title: str
     subtitle: str
     count: str
-    names: Sequence[tuple[str, str, str]]
+    names: Sequence[PosterEntry]
     note: str = ""
 
 
@@ -75,6 +84,7 @@ def write_signing_forms(target: Target, head: Letterhead, forms: Sequence[Charte
     """
     if not forms:
         raise NothingToPrintError
+
     with create_pdf(target, title=forms[0].title, author=head.name) as pdf:
         for form in forms:
             for size in _TEXT_SIZES:
@@ -111,34 +121,42 @@ def _build_heading(title: str, subtitle: str) -> Block:
 
 
 def _build_text(text: str, size: float) -> Block:
-    lines = filter(str.strip, add_non_breaking_spaces(text).splitlines())
-    return Block(
-        tuple(strip for line in lines for strip in (gap(size * 0.25), *paragraph(line, size=size, pitch=size / 2)))
-    )
+    strips: list[Strip] = []
+    for line in add_non_breaking_spaces(text).splitlines():
+        if line.strip():
+            strips += [gap(size * 0.25), *paragraph(line, size=size, pitch=size / 2)]
+    return Block(tuple(strips))
 
 
 def _build_signing_area(form: CharterSigningForm) -> Block:
+    """Build the undertaking, the boxes to tick, the blanks and the frame for the signature, kept on one page."""
     strips = [Strip(9.0, boxes=(PlacedBox(MARGIN, 6.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),))]
     strips += paragraph(form.undertaking, size=10.5, pitch=5.4, face=Face.SEMIBOLD)
+
     for choice in form.choices:
         lines = paragraph(choice, x=MARGIN + 6.5, wide=TEXT_WIDTH - 6.5, size=9.7)
         strips += [Strip(2.0), lines[0]._replace(boxes=(PlacedBox(MARGIN, 0.6, 3.6, 3.6, stroke=INK),)), *lines[1:]]
+
     for label in form.blanks:
         left = MARGIN + measure_text(label, Face.REGULAR, 9.7) / MM + 3.0
         label_text = PlacedText(MARGIN, 7.0, ((Face.REGULAR, label),), 9.7, PARAGRAPH)
         strips.append(Strip(9.0, (label_text,), boxes=(PlacedBox(left, 8.0, RIGHT - left, 0.2, fill=BORDER),)))
+
     caption = PlacedText(MARGIN + 3.0, 9.0, ((Face.REGULAR, _("Signature")),), 9.0, PARAGRAPH)
     strips.append(Strip(32.0, (caption,), boxes=(PlacedBox(MARGIN, 4.0, 90.0, 28.0, stroke=BORDER),)))
     return Block((*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]))
 
 
 def _lay_out_poster(poster: SignatoryPoster, columns: int, size: float) -> tuple[Block, ...]:
+    """Lay out a poster, filling each page's columns from top to bottom. A column always takes at least one entry."""
     heading = _build_heading(poster.title, poster.subtitle)
     count = Block((*paragraph(poster.count, size=15.0, pitch=8.0, face=Face.BOLD), Strip(3.0)))
     note = Block((gap(3.0), *paragraph(poster.note, size=9.0, pitch=4.5)) if poster.note else ())
+
     wide = (TEXT_WIDTH - _GUTTER * (columns - 1)) / columns
     heights = [sum_strip_heights(_lay_out_entry(entry, MARGIN, wide, size)) for entry in poster.names]
     available = _FIRST_PAGE_HEIGHT - sum_strip_heights((*heading.strips, *count.strips))
+
     pages = []
     start = 0
     while start < len(heights):
@@ -153,32 +171,30 @@ def _lay_out_poster(poster: SignatoryPoster, columns: int, size: float) -> tuple
                     placed.append((top, strip))
                     top += strip.height
                 start += 1
-        high = max(top + strip.height for top, strip in placed)
-        pages.append(Block((Strip(high, draws=partial(_draw, placed)),)))
+
+        page_height = max(top + strip.height for top, strip in placed)
+        pages.append(Block((Strip(page_height, draws=partial(_draw, placed)),)))
         available = _NEXT_PAGE_HEIGHT
     return heading, count, *pages, note
 
 
-def _lay_out_entry(entry: tuple[str, str, str], x: float, wide: float, size: float) -> list[Strip]:
+def _lay_out_entry(entry: PosterEntry, x: float, wide: float, size: float) -> list[Strip]:
+    """Lay out a name with the date at the right of its last line, and the signer below."""
     name, day, signer = entry
     small = max(size * 0.68, 6.0)
-    pitch = size * 0.42
-    used = measure_text(day, Face.REGULAR, small) / MM
-    lines = paragraph(name, x=x, wide=wide - used - 1.5, size=size, pitch=pitch, face=Face.SEMIBOLD)
-    dated = PlacedText(x + wide - used, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, PARAGRAPH)
+    date_width = measure_text(day, Face.REGULAR, small) / MM
+    lines = paragraph(name, x=x, wide=wide - date_width - 1.5, size=size, pitch=size * 0.42, face=Face.SEMIBOLD)
+    dated = PlacedText(x + wide - date_width, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, PARAGRAPH)
     lines[-1] = lines[-1]._replace(texts=(*lines[-1].texts, dated))
+
     if signer:
         lines += paragraph(signer, x=x, wide=wide, size=small, pitch=small * 0.44)
-    return [*lines, Strip(size * (0.14 if size > _DENSE else 0.02))]
+    return [*lines, Strip(size * (0.14 if size > _DENSE_FONT_SIZE else 0.02))]
 
 
 def _draw(placed: Sequence[tuple[float, Strip]], canvas: PdfCanvas, top: float) -> None:
     for below, strip in placed:
         strip.draw(canvas, top + below)
-
-
-SIGNING_FORM_KEY = "sheet"
-"""Enclosure key of the signing form made out to the recipient."""
 
 
 def _format_subtitle(charter: CharterRow) -> str:
@@ -190,6 +206,7 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
     edition = charter.edition
     is_person = line is not None and line.is_person
     is_manifesto = charter.kind is CharterKind.MANIFESTO
+
     name = line.name if line else _("The signatory named below")
     if line is not None and line.representative and not is_person:
         person = ", ".join(filter(None, (line.representative, line.function)))
@@ -198,18 +215,21 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
         undertaking = _("{name} supports this manifesto, version {number} of {date}.")
     else:
         undertaking = _("{name} agrees to abide by this charter, version {number} of {date}.")
+
     choices = [] if is_person else [_("I agree to the publication of my organisation’s name.")]
     choices.append(_("I agree to the publication of my name and position."))
     if is_manifesto and (is_person or line is None):
         choices.append(
             _("I sign in my own name and expressly consent to the association keeping a record of my support.")
         )
+
     blanks = [] if line else [_("Organisation or person"), _("E-mail")]
     if not is_person:
         if line and line.representative:
             blanks.append(_("Name and position, if another person signs"))
         else:
             blanks.append(_("Name and position of the signer"))
+
     return CharterSigningForm(
         title=charter.title,
         subtitle=_format_subtitle(charter),
@@ -223,7 +243,7 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
 def build_signatory_poster(detail: CharterDetail) -> SignatoryPoster:
     """Build the public list of consenting signatories; the others are only counted (NET-43)."""
     names = [
-        (line.name, format_short_date(line.signatures[0].signed_on), format_public_signer(line))
+        PosterEntry(line.name, format_short_date(line.signatures[0].signed_on), format_public_signer(line))
         for line in detail.published
     ]
     return SignatoryPoster(
@@ -269,12 +289,9 @@ class CharterLetters(LetterCorrespondence):
         files = super().build_enclosures(addressee, keys)
         if SIGNING_FORM_KEY not in keys:
             return files
+
         charter = self.detail.charter
         page = io.BytesIO()
         write_signing_forms(page, self.head, [build_signing_form(charter, self._lines[addressee.party_id])])
-        return (
-            *files,
-            MailAttachment(
-                name=f"{safe_file_name(f'{charter.title} - {addressee.name}')}.pdf", content=page.getvalue()
-            ),
-        )
+        name = safe_file_name(f"{charter.title} - {addressee.name}")
+        return *files, MailAttachment(name=f"{name}.pdf", content=page.getvalue())

@@ -83,10 +83,9 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
     from secretariat.features.charters.letters import CharterDocumentsService
 
     documents = app.service(CharterDocumentsService)
-    build = (
-        documents.build_certificates if isinstance(route, SendSignatureCertificatesRoute) else documents.build_requests
-    )
-    return build(route.pledge_id, route.line_ids)
+    if isinstance(route, SendSignatureCertificatesRoute):
+        return documents.build_certificates(route.pledge_id, route.line_ids)
+    return documents.build_requests(route.pledge_id, route.line_ids)
 
 
 MAILING_TOPICS.add(FEATURE, MailingTopic(table="pledge_edition"))

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import enum
+from collections.abc import Sequence
 from datetime import date
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month
@@ -20,7 +22,7 @@ from secretariat.ui.widgets.table_column import TableColumn
 
 
 class ProjectPageAction(enum.StrEnum):
-    """Action on the displayed project; the value is its button label."""
+    """List the actions on the displayed project. Each value is the label of its button."""
 
     EDIT = N_("Edit the application")
     ADMIT = N_("Mark as admissible")
@@ -39,6 +41,19 @@ class ProjectPageAction(enum.StrEnum):
     @property
     def permission(self) -> Permission | None:
         return None if self in (ProjectPageAction.MEETING, ProjectPageAction.MAILING) else Permission.SECRETARIAT
+
+
+class ProjectPillStyle(NamedTuple):
+    text: str
+    tone: Tone
+    sign: str
+
+
+class _StepSpec(NamedTuple):
+    action: ProjectPageAction
+    name: str
+    is_done: bool
+    detail: str
 
 
 _OPINION_STYLES: dict[Opinion, tuple[Tone, str]] = {
@@ -66,40 +81,45 @@ def get_project_group(project: ProjectRow) -> tuple[int, str]:
 
 def build_project_search_key(project: ProjectRow) -> str:
     """Build a project's search key from its title, carrier, call, label number and partners."""
-    number = (project.label.number or "") if project.label is not None else ""
-    return search_key(project.title, project.carrier, project.call_title, number, *project.partners)
+    return search_key(project.title, project.carrier, project.call_title, _get_label_number(project), *project.partners)
 
 
-def get_opinion_pill(opinion: Opinion) -> tuple[str, Tone, str]:
-    """Return the (text, tone, symbol) of an opinion's pill."""
-    return _(opinion.label), *_OPINION_STYLES[opinion]
+def _get_label_number(project: ProjectRow) -> str:
+    label = project.label
+    return label.number if label is not None and label.number else ""
 
 
-def get_project_state_pill(project: ProjectRow) -> tuple[str, Tone, str]:
-    """Return the (text, tone, symbol) of a project's status pill."""
+def get_opinion_pill(opinion: Opinion) -> ProjectPillStyle:
+    tone, sign = _OPINION_STYLES[opinion]
+    return ProjectPillStyle(_(opinion.label), tone, sign)
+
+
+def get_project_state_pill(project: ProjectRow) -> ProjectPillStyle:
     stage = project.stage
     current = project.current_opinion
     text = projects_text.format_project_state(project)
     if stage is ProjectStage.CLOSED:
-        return text, "neutral", "none"
+        return ProjectPillStyle(text, "neutral", "none")
     if stage is ProjectStage.TO_NOTIFY:
-        return text, "bad", "act"
+        return ProjectPillStyle(text, "bad", "act")
     if project.granted_on is not None:
         return get_opinion_pill(Opinion.LABELLED)
     if stage in (ProjectStage.FOLLOWED, ProjectStage.READY) and current is not None and current.opinion is not None:
         return get_opinion_pill(current.opinion)
-    return text, "info", "wait"
+    return ProjectPillStyle(text, "info", "wait")
 
 
-def get_opinion_vote_pill(opinion: OpinionRow) -> tuple[str, Tone, str]:
-    """Return the (text, tone, symbol) of the pill for the vote on an opinion."""
+def get_opinion_vote_pill(opinion: OpinionRow) -> ProjectPillStyle:
+    """Return the pill that shows the state of the vote on an opinion."""
     if opinion.is_given and opinion.opinion is not None:
         return get_opinion_pill(opinion.opinion)
     if opinion.is_voted:
-        return _("Opinion to confirm"), "warn", "act"
+        return ProjectPillStyle(_("Opinion to confirm"), "warn", "act")
     if opinion.state is ResolutionState.REJECTED:
-        return _("Proposal rejected"), "neutral", "none"
-    return (_("To be put to the vote"), "info", "wait") if opinion.is_awaited else (_("Not voted"), "neutral", "none")
+        return ProjectPillStyle(_("Proposal rejected"), "neutral", "none")
+    if opinion.is_awaited:
+        return ProjectPillStyle(_("To be put to the vote"), "info", "wait")
+    return ProjectPillStyle(_("Not voted"), "neutral", "none")
 
 
 def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageAction:
@@ -108,12 +128,14 @@ def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageA
     current = project.current_opinion
     if project.stop is not None:
         return ProjectPageAction.RESUME
+
     if stage is ProjectStage.TO_NOTIFY and current is not None:
         if current.is_written:
             return ProjectPageAction.MAILING
         if current.is_complete:
             return ProjectPageAction.NOTIFY
         return ProjectPageAction.OPINION
+
     if stage is ProjectStage.SCHEDULED and current is not None:
         if current.state is ResolutionState.REJECTED:
             return ProjectPageAction.OPINION
@@ -125,15 +147,13 @@ def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageA
             if current.given_on == today:
                 return ProjectPageAction.SITTING
             return ProjectPageAction.MEETING
+
     if stage in (ProjectStage.REVIEW, ProjectStage.SCHEDULED):
         return ProjectPageAction.MARKS if len(project.reviews) >= RAPPORTEUR_COUNT else ProjectPageAction.RAPPORTEURS
-    if (
-        stage is ProjectStage.READY
-        and current is not None
-        and current.is_voted
-        and (project.closes_on or today) < today
-    ):
-        return ProjectPageAction.AGAIN  # adjourned, and its call has closed
+
+    is_adjourned = stage is ProjectStage.READY and current is not None and current.is_voted
+    if is_adjourned and project.closes_on is not None and project.closes_on < today:
+        return ProjectPageAction.AGAIN
     return {
         ProjectStage.RECEIVED: ProjectPageAction.ADMIT,
         ProjectStage.READY: ProjectPageAction.SCHEDULE,
@@ -141,110 +161,103 @@ def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageA
     }.get(stage, ProjectPageAction.AGAIN)
 
 
-_StepSpec = tuple[ProjectPageAction, str, bool, str]
-"""The action, name, completion and detail of a workflow step."""
-
-
 def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
     """Build the workflow steps of a project (NET-32), each keyed by the name of its action."""
-    days = project.days
-    score = project.note
     submitted = None if project.stage is ProjectStage.READY else project.current_opinion
     voted = submitted if submitted is not None and submitted.is_voted else None
 
-    def format_date(day: date) -> str:
-        return _("on {date}", date=format_short_day_month(day, today))
+    news_on = project.follow_up_on
+    is_followed_up = bool(project.follow_ups) and news_on is None
+    follow_up = _StepSpec(ProjectPageAction.NEWS, _("Follow-up"), is_followed_up, _format_deadline(news_on, today))
 
-    def format_deadline(day: date | None) -> str:
-        return _("until {date}", date=format_short_day_month(day, today)) if day else ""
+    preparation = [
+        _build_file_step(project, today),
+        _build_rapporteurs_step(project),
+        _build_scoring_step(project, today),
+        _build_committee_step(project, submitted, today),
+    ]
 
-    count = len(project.reviews)
-    news = project.follow_up_on
+    if project.granted_on is None:
+        specs = [*preparation, _build_opinion_step(project, voted, today), follow_up]
+    else:
+        detail = _format_done_date(project.granted_on, today)
+        specs = [_StepSpec(ProjectPageAction.EDIT, _(Opinion.LABELLED.label), is_done=True, detail=detail), follow_up]
+
+    # A committee may vote without waiting for the grid. The steps that it skipped are then not the current one.
+    first = len(preparation) if voted else 0
+    return _build_progress_steps(specs, first, project.stage)
+
+
+def _format_done_date(day: date, today: date) -> str:
+    return _("on {date}", date=format_short_day_month(day, today))
+
+
+def _format_deadline(day: date | None, today: date) -> str:
+    return _("until {date}", date=format_short_day_month(day, today)) if day else ""
+
+
+def _build_file_step(project: ProjectRow, today: date) -> _StepSpec:
     if project.admitted_on:
-        file_detail = format_date(project.admitted_on)
+        detail = _format_done_date(project.admitted_on, today)
     else:
-        file_detail = format_deadline(days.file_on if days else None)
+        detail = _format_deadline(project.days.file_on if project.days else None, today)
+    return _StepSpec(ProjectPageAction.EDIT, _("Project file"), project.admitted_on is not None, detail)
+
+
+def _build_rapporteurs_step(project: ProjectRow) -> _StepSpec:
+    count = len(project.reviews)
+    detail = ngettext("{count} appointed", "{count} appointed", count) if count else _("to be appointed")
+    return _StepSpec(ProjectPageAction.RAPPORTEURS, _("Rapporteurs"), count >= RAPPORTEUR_COUNT, detail)
+
+
+def _build_scoring_step(project: ProjectRow, today: date) -> _StepSpec:
+    score = project.note
     if score is None:
-        score_detail = format_deadline(days.review_on if days else None)
+        detail = _format_deadline(project.days.review_on if project.days else None, today)
     else:
-        score_detail = projects_text.format_score_out_of_five(score)
-    if submitted:
-        committee_detail = format_date(submitted.given_on)
-    else:
-        committee_detail = format_deadline(days.committee_on if days else None)
+        detail = projects_text.format_score_out_of_five(score)
+    return _StepSpec(ProjectPageAction.MARKS, _("Scoring"), score is not None, detail)
+
+
+def _build_committee_step(project: ProjectRow, submitted: OpinionRow | None, today: date) -> _StepSpec:
+    if submitted is None:
+        detail = _format_deadline(project.days.committee_on if project.days else None, today)
+        return _StepSpec(ProjectPageAction.SCHEDULE, _("Committee"), is_done=False, detail=detail)
+
+    detail = _format_done_date(submitted.given_on, today)
+    return _StepSpec(ProjectPageAction.MEETING, _("Committee"), submitted.is_voted, detail)
+
+
+def _build_opinion_step(project: ProjectRow, voted: OpinionRow | None, today: date) -> _StepSpec:
     if voted is None:
-        opinion_detail = ""
-    elif voted.notified_on:
-        opinion_detail = format_date(voted.notified_on)
+        return _StepSpec(ProjectPageAction.OPINION, _("Opinion"), is_done=False, detail="")
+
+    if voted.notified_on:
+        detail = _format_done_date(voted.notified_on, today)
     elif voted.is_written:
-        opinion_detail = _("queued for sending")
+        detail = _("queued for sending")
     else:
-        opinion_detail = format_deadline(project.closes_on)
-    step_specs: tuple[_StepSpec, ...] = (
-        (
-            ProjectPageAction.EDIT,
-            _("Project file"),
-            project.admitted_on is not None,
-            file_detail,
-        ),
-        (
-            ProjectPageAction.RAPPORTEURS,
-            _("Rapporteurs"),
-            count >= RAPPORTEUR_COUNT,
-            ngettext("{count} appointed", "{count} appointed", count) if count else _("to be appointed"),
-        ),
-        (
-            ProjectPageAction.MARKS,
-            _("Scoring"),
-            score is not None,
-            score_detail,
-        ),
-        (
-            ProjectPageAction.MEETING if submitted else ProjectPageAction.SCHEDULE,
-            _("Committee"),
-            voted is not None,
-            committee_detail,
-        ),
-        (
-            ProjectPageAction.NOTIFY if voted and voted.is_complete else ProjectPageAction.OPINION,
-            _("Opinion"),
-            bool(voted and voted.notified_on),
-            opinion_detail,
-        ),
-        (
-            ProjectPageAction.NEWS,
-            _("Follow-up"),
-            bool(project.follow_ups) and news is None,
-            format_deadline(news),
-        ),
-    )
-    first = 4 if voted else 0  # a committee may vote without waiting for the grid
-    if project.granted_on is not None:
-        granted = (ProjectPageAction.EDIT, _(Opinion.LABELLED.label), True, format_date(project.granted_on))
-        step_specs = (granted, step_specs[-1])
-    return _build_progress_steps(step_specs, first, project.stage)
+        detail = _format_deadline(project.closes_on, today)
+    action = ProjectPageAction.NOTIFY if voted.is_complete else ProjectPageAction.OPINION
+    return _StepSpec(action, _("Opinion"), voted.notified_on is not None, detail)
 
 
-def _build_progress_steps(step_specs: tuple[_StepSpec, ...], first: int, stage: ProjectStage) -> list[ProgressStep]:
+def _build_progress_steps(specs: Sequence[_StepSpec], first: int, stage: ProjectStage) -> list[ProgressStep]:
     """Give each step its state; the current one is the earliest unfinished step from index ``first`` on."""
-    unfinished = (
-        rank for rank, (_ask, _name, is_done, _detail) in enumerate(step_specs) if rank >= first and not is_done
-    )
+    unfinished = (rank for rank, spec in enumerate(specs) if rank >= first and not spec.is_done)
     current_index = None if stage is ProjectStage.CLOSED else next(unfinished, None)
+
     steps = []
-    for rank, (action, name, is_done, detail) in enumerate(step_specs):
+    for rank, spec in enumerate(specs):
         state: StepState
-        if is_done:
+        if spec.is_done:
             state = "done"
         elif rank == current_index:
             state = "current"
         else:
             state = "later"
-        steps.append(
-            ProgressStep(
-                key=action.name, name=name, detail=detail if is_done or current_index is not None else "", state=state
-            )
-        )
+        detail = spec.detail if spec.is_done or current_index is not None else ""
+        steps.append(ProgressStep(key=spec.action.name, name=spec.name, detail=detail, state=state))
     return steps
 
 
@@ -277,5 +290,5 @@ def _build_export_columns() -> tuple[TableColumn, ...]:
             value=lambda row: row.closes_on,
         ),
         TableColumn(key="state", title=lambda: _("State"), text=projects_text.format_project_state, width=130),
-        TableColumn(key="number", title=lambda: _("Number"), text=lambda row: (row.label and row.label.number) or ""),
+        TableColumn(key="number", title=lambda: _("Number"), text=_get_label_number),
     )

@@ -35,7 +35,7 @@ from secretariat.features.projects.commands import (
     StopProject,
     WriteOpinion,
 )
-from secretariat.features.projects.rows import CommitteeMeetingChoice, FollowUpRow, ProjectRow, ReviewRow
+from secretariat.features.projects.rows import CommitteeMeetingChoice, FollowUpRow, OpinionRow, ProjectRow, ReviewRow
 from secretariat.features.projects.rules import (
     MAX_CRITERIA,
     MAX_MARK,
@@ -63,10 +63,11 @@ class ScoreEdit(ValueEdit[Decimal]):
     """Edit a score out of 5, such as « 3,5 »."""
 
     def _parse(self, text: str) -> Decimal:
-        whole, _point, part = text.strip().replace(",", ".").partition(".")
-        if not (f"{whole}{part}".isascii() and f"{whole}{part}".isdecimal()) or len(whole) > 1 or len(part) > 2:
+        whole, _point, decimals = text.strip().replace(",", ".").partition(".")
+        digits = whole + decimals
+        if not (digits.isascii() and digits.isdecimal()) or len(whole) > 1 or len(decimals) > 2:
             raise UserError(N_("Enter a score from 0 to 5, no higher than the previous one."))
-        return Decimal(f"{whole or 0}.{part or 0}")
+        return Decimal(f"{whole or 0}.{decimals or 0}")
 
     def _format(self, value: Decimal) -> str:
         return format_number(value)
@@ -79,6 +80,103 @@ class ScheduleChoices(NamedTuple):
     committees: Sequence[CommitteeRow]
     last_committee_id: int | None
     people: Sequence[CommitteePersonChoice]
+
+
+def _format_adjournment(project: ProjectRow, adjournment: OpinionRow) -> str:
+    message = N_("Adjourned on {date}, for the call “{call}”.") if project.call_title else N_("Adjourned on {date}.")
+    return _(message, date=format_date(adjournment.given_on), call=project.call_title)
+
+
+def _format_meeting_deadline(project: ProjectRow) -> str:
+    if project.closes_on is None or project.days is None:
+        return ""
+    return _(
+        "The call closes on {closing}. The committee must meet by {date}.",
+        closing=format_date(project.closes_on),
+        date=format_long_date(project.days.committee_on),
+    )
+
+
+def _list_committee_options(choices: ScheduleChoices) -> list[tuple[int | None, str]]:
+    """List the committees that may examine a project. Until one has, offer to create the labelling committee."""
+    options: list[tuple[int | None, str]] = [
+        (committee.id, committee.name) for committee in choices.committees if committee.kind in JOINABLE_KINDS
+    ]
+    if choices.last_committee_id is None and for_document(_("Labelling committee")) not in dict(options).values():
+        options.insert(0, (None, _("Labelling committee, to be created")))
+    return options
+
+
+class _ScheduleForm(FormWidget):
+    """Choose a meeting for a project, or describe a new one. An empty committee also needs its members."""
+
+    def __init__(self, project: ProjectRow, choices: ScheduleChoices, day_edit: DateEdit) -> None:
+        super().__init__()
+        self._project = project
+        self._choices = choices
+        self._meetings = [choice for choice in choices.meetings if choice.held_on <= (project.closes_on or date.max)]
+
+        options = [(choice.id, f"{format_short_date(choice.held_on)} · {choice.title}") for choice in self._meetings]
+        self._meeting_combo = ComboField([*options, (None, _("A new meeting"))])
+        self._committee_combo = ComboField(_list_committee_options(choices))
+        self.add("meeting_id", _("Meeting"), self._meeting_combo, help=_format_meeting_deadline(project))
+        self._new_meeting_fields = (
+            self.add("body_id", _("Body"), self._committee_combo, 6),
+            self.add("held_on", _("Day"), day_edit, 3),
+            self.add("starts", _("Time"), TimeEdit(), 3),
+        )
+
+        self._person_picker = build_person_picker(choices.people, Outsiders.ADDED)
+        self._members_field = self.add(
+            "members",
+            _("Committee members"),
+            NamesEdit(self._person_picker, name=_("Committee members")),
+            help=_("This committee has no member yet. Choose people in the list, or type the name of an outsider."),
+        )
+
+        self._meeting_combo.currentIndexChanged.connect(lambda _index: self.update_visibility())
+        self._committee_combo.currentIndexChanged.connect(lambda _index: self.update_visibility())
+
+    def propose_meeting(self, today: date) -> dict[str, Any]:
+        """Select the last committee's next meeting if it is in time, and return the values for a new meeting."""
+        last_id = self._choices.last_committee_id
+        deadline = self._project.days.committee_on if self._project.days else None
+        suitable_ids = [
+            choice.id
+            for choice in self._meetings
+            if choice.body_id == last_id and today <= choice.held_on <= (deadline or date.max)
+        ]
+        combo = self._meeting_combo
+        combo.setCurrentIndex(combo.findData(suitable_ids[0]) if suitable_ids else combo.count() - 1)
+
+        day = max(deadline, today) if deadline else None
+        is_taken = any(choice.body_id == last_id and choice.held_on == day for choice in self._choices.meetings)
+        return {"body_id": last_id, "held_on": None if is_taken else day, "starts": time(10), "members": ()}
+
+    def update_visibility(self) -> None:
+        for field in self._new_meeting_fields:
+            field.setVisible(self._meeting_combo.value() is None)
+        self._members_field.setVisible(self._is_committee_empty())
+
+    def build_command(self, typed: dict[str, Any]) -> ScheduleProjectReview:
+        """Build the command. Raises ``ValidationError`` if the committee would have no member."""
+        members: tuple[CommitteePersonChoice | str, ...] = ()
+        if self._is_committee_empty():
+            members = tuple(self._find_person(text) for text in typed["members"])
+            if not members:
+                raise ValidationError({"members": UserError(N_("Name at least one member of the committee."))})
+        return ScheduleProjectReview(project_id=self._project.id, **typed | {"members": members})
+
+    def _is_committee_empty(self) -> bool:
+        body_ids = {choice.id: choice.body_id for choice in self._meetings}
+        body_id = body_ids.get(self._meeting_combo.value(), self._committee_combo.value())
+        return not any(committee.id == body_id and committee.sitting_count for committee in self._choices.committees)
+
+    def _find_person(self, text: str) -> CommitteePersonChoice | str:
+        """Return the person whom a text names, or the text itself for an outsider."""
+        if text in self._person_picker.choices:
+            return self._person_picker.choices[text].value
+        return next((person for person in self._choices.people if is_same_name(person.name, text)), text)
 
 
 class ProjectForms:
@@ -104,16 +202,19 @@ class ProjectForms:
             if other.call_title and other.closes_on and other.closes_on >= loaded.today
         }
         call.setCompleter(make_completer(list(closings), call))
-        autofilled = [(project.call_title, project.closes_on)] if project else []
+
+        # The last call whose closing date was filled in, and that date.
+        filled_call = project.call_title if project else None
+        filled_date = project.closes_on if project else None
 
         def fill_closing_date() -> None:
             """Fill in the closing date of a known call, unless the user typed a date."""
-            is_from_previous_call = (
-                autofilled and autofilled[-1][0] != call.text() and autofilled[-1][1] == closing.value()
-            )
+            nonlocal filled_call, filled_date
+            is_from_previous_call = filled_call not in (None, call.text()) and filled_date == closing.value()
             if call.text() in closings and (is_from_previous_call or not closing.text()):
-                closing.set_value(closings[call.text()])
-                autofilled.append((call.text(), closings[call.text()]))
+                filled_call = call.text()
+                filled_date = closings[filled_call]
+                closing.set_value(filled_date)
 
         call.editingFinished.connect(fill_closing_date)
 
@@ -130,48 +231,20 @@ class ProjectForms:
         With ``is_copy``, the form creates a new project for another call.
         """
         members, territory = choices
-        form = FormWidget()
-        call = QLineEdit()
-        loaded = self._loaded
-        carrier = build_payer_picker(members)
-        if project is not None:
-            carrier.add_choice(NameChoice(project.carrier_id, project.carrier))
-        closing = self._build_date_edit(DateTense.COMING)
-
-        def build_deadline_hint(day: Any) -> tuple[str, str]:
-            committee_on = compute_project_deadlines(day, loaded.rules.delays, territory).committee_on
-            return "ok", _("Committee by {date}", date=format_long_date(committee_on))
-
-        self._suggest_open_calls(call, closing, project)
-        form.add_text("title", _("Title of the project"), span=7, required=True)
-        form.add("carrier_id", _("Project leader"), carrier, 5, required=True)
-        form.add("call_title", _("Call for projects"), call, 7, help=_("Optional"))
-        form.add("closes_on", _("Call closing date"), closing, 5, check=build_deadline_hint)
-        form.add(
-            "partners",
-            _("Partners"),
-            NamesEdit(build_text_picker(member.name for member in members), name=_("Partners")),
-            help=_("Members or other organisations"),
-        )
-        form.add("budget", _("Budget"), self._build_money_edit(), 4)
-        form.add("asked", _("Aid requested"), self._build_money_edit(), 4)
-        form.add("received_on", _("Received on"), self._build_date_edit(DateTense.PAST), 4)
-        form.add_paragraphs("summary", _("In a few lines"))
+        form = self._build_application_form(project, members, territory)
         if is_copy or project is None or project.current_opinion is None:
             hint = _("Only if the label was already given.")
             form.add("granted_on", _("Labelled on"), self._build_date_edit(DateTense.PAST), 4, help=hint)
+
+        existing = None if is_copy else project
+        follows = project if is_copy else None
         values = {key: getattr(project, key, None) for key in form.fields}
         values["partners"] = values["partners"] or ()
-        existing = None if is_copy else project
         if existing is None:
-            values |= {"received_on": loaded.today, "call_title": "", "closes_on": None, "granted_on": None}
-        follows = project if is_copy else None
-        if follows and (adjournment := follows.adjournment):
-            message = (
-                N_("Adjourned on {date}, for the call “{call}”.") if follows.call_title else N_("Adjourned on {date}.")
-            )
-            adjournment_note = _(message, date=format_date(adjournment.given_on), call=follows.call_title)
-            values["summary"] = f"{follows.summary}\n{adjournment_note}".strip()
+            values |= {"received_on": self._loaded.today, "call_title": "", "closes_on": None, "granted_on": None}
+        if follows and follows.adjournment:
+            values["summary"] = f"{follows.summary}\n{_format_adjournment(follows, follows.adjournment)}".strip()
+
         if existing:
             draft_name = f"project:{existing.id}"
         else:
@@ -188,15 +261,48 @@ class ProjectForms:
             draft=draft_name,
         )
 
+    def _build_application_form(
+        self, project: ProjectRow | None, members: Sequence[PayerRow], territory: str
+    ) -> FormWidget:
+        form = FormWidget()
+        call = QLineEdit()
+        carrier = build_payer_picker(members)
+        if project is not None:
+            carrier.add_choice(NameChoice(project.carrier_id, project.carrier))
+        closing = self._build_date_edit(DateTense.COMING)
+        self._suggest_open_calls(call, closing, project)
+
+        def build_deadline_hint(day: Any) -> tuple[str, str]:
+            committee_on = compute_project_deadlines(day, self._loaded.rules.delays, territory).committee_on
+            return "ok", _("Committee by {date}", date=format_long_date(committee_on))
+
+        form.add_text("title", _("Title of the project"), span=7, required=True)
+        form.add("carrier_id", _("Project leader"), carrier, 5, required=True)
+        form.add("call_title", _("Call for projects"), call, 7, help=_("Optional"))
+        form.add("closes_on", _("Call closing date"), closing, 5, check=build_deadline_hint)
+        form.add(
+            "partners",
+            _("Partners"),
+            NamesEdit(build_text_picker(member.name for member in members), name=_("Partners")),
+            help=_("Members or other organisations"),
+        )
+        form.add("budget", _("Budget"), self._build_money_edit(), 4)
+        form.add("asked", _("Aid requested"), self._build_money_edit(), 4)
+        form.add("received_on", _("Received on"), self._build_date_edit(DateTense.PAST), 4)
+        form.add_paragraphs("summary", _("In a few lines"))
+        return form
+
     def open_rapporteurs_form(self, project: ProjectRow, people: Sequence[CommitteePersonChoice]) -> None:
         """Open the form that appoints a project's two reviewers among ``people``."""
         form = FormWidget()
         values = dict[str, Any]()
         field_titles = {"first_id": _("First rapporteur"), "second_id": _("Second rapporteur")}
-        for (key, title), review in zip(field_titles.items(), (*project.reviews, None, None), strict=False):
+        for rank, (key, title) in enumerate(field_titles.items()):
             field = build_person_picker(people)
             form.add(key, title, field, 6, missing=_("Choose a person of the list: a project has two rapporteurs."))
-            values[key] = next((person for person in people if review and person.person_id == review.person_id), None)
+            person_id = project.reviews[rank].person_id if rank < len(project.reviews) else None
+            values[key] = next((person for person in people if person.person_id == person_id), None)
+
         form.add_widget(
             label(
                 _(
@@ -207,6 +313,7 @@ class ProjectForms:
                 wrap=True,
             )
         )
+
         self._page.open_editor(
             form,
             values,
@@ -227,6 +334,7 @@ class ProjectForms:
         grid = project.grid
         score_label = label("", "strong")
         keys = [f"mark_{rank}" for rank in range(len(grid.criteria))]
+
         for key, (name, weight) in zip(keys, grid.criteria, strict=True):
             title = _("{name} (weight {weight})", name=name, weight=weight)
             form.add(
@@ -270,83 +378,18 @@ class ProjectForms:
 
         For a committee without members, the form also asks who sits on it.
         """
-        meetings, committees, last_id, people = choices
-        form = FormWidget()
-        today = self._loaded.today
-        latest = project.days.committee_on if project.days else None
-        eligible = [choice for choice in meetings if choice.held_on <= (project.closes_on or date.max)]
-        meeting = ComboField(
-            [
-                *((choice.id, f"{format_short_date(choice.held_on)} · {choice.title}") for choice in eligible),
-                (None, _("A new meeting")),
-            ]
-        )
-        groups = [(committee.id, committee.name) for committee in committees if committee.kind in JOINABLE_KINDS]
-        if last_id is None and for_document(_("Labelling committee")) not in dict(groups).values():
-            groups.insert(0, (None, _("Labelling committee, to be created")))  # type: ignore[arg-type]
-        hint = ""
-        if project.closes_on is not None and latest is not None:
-            hint = _(
-                "The call closes on {closing}. The committee must meet by {date}.",
-                closing=format_date(project.closes_on),
-                date=format_long_date(latest),
-            )
-        body = ComboField(groups)
-        form.add("meeting_id", _("Meeting"), meeting, help=hint)
-        new_meeting_fields = (
-            form.add("body_id", _("Body"), body, 6),
-            form.add("held_on", _("Day"), self._build_date_edit(DateTense.COMING), 3),
-            form.add("starts", _("Time"), TimeEdit(), 3),
-        )
-        picker = build_person_picker(people, Outsiders.ADDED)
-        members_field = form.add(
-            "members",
-            _("Committee members"),
-            NamesEdit(picker, name=_("Committee members")),
-            help=_("This committee has no member yet. Choose people in the list, or type the name of an outsider."),
-        )
-        seated_ids = {committee.id for committee in committees if committee.sitting_count}
-
-        def is_committee_empty() -> bool:
-            body_ids = {choice.id: choice.body_id for choice in eligible}
-            return body_ids.get(meeting.value(), body.value()) not in seated_ids
-
-        def update_visibility() -> None:
-            for field in new_meeting_fields:
-                field.setVisible(meeting.value() is None)
-            members_field.setVisible(is_committee_empty())
-
-        def find_person(text: str) -> CommitteePersonChoice | str:
-            namesakes = (person for person in people if is_same_name(person.name, text))
-            return picker.choices[text].value if text in picker.choices else next(namesakes, text)
-
-        def build_command(typed: dict[str, Any]) -> ScheduleProjectReview:
-            members = tuple(map(find_person, typed["members"])) if is_committee_empty() else ()
-            if is_committee_empty() and not members:
-                raise ValidationError({"members": UserError(N_("Name at least one member of the committee."))})
-            return ScheduleProjectReview(project_id=project.id, **typed | {"members": members})
-
-        meeting.currentIndexChanged.connect(update_visibility)
-        body.currentIndexChanged.connect(update_visibility)
-        suited = [
-            choice.id
-            for choice in eligible
-            if choice.body_id == last_id and today <= choice.held_on <= (latest or date.max)
-        ]
-        day = max(latest, today) if latest else None
-        is_taken = any((choice.body_id, choice.held_on) == (last_id, day) for choice in meetings)
-        values = {"body_id": last_id, "held_on": None if is_taken else day, "starts": time(10), "members": ()}
-        meeting.setCurrentIndex(meeting.findData(suited[0]) if suited else meeting.count() - 1)
+        form = _ScheduleForm(project, choices, self._build_date_edit(DateTense.COMING))
+        values = form.propose_meeting(self._loaded.today)
         self._page.open_editor(
             form,
             values,
-            build_command,
+            form.build_command,
             self._service.schedule,
             title=_("Submit to the committee"),
             subtitle=project.title,
             draft=f"project-meeting:{project.id}",
         )
-        update_visibility()
+        form.update_visibility()
 
     def open_opinion_form(self, project: ProjectRow) -> None:
         """Open the form of the committee's opinion; texts already adopted are read-only."""
@@ -355,6 +398,7 @@ class ProjectForms:
         assert current is not None
         if current.is_amended or (current.is_voted and not current.is_given):
             form.add_widget(label(_("{title}: {text}", title=_("Resolution"), text=current.voted_text), wrap=True))
+
         choice = ComboField([(None, "—"), *((opinion, _(opinion.label)) for opinion in Opinion)])
         choice.setEnabled(not current.is_given)
         form.add(
@@ -364,6 +408,7 @@ class ProjectForms:
             required=True,
             help=projects_text.format_grid_proposal(project) if project.proposal else "",
         )
+
         settled = projects_text.get_adopted_parts(current)
         for key, title in (("reasons", _("Reasons")), ("advice", _("Reservations or improvements"))):
             form.add(
@@ -371,13 +416,15 @@ class ProjectForms:
                 title,
                 QPlainTextEdit(readOnly=key in settled),
                 required=key == "reasons",
-                help=_("The committee voted on this text, so it can no longer be changed.") * (key in settled),
+                help=_("The committee voted on this text, so it can no longer be changed.") if key in settled else "",
             )
+
         values = {key: getattr(current, key) for key in form.fields} | settled
         if current.is_amended:  # the carrier is notified of the text as voted
             values |= projects_text.parse_opinion_resolution(current.voted_text)
         if not current.is_given and (current.figures is not None or current.is_amended):
             values["opinion"] = None  # the drafted opinion is not the one that was voted
+
         self._page.open_editor(
             form,
             values,
@@ -398,14 +445,16 @@ class ProjectForms:
         form.add("aid_on", _("Notified on"), self._build_date_edit(DateTense.PAST), 4)
         form.add("jobs", _("Jobs created so far"), CountEdit(minimum=0, max_digits=5), 4)
         form.add_paragraphs("text", _("Project leader’s comment"))
+
         values = {
             "noted_on": existing.noted_on if existing else self._loaded.today,
             "text": existing.text if existing else "",
             "advance": last.advance if last else ProjectProgress.AWAITING,
-            "jobs": last and last.jobs,
+            "jobs": last.jobs if last else None,
             "aid": project.aid,
             "aid_on": project.aid_on,
         }
+
         self._page.open_editor(
             form,
             values,
@@ -427,14 +476,18 @@ class ProjectForms:
         form = FormWidget()
         if project.labelled_on:
             stops = [ProjectStopReason.WITHDRAWN]
+            default = ProjectStopReason.WITHDRAWN
         else:
             stops = [ProjectStopReason.INADMISSIBLE, ProjectStopReason.GIVEN_UP]
+            default = ProjectStopReason.INADMISSIBLE if project.admitted_on is None else ProjectStopReason.GIVEN_UP
+
         form.add("stop", _("State"), ComboField([(reason, _(reason.label)) for reason in stops]), 8)
         form.add("on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
         form.add_paragraphs("reason", _("Reason"), required=True)
+
         self._page.open_editor(
             form,
-            {"stop": stops[0 if project.admitted_on is None else -1], "on": self._loaded.today},
+            {"stop": default, "on": self._loaded.today},
             lambda typed: StopProject(project_id=project.id, **typed),
             self._service.stop,
             title=_("Withdraw the label") if project.labelled_on else _("Stop the project"),
@@ -447,27 +500,31 @@ class ProjectForms:
         form = FormWidget()
         rules = self._loaded.rules
         values = dict[str, Any]()
+
         form.add_section(_("Scoring grid"))
         ranks = range(MAX_CRITERIA)
-        for rank, (name, weight) in zip(ranks, (*rules.grid.criteria, *[("", None)] * MAX_CRITERIA), strict=False):
+        for rank in ranks:
+            name, weight = rules.grid.criteria[rank] if rank < len(rules.grid.criteria) else ("", None)
             form.add(f"name_{rank}", _("Criterion {rank}", rank=rank + 1), QLineEdit(), 4)
             control = CountEdit()
             control.setAccessibleName(_("Weight of criterion {rank}", rank=rank + 1))
             form.add(f"weight_{rank}", _("Weight"), control, 2)
             values |= {f"name_{rank}": name, f"weight_{rank}": weight}
+
         form.add_section(_("Minimum score for each opinion"))
         titles = (_("Labelled from"), _("With reservations from"), _("Adjourned from"))
         for key, title, threshold in zip(THRESHOLD_FIELDS, titles, rules.grid.floors, strict=True):
             form.add(key, title, ScoreEdit(), 4)
             values[key] = Decimal(threshold) / 100
+
         form.add_section(_("Deadlines, in days"))
-        for key, title in (
-            ("committee_days", _("Committee, before closing")),
-            ("review_days", _("Scores, before the committee")),
-            ("file_days", _("Application, before the committee")),
+        for key, title, days in (
+            ("committee_days", _("Committee, before closing"), rules.delays.committee_days),
+            ("review_days", _("Scores, before the committee"), rules.delays.review_days),
+            ("file_days", _("Application, before the committee"), rules.delays.file_days),
         ):
             form.add(key, title, CountEdit(minimum=0), 4)
-            values[key] = getattr(rules.delays, key)
+            values[key] = days
         form.add_checkbox("members_only", _("Project leader"), text=_("Only active members may lead a project"))
 
         def build_command(typed: dict[str, Any]) -> SaveLabelRules:
