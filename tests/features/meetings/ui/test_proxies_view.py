@@ -1,4 +1,4 @@
-"""The pouvoirs desk of an assembly, and the way from the meeting to its sitting, in the real page."""
+"""Test the proxies view of an assembly, and the navigation from the meeting page to the live meeting."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def sample(app: Application) -> MeetingSample:
 
 
 @pytest.fixture
-def went() -> list[Route]:
+def routes() -> list[Route]:
     return []
 
 
@@ -69,10 +69,10 @@ def settle(runner: JobRunner) -> Settle:
 
 @pytest.fixture
 def page(
-    app: Application, sample: MeetingSample, runner: JobRunner, app_theme: Theme, settle: Settle, went: list[Route]
+    app: Application, sample: MeetingSample, runner: JobRunner, app_theme: Theme, settle: Settle, routes: list[Route]
 ) -> Iterator[MeetingsPage]:
     for context in recording_context(app, runner, app_theme, []):
-        context.go_to = went.append
+        context.go_to = routes.append
         yield from meetings_page(context, settle)
 
 
@@ -93,7 +93,7 @@ def type_proxy(proxies_view: ProxiesView, settle: Settle, giver: str, holder: st
     settle()
 
 
-def test_a_pouvoir_is_typed_by_three_letters_and_enter(
+def test_proxy_is_entered_with_three_letters_per_name_and_enter(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     type_proxy(proxies_view, settle, "abe", "tra")
@@ -108,7 +108,7 @@ def test_a_pouvoir_is_typed_by_three_letters_and_enter(
     assert_no_cut_text(proxies_view, allow_elided=True)
 
 
-def test_the_code_of_the_form_names_the_giver(
+def test_scanned_proxy_code_selects_the_giver(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     number = next(
@@ -126,7 +126,7 @@ def test_the_code_of_the_form_names_the_giver(
     ("reference", "is_forged", "expected"),
     [("2026-AGO-01", False, "une autre réunion (2026-AGO-01)"), ("2027-AGO-01", True, "n’est pas reconnu")],
 )
-def test_the_pouvoir_of_another_meeting_and_a_forged_one_are_refused_with_the_reason(
+def test_proxy_code_that_is_forged_or_for_another_meeting_is_refused_with_the_reason(
     proxies_view: ProxiesView,
     settle: Settle,
     app: Application,
@@ -141,16 +141,18 @@ def test_the_pouvoir_of_another_meeting_and_a_forged_one_are_refused_with_the_re
         if elector.name == "Tramontane"
     )
     key = "forged" if is_forged else app.association.detail().card_key
+
     QTest.keyClicks(proxies_view.giver.field, build_proxy_code(key, reference, number))
     QTest.keyClick(proxies_view.giver.field, Qt.Key.Key_Return)
     settle()
     assert expected in proxies_view.status_strip.text.text()
+
     QTest.keyClick(proxies_view.dated, Qt.Key.Key_Return)
     settle()
     assert not app.proxies.detail(sample.meeting_id).rows
 
 
-def test_an_empty_holder_is_a_blank_one(
+def test_proxy_without_a_holder_is_blank_and_can_be_distributed(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     type_proxy(proxies_view, settle, "abe", "")
@@ -159,22 +161,25 @@ def test_an_empty_holder_is_a_blank_one(
     assert not proxies_view.share.isEnabled()
     proxies_view.chips.choose("open")
     assert len(proxies_view.model.shown_rows()) == 1
+
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Tramontane"]))
     settle()
     assert proxies_view.share.isEnabled()
+
     proxies_view.share.click()
     settle()
     (row,) = app.proxies.detail(sample.meeting_id).rows
     assert (row.holder, row.standing) == ("Tramontane", ProxyStatus.COUNTS)
 
 
-def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_demand(
+def test_void_proxy_is_refused_with_its_reason_and_recorded_on_request(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     type_proxy(proxies_view, settle, "amie", "abe")
     assert "sans droit de vote" in proxies_view.status_strip.text.text()
     assert proxies_view.anyway.isVisible()
     assert not app.proxies.detail(sample.meeting_id).rows
+
     QTest.keyClick(proxies_view.anyway, Qt.Key.Key_Space)
     settle()
     (row,) = app.proxies.detail(sample.meeting_id).rows
@@ -182,7 +187,7 @@ def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_de
     assert_no_cut_text(proxies_view, allow_elided=True)
 
 
-def test_the_form_after_a_refused_one_does_not_take_its_holder(
+def test_proxy_entered_after_a_refused_one_does_not_inherit_its_holder(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     type_proxy(proxies_view, settle, "amie", "abe")
@@ -193,36 +198,37 @@ def test_the_form_after_a_refused_one_does_not_take_its_holder(
     assert "Tramontane" in proxies_view.status_strip.text.text()
 
 
-def test_one_over_the_limit_is_given_to_another_and_withdrawn(
+def test_proxy_over_the_limit_is_reassigned_then_withdrawn(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     type_proxy(proxies_view, settle, "abe", "tra")
     type_proxy(proxies_view, settle, "per", "tra")
-    over = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.giver == "Société Perdue")
-    assert over.standing is ProxyStatus.TO_REASSIGN
-    proxies_view.table.select_id(over.id)
+    surplus = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.giver == "Société Perdue")
+    assert surplus.standing is ProxyStatus.TO_REASSIGN
+
+    proxies_view.table.select_id(surplus.id)
     settle()
     QTest.keyClicks(proxies_view.target.field, "doy")
     QTest.keyClick(proxies_view.target.field, Qt.Key.Key_Return)
     settle()
-    over = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.id == over.id)
-    assert (over.holder, over.standing) == ("Doyenne", ProxyStatus.EXPECTED)
-    proxies_view.table.select_id(over.id)
+    surplus = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.id == surplus.id)
+    assert (surplus.holder, surplus.standing) == ("Doyenne", ProxyStatus.EXPECTED)
+
+    proxies_view.table.select_id(surplus.id)
     proxies_view.withdraw.click()
     settle()
-    over = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.id == over.id)
-    assert over.standing is ProxyStatus.WITHDRAWN
+    surplus = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.id == surplus.id)
+    assert surplus.standing is ProxyStatus.WITHDRAWN
 
 
-def test_nobody_gives_a_pouvoir_to_oneself(proxies_view: ProxiesView, settle: Settle) -> None:
+def test_proxy_to_oneself_is_refused(proxies_view: ProxiesView, settle: Settle) -> None:
     type_proxy(proxies_view, settle, "abe", "abe")
     assert "lui-même" in proxies_view.status_strip.text.text()
 
 
-def test_a_holder_who_is_not_understood_is_no_blank(
+def test_unrecognised_holder_is_refused_instead_of_making_a_blank_proxy(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
-    """The pouvoir would go to somebody else: it is refused at the field, and what was typed stays."""
     for typed in ("abeille filsargile tech", "a"):  # nobody, then several
         proxies_view.giver.clear()
         proxies_view.holder.clear()
@@ -237,7 +243,7 @@ def test_a_holder_who_is_not_understood_is_no_blank(
         assert proxies_view.holder.field.text() == typed
 
 
-def test_the_only_holder_whom_a_text_means_needs_no_enter(
+def test_holder_text_with_a_single_match_needs_no_enter(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     QTest.keyClicks(proxies_view.giver.field, "abe")
@@ -249,8 +255,8 @@ def test_the_only_holder_whom_a_text_means_needs_no_enter(
     assert row.holder == "Tramontane"
 
 
-def test_the_rail_leads_to_the_pouvoirs_and_on_the_day_to_the_sitting(
-    page: MeetingsPage, settle: Settle, sample: MeetingSample, clock: FixedClock, went: list[Route]
+def test_steps_include_proxies_and_lead_to_the_live_meeting_on_its_day(
+    page: MeetingsPage, settle: Settle, sample: MeetingSample, clock: FixedClock, routes: list[Route]
 ) -> None:
     assert [step.name for step in page.view.rail._steps] == [
         "Préparer",
@@ -260,20 +266,23 @@ def test_the_rail_leads_to_the_pouvoirs_and_on_the_day_to_the_sitting(
         "Voter",
         "PV",
     ]
+
     page.go_to_step("attend")
     assert page.right.currentWidget() is page.attendance
+
     clock.instant = datetime(2027, 6, 17, 18, 0, tzinfo=ZoneInfo("Europe/Paris"))
     page.show_meeting()
     page.refresh()
     settle()
     assert page.view.main.text() == "Ouvrir la séance"
     page.view.main.click()
-    assert went == [LiveMeetingRoute(sample.meeting_id)]
+    assert routes == [LiveMeetingRoute(sample.meeting_id)]
+
     page.go_to_step("vote")
-    assert went[1:] == [LiveMeetingRoute(sample.meeting_id)]
+    assert routes[1:] == [LiveMeetingRoute(sample.meeting_id)]
 
 
-def test_an_open_sitting_is_resumed_from_the_meeting(
+def test_meeting_page_offers_to_resume_an_open_meeting(
     page: MeetingsPage, settle: Settle, sample: MeetingSample, app: Application, clock: FixedClock
 ) -> None:
     clock.instant = datetime(2027, 6, 17, 18, 40, tzinfo=ZoneInfo("Europe/Paris"))
@@ -283,7 +292,7 @@ def test_an_open_sitting_is_resumed_from_the_meeting(
 
 
 @pytest.mark.parametrize("size", [(900, 452), (1920, 980)])
-def test_no_word_of_the_desk_is_cut(
+def test_proxies_view_cuts_no_text_at_any_size(
     page: MeetingsPage, proxies_view: ProxiesView, settle: Settle, size: tuple[int, int]
 ) -> None:
     page.resize(*size)
@@ -293,7 +302,9 @@ def test_no_word_of_the_desk_is_cut(
     assert_no_cut_text(page, allow_elided=True)
 
 
-def test_on_a_small_window_nothing_is_squeezed_and_names_come_first(proxies_view: ProxiesView, settle: Settle) -> None:
+def test_small_window_squeezes_no_field_and_keeps_the_name_columns_wide(
+    proxies_view: ProxiesView, settle: Settle
+) -> None:
     proxies_view.window().setFixedSize(911, 430)
     type_proxy(proxies_view, settle, "abe", "tra")
     assert proxies_view.giver.height() >= proxies_view.giver.field.height()
@@ -304,6 +315,6 @@ def test_on_a_small_window_nothing_is_squeezed_and_names_come_first(proxies_view
     assert proxies_view.table.horizontalScrollBar().maximum() == 0
 
 
-def test_one_pouvoir_in_a_hand_is_no_cause_for_a_warning(proxies_view: ProxiesView, settle: Settle) -> None:
+def test_single_proxy_gives_no_warning_about_its_holder(proxies_view: ProxiesView, settle: Settle) -> None:
     type_proxy(proxies_view, settle, "abe", "tra")
     assert "Pouvoirs confiés à" not in proxies_view.warnings_strip.detail.text()

@@ -1,4 +1,4 @@
-"""The extraordinary assembly of a federation fails, and meets again with a reduced quorum."""
+"""Test a federation's extraordinary assembly that lacks its quorum, then meets again with a reduced one."""
 
 from __future__ import annotations
 
@@ -84,18 +84,19 @@ MINUTES = (
 
 
 @pytest.fixture
-def office(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
-    named = CreateAssociation(name="Chœurs du Tarn", street="2, rue Mariès", postcode="81000", city="Albi")
-    yield from open_assembly_driver(named, home, qtbot, user)
+def driver(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
+    association = CreateAssociation(name="Chœurs du Tarn", street="2, rue Mariès", postcode="81000", city="Albi")
+    yield from open_assembly_driver(association, home, qtbot, user)
 
 
 def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
-    office: AssemblyDriver, user: SimulatedUser
+    driver: AssemblyDriver, user: SimulatedUser
 ) -> None:
-    office.admit(*(f"{PEOPLE[at % 5]} {NAMES[at // 5]}, Chorale {town}" for at, town in enumerate(TOWNS)))
-    office.enter_statutes(STATUTES)
-    require_approval_of_minutes(office.app)
-    office.make_meeting(
+    driver.admit(*(f"{PEOPLE[index % 5]} {NAMES[index // 5]}, Chorale {town}" for index, town in enumerate(TOWNS)))
+    driver.enter_statutes(STATUTES)
+    require_approval_of_minutes(driver.app)
+
+    driver.make_meeting(
         is_usual=False,
         kind="Assemblée générale extraordinaire",
         held_on="25/03/2027",
@@ -103,62 +104,71 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
         room="Salle Jaurès",
         city="Albi",
     )
-    office.add_item("Modification des statuts", details="À l’article 3, le siège est fixé à Castres.")
-    office.add_item("Modification de l’article 9 des statuts", details="Le mandat est porté à six ans.")
-    assert find_missing_facts(office.convene(), *FIRST_CALL) == []
-    office.advance_to(9, 0, date(2027, 3, 20))
-    office.enter_proxies({20: 1, 21: 1, 22: 2})
+    driver.add_item("Modification des statuts", details="À l’article 3, le siège est fixé à Castres.")
+    driver.add_item("Modification de l’article 9 des statuts", details="Le mandat est porté à six ans.")
 
-    # Two thirds of 25 are 16.67: it takes 17. Thirteen came, with three pouvoirs: 16.
-    office.advance_to(18, 20, date(2027, 3, 25))
-    office.go_to_sitting()
-    office.arrive(range(1, 14))
-    assert not office.live_meeting.opening.open.isEnabled()
-    office.advance_to(19, 0)
-    office.open_sitting("Odile Bastide", "Marc Bastide")
+    assert find_missing_facts(driver.convene(), *FIRST_CALL) == []
+    driver.advance_to(9, 0, date(2027, 3, 20))
+    driver.enter_proxies({20: 1, 21: 1, 22: 2})
+
+    # Two thirds of 25 are 16.67, so 17 are needed. Thirteen come, with three proxies, which makes 16.
+    driver.advance_to(18, 20, date(2027, 3, 25))
+    driver.go_to_sitting()
+    driver.arrive(range(1, 14))
+    assert not driver.live_meeting.opening.open.isEnabled()
+    driver.advance_to(19, 0)
+    driver.open_sitting("Odile Bastide", "Marc Bastide")
+
     user.press("Return")
-    again = dialog(SecondMeetingDialog)
-    assert "à partir du samedi 10 avril 2027 (art. 19)" in visible_text(again)  # 15 clear days: 26 March to 9 April
-    office.fill(again.form, held_on="15/04/2027")
-    office.click(again.call)
-    first = office.meeting
-    office.use_displayed_meeting()
-    second = office.meeting
-    office.advance_to(9, 0, date(2027, 3, 26))
-    assert find_missing_facts(office.convene(), *SECOND_CALL) == []
-    office.meeting = first
-    office.go(MeetingStep.MINUTES)
-    office.finish()
+    second_meeting_dialog = dialog(SecondMeetingDialog)
+    assert "à partir du samedi 10 avril 2027 (art. 19)" in visible_text(
+        second_meeting_dialog
+    )  # 15 clear days: 26 March to 9 April
+    driver.fill(second_meeting_dialog.form, held_on="15/04/2027")
+    driver.click(second_meeting_dialog.call)
 
-    # A third of 25 is 8.33: it takes 9. The pouvoirs hold: five and three make 8, the sixth makes 9.
-    office.meeting = second
-    office.advance_to(18, 20, date(2027, 4, 15))
-    office.go_to_sitting()
-    office.arrive(range(1, 6))
-    assert not office.live_meeting.opening.open.isEnabled()
-    office.arrive([6])
-    assert office.live_meeting.opening.open.isEnabled()
-    office.arrive(range(7, 11))
-    office.advance_to(18, 35)
-    office.open_sitting("Odile Bastide", "Marc Bastide")
+    first = driver.meeting
+    driver.use_displayed_meeting()
+    second = driver.meeting
+    driver.advance_to(9, 0, date(2027, 3, 26))
+    assert find_missing_facts(driver.convene(), *SECOND_CALL) == []
+
+    driver.meeting = first
+    driver.go(MeetingStep.MINUTES)
+    driver.finish()
+
+    # A third of 25 is 8.33, so 9 are needed. The three proxies carry over: five arrivals make 8, the sixth makes 9.
+    driver.meeting = second
+    driver.advance_to(18, 20, date(2027, 4, 15))
+    driver.go_to_sitting()
+    driver.arrive(range(1, 6))
+    assert not driver.live_meeting.opening.open.isEnabled()
+    driver.arrive([6])
+    assert driver.live_meeting.opening.open.isEnabled()
+    driver.arrive(range(7, 11))
+    driver.advance_to(18, 35)
+    driver.open_sitting("Odile Bastide", "Marc Bastide")
+
     # 10 + 3 = 13 votes, one abstention: 12 are cast, of which two thirds are 8. Just enough.
-    office.advance_to(18, 55)
-    office.vote("c4 a1 pr")
-    office.advance_to(19, 5)
-    office.leave(10)
-    # 12 votes, one abstention: two thirds of 11 are 7.33, it takes 8; there are 12 - 4 - 1 = 7.
-    office.advance_to(19, 20)
-    office.vote("c4 a1 pr")
-    office.advance_to(19, 30)
-    user.press("F9")
-    office.finish()
+    driver.advance_to(18, 55)
+    driver.vote("c4 a1 pr")
+    driver.advance_to(19, 5)
+    driver.leave(10)
 
-    office.advance_to(9, 0, date(2027, 6, 1))
-    office.make_meeting(is_usual=True, held_on="24/06/2027")
-    office.advance_to(9, 0, date(2027, 6, 25))
-    office.meeting = first
-    assert find_missing_facts(office.read_archive(), *FAILURE) == []  # nothing was decided, so nothing is to approve
-    office.meeting = second
-    office.note_approval()
-    assert find_missing_facts(office.read_archive(), *MINUTES) == []
-    assert office.app.minute_book.approval(second).approved_on == date(2027, 6, 24)
+    # 12 votes, one abstention: two thirds of 11 are 7.33, it takes 8; there are 12 - 4 - 1 = 7.
+    driver.advance_to(19, 20)
+    driver.vote("c4 a1 pr")
+
+    driver.advance_to(19, 30)
+    user.press("F9")
+    driver.finish()
+
+    driver.advance_to(9, 0, date(2027, 6, 1))
+    driver.make_meeting(is_usual=True, held_on="24/06/2027")
+    driver.advance_to(9, 0, date(2027, 6, 25))
+    driver.meeting = first
+    assert find_missing_facts(driver.read_archive(), *FAILURE) == []  # nothing was decided, so nothing is to approve
+    driver.meeting = second
+    driver.note_approval()
+    assert find_missing_facts(driver.read_archive(), *MINUTES) == []
+    assert driver.app.minute_book.approval(second).approved_on == date(2027, 6, 24)

@@ -1,4 +1,4 @@
-"""A young association holds its first assembly entirely by video, and elects nine people together."""
+"""Test a new association's first assembly, held entirely by video, which elects nine people together."""
 
 from __future__ import annotations
 
@@ -79,64 +79,70 @@ MINUTES = (
 
 
 @pytest.fixture
-def office(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
-    named = CreateAssociation(name="Les Cahiers ouverts", street="4, rue des Lices", postcode="49100", city="Angers")
-    yield from open_assembly_driver(named, home, qtbot, user)
+def driver(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
+    association = CreateAssociation(
+        name="Les Cahiers ouverts", street="4, rue des Lices", postcode="49100", city="Angers"
+    )
+    yield from open_assembly_driver(association, home, qtbot, user)
 
 
-def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, user: SimulatedUser) -> None:
-    office.admit(*MEMBERS)
-    office.enter_statutes(STATUTES)
-    require_approval_of_minutes(office.app)
-    office.make_meeting(is_usual=False, held_on="20/03/2027", starts="10h", video_link="https://visio.example.org/ag")
-    office.add_item("Rapport moral", details="Le rapport moral est approuvé.")
-    office.add_item("Élection du conseil")
-    assert find_missing_facts(office.convene(), *CONVOCATION) == []
-    office.advance_to(9, 0, date(2027, 3, 15))
-    office.enter_proxies({13: 1, 14: 2})
+def test_nine_people_are_elected_together_by_video(driver: AssemblyDriver, user: SimulatedUser) -> None:
+    driver.admit(*MEMBERS)
+    driver.enter_statutes(STATUTES)
+    require_approval_of_minutes(driver.app)
+    driver.make_meeting(is_usual=False, held_on="20/03/2027", starts="10h", video_link="https://visio.example.org/ag")
+    driver.add_item("Rapport moral", details="Le rapport moral est approuvé.")
+    driver.add_item("Élection du conseil")
+    assert find_missing_facts(driver.convene(), *CONVOCATION) == []
+    driver.advance_to(9, 0, date(2027, 3, 15))
+    driver.enter_proxies({13: 1, 14: 2})
 
-    # Half of 17 is 8.5: it takes 9. Six on video and two pouvoirs make 8, the seventh makes 9.
-    office.advance_to(9, 55, date(2027, 3, 20))
-    office.go_to_sitting()
-    office.arrive(range(1, 7))
-    assert not office.live_meeting.opening.open.isEnabled()
-    office.arrive([7])
-    assert office.live_meeting.opening.open.isEnabled()
-    office.arrive(range(8, 12))
-    office.advance_to(10, 5)
-    office.open_sitting("Roux", "Perrin")
+    # Half of 17 is 8.5, so 9 are needed. Six on video and two proxies make 8, and the seventh makes 9.
+    driver.advance_to(9, 55, date(2027, 3, 20))
+    driver.go_to_sitting()
+    driver.arrive(range(1, 7))
+    assert not driver.live_meeting.opening.open.isEnabled()
+    driver.arrive([7])
+    assert driver.live_meeting.opening.open.isEnabled()
+    driver.arrive(range(8, 12))
+    driver.advance_to(10, 5)
+    driver.open_sitting("Roux", "Perrin")
+
     # 11 + 2 = 13 votes; 13 - 1 against - 2 abstentions = 10 for.
-    office.advance_to(10, 25)
-    office.vote("c1 a2 pr")
-    office.advance_to(10, 31)
-    office.arrive([12])
+    driver.advance_to(10, 25)
+    driver.vote("c1 a2 pr")
+    driver.advance_to(10, 31)
+    driver.arrive([12])
+
     # Nobody had declared: the nine are named on the spot. 12 + 2 = 14 votes; 14 - 1 - 1 = 12 for.
-    office.advance_to(10, 50)
+    driver.advance_to(10, 50)
     user.wait(1000)
     user.press("Return")
     names = [member.split()[-1] for member in MEMBERS[:9]]
-    office.enter_candidates(*names, seats="9", kind="Liste entière")
+    driver.enter_candidates(*names, seats="9", kind="Liste entière")
     count_keys(user, "c1 a1 pr")
-    assert read_result_strip(office.live_meeting)[0] == "Les 9 candidats sont élus"
+    assert read_result_strip(driver.live_meeting)[0] == "Les 9 candidats sont élus"
     user.press("Return")
-    office.advance_to(11, 10)
+
+    driver.advance_to(11, 10)
     user.press("F9")
-    write_below(office.page.minutes, user, "1. Rapport moral", "Trois cours sont en ligne.")
-    office.advance_to(9, 0, date(2027, 3, 23))
-    office.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
+    write_below(driver.page.minutes, user, "1. Rapport moral", "Trois cours sont en ligne.")
+    driver.advance_to(9, 0, date(2027, 3, 23))
+    driver.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
 
     # A year later the usual agenda begins with these minutes, and its vote approves them.
-    first = office.meeting
-    office.advance_to(9, 0, date(2028, 3, 1))
-    office.make_meeting(is_usual=True, held_on="18/03/2028", starts="18:30", video_link="https://visio.example.org/ag")
-    assert "1. Approbation du procès-verbal de l’assemblée générale ordinaire du 20 mars 2027" in office.convene()
-    office.advance_to(18, 30, date(2028, 3, 18))
-    office.go_to_sitting()
-    office.arrive(range(1, 10))
-    office.open_sitting("Roux", "Perrin")
-    office.vote("pr")
+    first = driver.meeting
+    driver.advance_to(9, 0, date(2028, 3, 1))
+    driver.make_meeting(is_usual=True, held_on="18/03/2028", starts="18:30", video_link="https://visio.example.org/ag")
+    assert "1. Approbation du procès-verbal de l’assemblée générale ordinaire du 20 mars 2027" in driver.convene()
+    driver.advance_to(18, 30, date(2028, 3, 18))
+    driver.go_to_sitting()
+    driver.arrive(range(1, 10))
+    driver.open_sitting("Roux", "Perrin")
+    driver.vote("pr")
     user.press("F9")
-    office.meeting = first
-    assert find_missing_facts(office.read_archive(), *MINUTES) == []
-    approval = office.app.minute_book.approval(first)
+
+    driver.meeting = first
+    assert find_missing_facts(driver.read_archive(), *MINUTES) == []
+    approval = driver.app.minute_book.approval(first)
     assert (approval.documents[0].signed_on, approval.approved_on) == (date(2027, 3, 23), date(2028, 3, 18))

@@ -1,4 +1,4 @@
-"""Find the convocations of a held assembly and correct the day they were posted."""
+"""Test finding the convocations of a past assembly, and correcting the day they were posted."""
 
 from datetime import UTC, date, datetime, time
 from pathlib import Path
@@ -115,7 +115,9 @@ def test_the_letters_sent_are_not_hidden_by_an_earlier_filter(window: MainWindow
     assert [row.id for row in window.current_page().table.selected_rows()] == [mailing.id]
 
 
-def test_a_corrected_meeting_date_keeps_the_letters_sent_in_sight(window: MainWindow, page: MeetingsPage) -> None:
+def test_sent_convocations_stay_accessible_after_the_meeting_date_is_corrected(
+    window: MainWindow, page: MeetingsPage
+) -> None:
     app = window.context.opened
     before = page.view.detail
     days = dict.fromkeys(before.manual_sendings, date(2026, 1, 13))

@@ -1,4 +1,4 @@
-"""Write a « compte rendu » in the main window, counting the clicks and command keys."""
+"""Test writing short minutes in the main window, and count the clicks and command keys that it takes."""
 
 from __future__ import annotations
 
@@ -106,6 +106,7 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
 
     monkeypatch.setattr(composer_page, "ask_folder", choose_folder)
     app = club.context.opened
+
     counting_user = CountingUser(user)
     counting_user.click("Réunions")
     counting_user.click("Nouveau compte rendu")
@@ -115,6 +116,7 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
         counting_user.press(*["Tab"] * tab_count)
     counting_user.click("Enregistrer")
     assert app.meetings.meetings() == ()
+
     write_and_send(club, counting_user)
     assert counting_user.count <= 25
 
@@ -143,6 +145,7 @@ def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainW
     club.go_to(NewShortMinutesRoute())
     user.wait(100)
     view = get_view(club)
+
     notes = QMimeData()
     notes.setText("1. Concert\nDeux choix :\n1. piano\n2. orgue\nDécision : le piano.\n2. Comptes\nRien.")
     view.text.insertFromMimeData(notes)
@@ -152,6 +155,7 @@ def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainW
     user.type("Divers")
     counting_user.click(view.people.add_guest)
     counting_user.write("Paul Durand")
+
     assert view.text.markdown().replace("\\", "").replace("\u00a0", " ").split("\n\n") == [
         "## 1. Concert",
         "Deux choix :",
@@ -165,8 +169,10 @@ def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainW
     ]
     assert_accessible(view)
     assert_no_cut_text(view)
+
     counting_user.click(view.finish)
     assert view.text.isReadOnly()
+
     counting_user.click(view.correct)
     user.type(" et fin")
     counting_user.click(view.finish)
@@ -195,6 +201,7 @@ def test_a_colleagues_change_keeps_the_typed_notes_until_the_user_chooses(
     user.type("Un", into=view.text)
     user.wait(600)
     assert view.meeting_id is not None
+
     for button, stays in ((view.conflict_strip.keep_mine, "Un ici"), (view.conflict_strip.take_theirs, "Autre")):
         user.type(" ici")
         stored = service.page(view.meeting_id).content
@@ -202,6 +209,7 @@ def test_a_colleagues_change_keeps_the_typed_notes_until_the_user_chooses(
         user.wait(600)
         assert "Un ici" in view.text.toPlainText()
         assert service.page(view.meeting_id).content.text.strip() == "Autre"
+
         user.click(button)
         settle(club)
         assert service.page(view.meeting_id).content.text.strip() == view.text.toPlainText().strip() == stays
@@ -217,10 +225,12 @@ def test_a_proxy_to_an_absent_member_is_flagged_until_it_is_overruled(club: Main
     holder = replace(holder, presence=AttendanceStatus.ABSENT)
     giver = replace(giver, presence=AttendanceStatus.REPRESENTED, represented_by=holder.name)
     page = app.short_minutes.save(None, page.content, replace(page.content, people=(present, holder, giver)))
+
     club.context.go_to(MeetingRoute(page.meeting_id, MeetingStep.MINUTES))
     settle(club)
     strip = get_view(club).proxy_strip
     assert strip.isVisible()
+
     strip.overrule_button.click()
     settle(club)
     assert not strip.isVisible()

@@ -1,4 +1,4 @@
-"""Type up an assembly eleven days after it was held, in a club whose members were entered today."""
+"""Test typing up an assembly eleven days after it was held, in a club whose members were entered today."""
 
 import re
 import shutil
@@ -107,10 +107,12 @@ def tick_attendance(page: MeetingsPage, wait: Callable[[], object]) -> None:
     assert attendance.isVisible()
     attendance.tick_all.click()
     wait()
+
     for line in attendance.model.shown_rows()[22:]:
         attendance.table.select_id(line.id)
         QTest.keyClick(attendance.table, Qt.Key.Key_Space)
         wait()
+
     assert attendance.no_vote_strip.isVisible()
     attendance.admit_ticked.click()
     wait()
@@ -119,7 +121,7 @@ def tick_attendance(page: MeetingsPage, wait: Callable[[], object]) -> None:
     wait()
 
 
-def test_a_member_entered_after_the_first_tick_is_offered_on_the_list(club: MainWindow) -> None:
+def test_member_added_after_attendance_was_marked_is_offered_for_the_roll(club: MainWindow) -> None:
     attendance = create_past_assembly(club).attendance
     attendance.tick_all.click()
     settle(club)
@@ -134,7 +136,7 @@ def test_a_member_entered_after_the_first_tick_is_offered_on_the_list(club: Main
     assert not attendance.roll_strip.isVisible()
 
 
-def test_a_postponement_is_typed_with_the_convocation_and_a_new_one_is_offered_a_letter(club: MainWindow) -> None:
+def test_postponement_is_typed_with_the_convocation_and_a_later_one_offers_a_letter(club: MainWindow) -> None:
     app = club.context.opened
     page = create_past_assembly(club)
     (meeting,) = app.meetings.meetings()
@@ -168,6 +170,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     meeting = page.view.detail
     assert meeting is not None
     assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda)
+
     name_officers(view, wait, "Anne Allain", "")
     first, second, *_others = (item for item in meeting.agenda if item.ballot != "none")
     election = next(item for item in meeting.agenda if item.subject == "election")
@@ -175,6 +178,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
         if item not in (first, second, election):
             app.minutes.remove_topic(item.id)
     wait()
+
     click_fact(view, first.title, "Pour")
     wait()
     vote = dialog(FactDialog)
@@ -185,15 +189,18 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     assert [check.text for check in view.guide.missing if check.is_required] == [
         f"Le résultat de l’élection «\u00a0{election.title}\u00a0»"
     ]
+
     click_fact(view, election.title, "Candidats")
     lines = {}
     for index, (name, votes) in enumerate(ELECTED.items()):
         lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
     submit_fact_dialog(wait, **lines)
+
     add_here(view, list(view.text.page.entries)[-1], "Nouveau point")
     submit_fact_dialog(wait, title="Concert de printemps")
     add_here(view, list(view.text.page.entries)[-1], "Décision")
     submit_fact_dialog(wait, text="Demander le devis du piano", responsible="Bruno Denis")
+
     view.workflow.finish()
     wait()
     signing = dialog(FinishDialog)
@@ -244,12 +251,13 @@ def test_a_past_meeting_without_any_record_shows_no_step_as_done(club: MainWindo
 
 def test_three_letters_and_enter_tick_the_only_match(club: MainWindow) -> None:
     attendance = create_past_assembly(club).attendance
-    for typed, left in (("vid", "vid"), ("bru vid", "")):
+    for typed, remaining_text in (("vid", "vid"), ("bru vid", "")):
         attendance.search.setText(typed)
         QTest.keyClick(attendance.search, Qt.Key.Key_Return)
         settle(club)
-        assert attendance.search.text() == left
+        assert attendance.search.text() == remaining_text
     assert [line.row.name for line in attendance.model.rows if line.row.presence] == ["Bruno Vidal"]
+
     attendance.search.setText("vid")
     app = club.context.opened
     other_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(20)))
@@ -272,11 +280,14 @@ def test_without_an_agenda_facts_are_added_under_the_typed_headings(club: MainWi
     meeting = page.view.detail
     assert meeting is not None
     tick_attendance(page, wait)
+
     for item in meeting.agenda:
         app.minutes.remove_topic(item.id)
     wait()
+
     view.text.go_to_fact("attendance", to_write=True)
     view.text.insertPlainText("Les postes.\nLes statuts.\nLe verre.")
+
     add_below("Les statuts.", "Vote")
     submit_fact_dialog(wait, title="Adoption", is_unanimous=True)
     add_below("Les postes.", "Élection")
@@ -297,24 +308,27 @@ def test_a_void_proxy_is_flagged_and_an_adjournment_offers_the_second_convocatio
     view = create_past_assembly(club).attendance
     ids = {line.row.name: line.id for line in view.model.rows}
     view.holder.setText("Anne Vid")
+
     for name, presence in (("Anne Allain", AttendanceStatus.PRESENT), ("Anne Barbier", AttendanceStatus.REPRESENTED)):
         view.table.select_id(ids[name])
         view.mark_selected(presence)
         settle(club)
     assert view.proxy_strip.isVisible()
+
     view.next_button.click()
     settle(club)
     view.proxy_strip.overrule_button.click()
     settle(club)
     assert "2 sur 37" in view.quorum_label.text()
     assert view.second_button.isVisible()
+
     view.second_button.click()
     settle(club)
     (second,) = club.findChildren(SecondMeetingDialog)
     second.reject()
 
 
-def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow) -> None:
+def test_resolution_texts_follow_their_titles_and_a_new_head_office_is_to_be_declared(club: MainWindow) -> None:
     def wait() -> None:
         settle(club)
 
@@ -322,6 +336,7 @@ def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow
     page = create_past_assembly(club)
     meeting = page.view.detail
     assert meeting is not None
+
     page.go_to_step("minutes")
     choose_names(club)
     assert page.attendance.isVisible()
@@ -332,14 +347,17 @@ def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow
     view = page.minutes
     assert "Questions diverses" not in editor_text(view)
     name_officers(view, wait, "Anne Allain", "")
+
     report, *others = meeting.agenda
     assert "rapport moral et d’activité" in report.details
     for item in others:
         app.minutes.remove_topic(item.id)
     wait()
+
     view.text.go_to_fact(f"item {report.id}")
     view.actions_.correct_current_fact()
     submit_fact_dialog(wait, title="Rapport moral")
+
     for title, details in (("Quitus", ""), ("Changement de l'adresse du siège social", "Le siège passe à Lyon.")):
         app.minutes.write_topic(SaveAgendaItem(meeting_id=meeting.id, title=title, details=details, ballot=Ballot.OPEN))
     wait()
@@ -347,6 +365,7 @@ def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow
         view.missing.item_selected.emit([check.is_required for check in view.guide.missing].index(True))
         submit_fact_dialog(wait, is_unanimous=True)
     assert re.search("entendu le rapport moral, .*donne quitus", editor_text(view))
+
     view.workflow.finish()
     wait()
     dialog(FinishDialog).submit_button.click()
@@ -361,9 +380,11 @@ def test_a_vote_by_college_opens_although_nobody_is_on_the_roll(window: MainWind
     set_rule(app, "votes_by_college", True, MeetingKind.ORDINARY)
     app.close_without_backup()
     open_on_blank_page(window, str(file))
+
     page = create_past_assembly(window)
     page.attendance.next_button.click()
     settle(window)
+
     item = next(item for item in page.view.detail.agenda if item.ballot != "none")
     click_fact(page.minutes, item.title, "Pour")
     settle(window)
@@ -391,13 +412,14 @@ def test_enter_then_the_button_records_a_single_proxy(club: MainWindow) -> None:
     assert view.holder.text() == ""
 
 
-def test_an_uncounted_proxy_is_a_point_to_check_that_leads_to_its_giver(club: MainWindow) -> None:
+def test_uncounted_proxy_is_listed_as_a_check_that_leads_to_its_giver(club: MainWindow) -> None:
     page = create_past_assembly(club)
     page.attendance.table.selectRow(0)
     page.attendance.mark_selected(AttendanceStatus.PRESENT)
     for giver in ("Anne Caron", "Anne Faure", "Anne Gay"):
         give_proxy(club, page, giver, "Anne Vid")
     page.attendance.search.setText("Gay")
+
     page.attendance.next_button.click()
     settle(club)
     guide = page.minutes.guide
@@ -414,14 +436,17 @@ def test_going_to_the_next_vote_includes_the_election(club: MainWindow) -> None:
     settle(club)
     page.attendance.next_button.click()
     settle(club)
+
     club.context.opened.minutes.write_topic(SaveAgendaItem(meeting_id=meeting.id, title="Quitus", ballot=Ballot.OPEN))
     settle(club)
+
     click_fact(page.minutes, next(item.title for item in meeting.agenda if item.subject == "dues"), "Pour")
     settle(club)
     vote = dialog(FactDialog)
     set_control_value(vote.form.fields["is_unanimous"].control, True)
     vote.follow_up_button.click()
     settle(club)
+
     election = dialog(FactDialog)
     election.form.fields["person_0"].control.setText("Anne Allain")
     election.follow_up_button.click()
