@@ -34,11 +34,12 @@ def test_an_unknown_name_is_a_usage_error() -> None:
     assert stopped.value.code == 2
 
 
-def test_a_crashed_row_fails_the_run_and_later_rows_still_run(
+def test_crashed_benchmark_fails_the_run_and_later_benchmarks_still_run(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setitem(ROWS, "cards", lambda runner: runner.run_module("missing_baseline"))
     monkeypatch.setitem(ROWS, "closing", lambda _runner: [Figure([(1, 1)], target=1)])
+
     assert main(["cards", "closing"]) == 1
     output = capsys.readouterr()
     assert "No module named missing_baseline" in output.err
@@ -50,6 +51,7 @@ def test_a_missed_target_is_marked_and_does_not_fail_the_run(
 ) -> None:
     figures = [Figure([(1, 2)], target=0.5), Figure([(1.01, 2)], target=0.5)]
     monkeypatch.setitem(ROWS, "cards", lambda _runner: figures)
+
     assert main(["cards"]) == 0
     at_target, above_target = capsys.readouterr().out.splitlines()
     assert "kept" in at_target
@@ -62,6 +64,7 @@ def test_a_figure_is_the_median_of_five_paired_ratios_with_their_spread(
     # Ours and the baseline alternate. Dividing the two medians would give 3.
     next_time = iter([2, 1, 3, 2, 6, 3, 8, 2, 9, 5]).__next__
     monkeypatch.setitem(ROWS, "cards", lambda runner: [Figure(runner.compare(next_time, next_time), target=None)])
+
     assert main(["cards"]) == 0
     line = " ".join(capsys.readouterr().out.split())
     assert line == "cards 2.00 (1.50 to 4.00) no target 6000.00 ms against 2000.00 ms"
@@ -75,11 +78,12 @@ def test_a_run_compiles_an_edited_catalogue(monkeypatch: pytest.MonkeyPatch, tmp
     (locale / compiled_name("fr", b"before the edit")).touch()
     monkeypatch.setattr("benchmarks.__main__.ROOT", tmp_path)
     monkeypatch.setitem(ROWS, "cards", lambda _runner: [])
+
     assert main(["cards"]) == 0
     assert (locale / compiled_name("fr", source)).exists()
 
 
-def test_the_documentation_lists_exactly_the_rows_that_run() -> None:
+def test_documentation_lists_exactly_the_benchmarks_that_run() -> None:
     page = (ROOT / "docs" / "performance.md").read_text(encoding="utf-8")
     assert set(re.findall(r"^\| `(\w+)`", page, re.MULTILINE)) == set(ROWS)
 
@@ -88,6 +92,7 @@ def test_generated_identifiers_are_valid_for_the_program_and_the_baseline(tmp_pa
     file = make_members_csv(Runner(tmp_path, is_short=True), 120)
     with file.open(encoding="utf-8-sig", newline="") as stream:
         rows = list(csv.DictReader(stream, delimiter=";"))
+
     assert len(rows) == 120
     for row in rows:
         assert check_siret(row["SIRET"]) == row["SIRET"] == siret.validate(row["SIRET"])

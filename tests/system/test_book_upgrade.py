@@ -1,4 +1,4 @@
-"""A file from before the one book keeps its payments, slips and debts, and the totals of its locked periods.
+"""Test that the upgrade to a single ledger keeps payments, slips, debts and the totals of locked periods.
 
 Each file of ``books_0032`` holds the rows that the program wrote at that revision during a generated year of bounces,
 refunds, slips, invoices and bank lines, and the figures that it then gave.
@@ -28,7 +28,7 @@ from tests.helpers.revisions import create_at_revision
 
 pytestmark = pytest.mark.gate
 
-_NUMBERS = {
+_LEDGER_NUMBERS = {
     PostingTarget(TargetKind.RECEIVABLE): "411000",
     PostingTarget(TargetKind.CREDIT): "419100",
     PostingTarget(TargetKind.VAT): "445710",
@@ -51,6 +51,7 @@ def upgraded(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest
         target = server.format(name="oldbook")
         with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE oldbook TEMPLATE template0")
+
     with monkeypatch.context() as patch:
         create_at_revision("0032", target, tmp_path, patch)
         store = Store.open(target)
@@ -58,6 +59,7 @@ def upgraded(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest
             for table, (columns, *rows) in old["tables"].items():
                 _insert(connection, table, columns, rows)
         store.close()
+
     clock = FixedClock(datetime.fromisoformat(f"{old['today']}T10:00+00:00"))
     app = Application(Store.open(target, clock=clock))
     yield app, old
@@ -84,7 +86,9 @@ def _sum_by_account_number(app: Application, last_on: date) -> dict[str, Decimal
     with app.store.read() as unit:
         for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on):
             for posting in entry.postings:
-                totals[numbers.get(posting.target) or _NUMBERS[PostingTarget(posting.target.kind)]] += posting.amount
+                totals[numbers.get(posting.target) or _LEDGER_NUMBERS[PostingTarget(posting.target.kind)]] += (
+                    posting.amount
+                )
     return {number: Decimal(total) for number, total in totals.items() if total}
 
 
@@ -98,17 +102,21 @@ def test_upgrade_keeps_payments_slips_debts_and_locked_totals(upgraded: Upgraded
         ]
         for row in app.dues.payments()
     ]
+
     assert old["slips"] == [
         [row.number, str(row.deposited_on), str(row.total), row.cheque_count, str(row.cancelled_on), row.is_matched]
         for row in app.dues.deposit_slips()
     ]
+
     for day, debts in old["debts"].items():
         assert [
             [row.reference, str(row.called), str(row.paid)] for row in app.dues.debts(date.fromisoformat(day))
         ] == debts
+
     for day, totals in old["totals"].items():
         expected = {number: Decimal(total) for number, total in totals.items()}
         assert _sum_by_account_number(app, date.fromisoformat(day)) == expected
+
     assert any("verrouillée" in note for note in app.ledger.conversion_notes()), "lines were left unexplained"
 
     bank = app.ledger.accounts()[0]

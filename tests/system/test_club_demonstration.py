@@ -23,21 +23,26 @@ def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: 
     app = Application(Store.create(tmp_path / "club.secretariat", clock=FixedClock(now)))
     try:
         build_demo(app, profile="club")
+
         assert len(app.members.active_ids()) == 60
         assert 0 < len(app.dues.debts()) < 15
+
         season = app.dues.season_list()
         assert sum(member.is_to_renew for member in season.rows) == 4
         assert sum(bool(member.activity_ids) for member in season.rows) == 18
         assert sorted(member.paid for member in season.rows if member.discount) == [22.5, 27.5]
         assert not season.totals.credit
         assert {account.name: account.balance for account in app.ledger.accounts()}["HelloAsso"] == 105
+
         with app.store.read() as unit:
             assert load_photos(unit.session, app.members.active_ids()).keys() == set(app.members.active_ids())
+
         assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
         assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
         assert app.dues.season_draft().period.starts_on > app.today
         coming = max(assemblies, key=lambda meeting: meeting.held_on)
         assert [election.title for election in app.voting.elections(coming.id)] == ["Élection des dirigeants"]
+
         # Without a screen, ``python run.py`` prints both.
         app.print_cards(tmp_path / "cartes.pdf")
         assert print_convocations(app, app.meetings.next_assembly_reference(), tmp_path / "convocations.pdf").count

@@ -1,4 +1,4 @@
-"""The code follows the style rules of CONTRIBUTING.md that Ruff cannot check."""
+"""Test that the code follows the style rules of CONTRIBUTING.md that Ruff cannot check."""
 
 from __future__ import annotations
 

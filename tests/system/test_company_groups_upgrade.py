@@ -33,12 +33,12 @@ def _fill(connection: sa.Connection) -> None:
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
+def upgraded_app(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
     yield from open_upgraded("0059", _fill, tmp_path, request)
 
 
-def test_groups_kept_as_text_are_linked_and_other_texts_stay(upgraded: Application) -> None:
-    with upgraded.store.read() as unit:
+def test_groups_kept_as_text_are_linked_and_other_texts_stay(upgraded_app: Application) -> None:
+    with upgraded_app.store.read() as unit:
         parties = unit.session.scalars(sa.select(Party).order_by(Party.id))
         assert [(party.name, party.parent_id, party.extra) for party in parties] == [
             ("Cagou", 6, {}),

@@ -1,4 +1,4 @@
-"""Promises about the source itself."""
+"""Test rules that apply to the source code itself."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ ROOT = Path(__file__).resolve().parents[2]
 SOURCES = sorted(Path(secretariat.__path__[0]).rglob("*.py"))
 
 
-def _text(path: Path) -> str:
+def _read_source(path: Path) -> str:
     return path.read_text(encoding="utf-8")
 
 
 def test_public_class_names_are_unique() -> None:
-    names = Counter(name for path in SOURCES for name in re.findall(r"(?m)^class ([A-Z]\w*)", _text(path)))
+    names = Counter(name for path in SOURCES for name in re.findall(r"(?m)^class ([A-Z]\w*)", _read_source(path)))
     assert names
     assert [name for name, count in names.items() if count > 1] == []
 
@@ -48,55 +48,55 @@ def test_tests_share_code_only_through_helpers() -> None:
     assert [name for name in imported if not name.startswith("tests.helpers")] == []
 
 
-def test_colours_stand_in_the_tokens_only() -> None:
-    wrong = [
+def test_screens_hold_no_literal_colour_other_than_black() -> None:
+    violations = [
         f"{module}:{number}"
         for module, source in read_sources(UI).items()
         for number, text in enumerate(source.splitlines(), 1)
         if re.search(r"[\"']#[0-9A-Fa-f]{6}\b", text) and "#000000" not in text
     ]
-    assert not wrong, wrong
+    assert not violations, violations
 
 
 def test_money_and_tables_use_our_own_widgets() -> None:
     forbidden = re.compile(r"\b(QDoubleSpinBox|QSortFilterProxyModel|setIndexWidget|resizeColumnsToContents)\b")
-    wrong = [
+    violations = [
         f"{path.relative_to(ROOT)}: {match.group()}"
         for path in SOURCES
-        if (match := forbidden.search(re.sub(r'"""[\s\S]*?"""|#.*', "", _text(path))))
+        if (match := forbidden.search(re.sub(r'"""[\s\S]*?"""|#.*', "", _read_source(path))))
     ]
-    assert not wrong, wrong
+    assert not violations, violations
 
 
-def test_translations_are_looked_up_when_shown() -> None:
-    wrong = [
+def test_no_module_constant_is_translated_at_import() -> None:
+    violations = [
         f"{path.relative_to(ROOT)}:{number}"
         for path in SOURCES
-        for number, text in enumerate(_text(path).splitlines(), 1)
+        for number, text in enumerate(_read_source(path).splitlines(), 1)
         if re.match(r"[A-Z_]+\s*(:[^=]+)?=\s*(_|ngettext|pgettext)\(", text)
     ]
-    assert not wrong, wrong
+    assert not violations, violations
 
 
-def test_every_module_says_what_it_is_for() -> None:
-    assert not [str(path.relative_to(ROOT)) for path in SOURCES if not _text(path).lstrip().startswith('"""')]
+def test_every_module_has_a_docstring() -> None:
+    assert not [str(path.relative_to(ROOT)) for path in SOURCES if not _read_source(path).lstrip().startswith('"""')]
 
 
-def test_nothing_of_one_computer_is_written_down() -> None:
+def test_sources_and_documents_hold_no_path_or_address_of_a_particular_computer() -> None:
     marks = re.compile(r"/(home|root|work)/\w+|localhost:\d{4}|pypi-")
     files = [*SOURCES, ROOT / "constraints.txt", ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]
-    assert not [str(path.relative_to(ROOT)) for path in files if path.exists() and marks.search(_text(path))]
+    assert not [str(path.relative_to(ROOT)) for path in files if path.exists() and marks.search(_read_source(path))]
 
 
 @pytest.mark.parametrize(
     "name", [secretariat.__main__.__name__, secretariat.application.__name__, secretariat.pdf.__name__]
 )
-def test_the_wall_under_qt_holds_when_imported(name: str) -> None:
+def test_importing_a_module_without_screens_does_not_import_qt(name: str) -> None:
     code = f"import sys, {name}; sys.exit('PySide6' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=False).returncode == 0
 
 
-def test_what_outlives_a_screen_calls_it_by_a_method_that_goes_with_it() -> None:
+def test_change_feed_and_theme_signals_are_never_connected_to_a_lambda() -> None:
     # A lambda stays connected after its widget was deleted; a method of a QObject does not.
     feed = attribute_name(lambda: UiContext.feed)
     theme = attribute_name(lambda: UiContext.theme)
@@ -121,10 +121,11 @@ def _find_service_features() -> dict[str, str]:
 def test_features_use_only_the_services_of_features_that_they_declare() -> None:
     owners = _find_service_features()
     assert owners["overview"] == "members_tab"
-    wrong = []
+
+    violations = []
     for name, feature in get_features().items():
         forbidden = {service for service, owner in owners.items() if owner not in (name, *feature.depends_on)}
         for path in (ROOT / "secretariat" / "features" / name).rglob("*.py"):
-            used = re.findall(r"(?:\b|_)(?:app|application|opened|services)\.(\w+)", _text(path))
-            wrong += [f"{path.relative_to(ROOT)}: app.{service}" for service in forbidden.intersection(used)]
-    assert not wrong, "\n".join(sorted(wrong))
+            used = re.findall(r"(?:\b|_)(?:app|application|opened|services)\.(\w+)", _read_source(path))
+            violations += [f"{path.relative_to(ROOT)}: app.{service}" for service in forbidden.intersection(used)]
+    assert not violations, "\n".join(sorted(violations))

@@ -1,4 +1,4 @@
-"""The assembly of the demonstration is convened: real e-mails, letters in their order, and the meeting knows when."""
+"""Test convening the demonstration's assembly by e-mail, through a real server, and by post."""
 
 from __future__ import annotations
 
@@ -42,12 +42,14 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
     monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
+
     clock = FixedClock(SystemClock().now())
     app = open_association(shutil.copy(demonstration, tmp_path / "demo.secretariat"), Settings(), clock=clock)
     meeting = app.meetings.find(app.meetings.next_assembly_reference())
-    text = app.meetings.convocation_letters(meeting)
-    readers = [recipient for recipient in text.addressees if recipient.exclusion_reason is None]
-    keys = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]
+    correspondence = app.meetings.convocation_letters(meeting)
+    readers = [recipient for recipient in correspondence.addressees if recipient.exclusion_reason is None]
+    enclosure_keys = [enclosure.key for enclosure in correspondence.enclosures if enclosure.is_selected]
+
     with mail_server() as server:
         mail_account = account(server)
         credentials.save_password(mail_account.keyring_key, PASSWORD)
@@ -55,60 +57,74 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
         letters = tmp_path / "lettres.pdf"
         mailing = queue_mailing(
             app,
-            text,
+            correspondence,
             {recipient.party_id: (recipient.channel,) for recipient in readers},
-            enclosures=keys,
+            enclosures=enclosure_keys,
             sender=mail_account.address,
             letters_to=letters,
         )
+
+        # The messages are held for a moment before they leave.
         assert app.deliver().sent == 0
         clock.instant += timedelta(seconds=21)
         assert app.deliver().sent == len(server.accepted)
         assert not server.behaviour.rcpt_replies
+
     by_mail = [recipient for recipient in readers if recipient.channel is Channel.EMAIL]
     by_post = [recipient for recipient in readers if recipient.channel is not Channel.EMAIL]
     assert (len(by_mail), len(server.accepted), len(by_post)) == (153, 153, 31)
-    _check_messages(text, by_mail, server)
+    _check_messages(correspondence, by_mail, server)
+
     pages = _pdf_text(letters.read_bytes())
     positions = [pages.index(" ".join(recipient.name.split())) for recipient in by_post]
     assert positions == sorted(positions)
+
     detail = app.meetings.detail(meeting)
     assert detail.state is MeetingState.DRAFT
     assert detail.sending_progress == ConvocationProgress(
         emails=len(by_mail), emails_sent=len(by_mail), letters_unsent=len(by_post), to_note=len(by_post)
     )
-    assert app.meetings.recipient_count(detail.id) == 31, "the first page counts who has not got it yet"
+    assert app.meetings.recipient_count(detail.id) == 31, "the members who have not been convened yet"
+
     app.outbox.mark_sent(mailing)
     detail = app.meetings.detail(meeting)
     assert (detail.state, detail.convened_on, detail.sending_progress) == (MeetingState.CONVENED, detail.today, None)
     app.close()
 
 
-def test_convocations_leave_once_through_microsoft_despite_an_expired_token_a_limit_and_a_cut(
+def test_convocations_are_sent_once_through_microsoft_despite_an_expired_token_a_rate_limit_and_a_lost_connection(
     demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clock = FixedClock(SystemClock().now())
     app = open_association(shutil.copy(demonstration, tmp_path / "demo.secretariat"), Settings(), clock=clock)
     app.accounts = lambda: (WORK_ACCOUNT,)
-    text = app.meetings.convocation_letters(app.meetings.find(app.meetings.next_assembly_reference()))
-    readers = [reader for reader in text.addressees if not reader.exclusion_reason and reader.channel is Channel.EMAIL]
+
+    correspondence = app.meetings.convocation_letters(app.meetings.find(app.meetings.next_assembly_reference()))
+    readers = [
+        reader
+        for reader in correspondence.addressees
+        if not reader.exclusion_reason and reader.channel is Channel.EMAIL
+    ]
     channels = {reader.party_id: (Channel.EMAIL,) for reader in readers}
-    keys = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]
+    enclosure_keys = [enclosure.key for enclosure in correspondence.enclosures if enclosure.is_selected]
     mailing = queue_mailing(
-        app, text, channels, enclosures=keys, sender=WORK_ACCOUNT.address, letters_to=None, held_s=0
+        app, correspondence, channels, enclosures=enclosure_keys, sender=WORK_ACCOUNT.address, letters_to=None, held_s=0
     )
+
     with microsoft_servers(monkeypatch) as microsoft:
         microsoft.sign_in()
         microsoft.replies = {20: EXPIRE_TOKEN, 60: GraphReply(429, headers={"Retry-After": "45"}), 100: CUT}
         result = app.deliver(microsoft.time)
         clock.instant += timedelta(days=1)
         assert app.deliver(microsoft.time).sent == 0
+
     assert (result.sent, result.halt) == (len(readers) - 1, None)
     assert sorted(microsoft.readers) == sorted(to_ascii_address(reader.email) for reader in readers)
     assert len(set(microsoft.readers)) == 153
     assert all(any(map(_is_pdf, message.iter_attachments())) for message in microsoft.messages)
     assert app.outbox.mailing(mailing).emails == {MessageState.ACCEPTED: 152, MessageState.UNCERTAIN: 1}
     assert len(set(microsoft.tokens)) == 2
+
     gaps = [later - earlier for earlier, later in pairwise(microsoft.request_times)]
     assert gaps[59] >= 45
     del gaps[19]  # the request with the expired token sent nothing
@@ -116,8 +132,8 @@ def test_convocations_leave_once_through_microsoft_despite_an_expired_token_a_li
     app.close()
 
 
-def _check_messages(text: Correspondence, readers: list[Addressee], server: MailServer) -> None:
-    """Each has one message, and with it the convocation and the proxy form made in his name; nobody has another's."""
+def _check_messages(correspondence: Correspondence, readers: list[Addressee], server: MailServer) -> None:
+    """Check that each address got one message, with its own convocation and proxy form and nobody else's."""
     assert len(server.readers) == len(set(server.readers))
     documents = {
         reader: {
@@ -127,14 +143,16 @@ def _check_messages(text: Correspondence, readers: list[Addressee], server: Mail
         }
         for reader in server.readers
     }
+
     expected: defaultdict[str, set[str]] = defaultdict(set)
-    text.prerender_attachments(readers, ["convocation"])
+    correspondence.prerender_attachments(readers, ["convocation"])
     for recipient in readers:
-        (own,) = text.build_enclosures(recipient, ["convocation"])
-        pdf_text = _pdf_text(own.content)
+        (enclosure,) = correspondence.build_enclosures(recipient, ["convocation"])
+        pdf_text = _pdf_text(enclosure.content)
         assert " ".join(recipient.name.split()) in pdf_text
         assert f"N° {recipient.number}" in pdf_text  # on the proxy form
         expected[to_ascii_address(recipient.email)].add(pdf_text)
+
     assert documents == expected
 
 

@@ -1,4 +1,4 @@
-"""The decisions that were followed up become tasks, and keep what their minutes print."""
+"""Test that the upgrade turns followed-up decisions into tasks, and keeps what their minutes print."""
 
 from __future__ import annotations
 
@@ -28,12 +28,14 @@ def _fill(connection: sa.Connection) -> None:
         departements="[]",
         enabled_features="[]",
     )
+
     insert_row(connection, "body", kind="board")
     insert_row(connection, "meeting", kind="board", state="closed")
     insert_row(connection, "party", kind="person", name="Léa Guérin")
     insert_row(connection, "task", text="Salle")
     insert_row(connection, "minutes")
     connection.execute(sa.text("""UPDATE minutes SET links = '{"tasks": [1]}'"""))
+
     decisions: dict[str, dict[str, Any]] = {
         "Bilan validé": {},
         "Charte": {"person_id": 1, "due_on": date(2025, 3, 1), "state": "in_progress", "horizon": "long"},
@@ -45,12 +47,12 @@ def _fill(connection: sa.Connection) -> None:
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
+def upgraded_app(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
     yield from open_upgraded("0043", _fill, tmp_path, request)
 
 
-def test_followed_decisions_become_tasks_of_their_meeting(upgraded: Application) -> None:
-    tasks = (*upgraded.notes.tasks(), *upgraded.notes.tasks(done=True))
+def test_followed_decisions_become_tasks_of_their_meeting(upgraded_app: Application) -> None:
+    tasks = (*upgraded_app.notes.tasks(), *upgraded_app.notes.tasks(done=True))
     assert [(task.text, task.assignee, task.state.value, task.progress, task.meeting_id) for task in tasks] == [
         ("Charte", "Léa Guérin", "in_progress", "", 1),
         ("Salle", "", "to_do", "", 1),
@@ -59,4 +61,4 @@ def test_followed_decisions_become_tasks_of_their_meeting(upgraded: Application)
     ]
     assert (tasks[0].due_on, str(tasks[0].term)) == (date(2025, 3, 1), "long")
     assert [task.done_at.date() for task in tasks if task.done_at] == [date(2025, 2, 1), date(2025, 2, 2)]
-    assert [row.responsible for row in upgraded.decisions.decisions()] == ["", "Léa Guérin", "", "Paul"]
+    assert [row.responsible for row in upgraded_app.decisions.decisions()] == ["", "Léa Guérin", "", "Paul"]

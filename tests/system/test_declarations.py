@@ -1,4 +1,4 @@
-"""Tables, fields and actions are named where they are declared: no source lists their names once more."""
+"""Test that no source file repeats a list of the tables, fields or menu actions declared elsewhere."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from tests.helpers.discovery import (
 
 COLUMNS = {column.name for table in Base.metadata.tables.values() for column in table.columns}
 MENU_ACTIONS = re.findall(r'(?:MenuAction|anytime)\(\s*"(\w+)"', inspect.getsource(main_window))
-# From how many names on they are a list: two fields are a pair (« phone or mobile »).
+# Each kind of name, with the number from which a collection counts as a list. Two fields are only a pair.
 DECLARED = (
     (2, {*Base.metadata.tables}),
     (2, {*MENU_ACTIONS, *(entry.name for entry in MENU_ENTRIES.all())}),
@@ -35,7 +35,7 @@ DECLARED = (
 )
 
 
-def _side_by_side(node: ast.AST) -> list[ast.expr | None]:
+def _get_elements(node: ast.AST) -> list[ast.expr | None]:
     if isinstance(node, (ast.Tuple, ast.List, ast.Set)):
         return [*node.elts]
     if isinstance(node, ast.Dict):
@@ -45,7 +45,7 @@ def _side_by_side(node: ast.AST) -> list[ast.expr | None]:
     return []
 
 
-def _lists(source: str) -> Iterator[int]:
+def _find_name_lists(source: str) -> Iterator[int]:
     """Yield the line numbers of collections that consist mostly of declared names.
 
     Dicts inside functions count as data rows and are skipped, unless they are used directly for a lookup.
@@ -54,26 +54,27 @@ def _lists(source: str) -> Iterator[int]:
     functions = [node for node in nodes if isinstance(node, (ast.FunctionDef, ast.Lambda))]
     rows = {child for function in functions for child in ast.walk(function) if isinstance(child, ast.Dict)}
     rows -= {node.value for node in nodes if isinstance(node, (ast.Subscript, ast.Attribute))}
+
     for node in nodes:
-        elements = [] if node in rows else _side_by_side(node)
+        elements = [] if node in rows else _get_elements(node)
         if not elements:
             continue
         texts = {child.value for child in elements if isinstance(child, ast.Constant) and isinstance(child.value, str)}
-        if any(len(texts & names) >= max(least, len(texts) / 2) for least, names in DECLARED):
+        if any(len(texts & names) >= max(minimum, len(texts) / 2) for minimum, names in DECLARED):
             yield getattr(node, "lineno", 0)
 
 
 def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() -> None:
     """A new one is then added in one place: take the others from ``columns``, ``fields()`` or a mark beside them."""
-    assert all(names for _least, names in DECLARED)
-    wrong = [
+    assert all(names for _minimum, names in DECLARED)
+    violations = [
         f"{module}:{line}"
         for module, source in read_sources().items()
         if get_migrations_folder().name not in module.split(".")  # a schema written out
         and module != "secretariat.importing.member_lists"  # rules about some fields, which a library cannot import
-        for line in _lists(source)
+        for line in _find_name_lists(source)
     ]
-    assert not wrong, wrong
+    assert not violations, violations
 
 
 @pytest.mark.parametrize(
@@ -92,27 +93,29 @@ def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() 
         ("Index('ix_party', 'street', 'postcode', 'city')", False),
     ],
 )
-def test_what_a_list_of_declared_names_is(source: str, is_list: bool) -> None:
-    assert any(_lists(source)) == is_list
+def test_only_collections_of_declared_names_are_reported_as_lists(source: str, is_list: bool) -> None:
+    assert any(_find_name_lists(source)) == is_list
 
 
-def test_every_field_of_a_request_is_a_column_of_its_row_or_is_read_by_the_action() -> None:
-    """One that is called otherwise would be typed, accepted, and never written."""
+def test_every_field_of_a_saved_command_is_a_column_or_is_read_by_the_action() -> None:
+    """A field under any other name would be accepted and never saved."""
     used_names = defaultdict(set)
     for call in find_calls(WriteUnit.save):
         model = resolve(call.module, call.node.args[0]) if call.node.args else None
         if not hasattr(model, "__table__"):  # a method of the same name on another class
             continue
+
         parameter = ast.unparse(call.node.args[2])
         if parameter not in call.parameter_types:  # a command nested in the one that the action takes
             parameter = next(name for name, annotation in call.parameter_types.items() if is_dataclass(annotation))
-        used_names[call.caller, call.parameter_types[parameter]] |= {
-            column.name for column in model.__table__.columns
-        } | {
+        columns = {column.name for column in model.__table__.columns}
+        read_attributes = {
             node.attr
             for node in ast.walk(parse_module(call.module))
             if isinstance(node, ast.Attribute) and getattr(node.value, "id", None) == parameter
         }
+        used_names[call.caller, call.parameter_types[parameter]] |= columns | read_attributes
+
     assert len(used_names) > 15
     for (action, command), names in used_names.items():
         assert {field.name for field in fields(command)} <= names, action

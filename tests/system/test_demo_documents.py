@@ -1,4 +1,4 @@
-"""The demonstration's cards and convocations, looked at as those who receive them would."""
+"""Test the printed cards and convocations of the demonstration."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from secretariat.features.meetings.convocation_printing import print_convocation
 from secretariat.features.meetings.rows import ConvocationDraft
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, fonts, render_grey_page, texts
 
-STANDARD = ("Helvetica", "Times", "Courier", "Symbol", "ZapfDingbats")
+STANDARD_FONTS = ("Helvetica", "Times", "Courier", "Symbol", "ZapfDingbats")
 
 
-def _squeezed(text: str) -> str:
+def _normalise(text: str) -> str:
     return "".join(text.split()).casefold()
 
 
@@ -58,21 +58,22 @@ def test_fonts_are_embedded_and_none_is_a_standard_one(cards: bytes, letters: by
         used_fonts = list(fonts(document))
         assert used_fonts
         assert all(is_embedded for _name, is_embedded in used_fonts)
-        assert not any(standard in name for name, _embedded in used_fonts for standard in STANDARD)
+        assert not any(standard in name for name, _embedded in used_fonts for standard in STANDARD_FONTS)
 
 
 def test_every_member_is_on_a_card_and_in_a_letter(app: Application, cards: bytes, letters: bytes) -> None:
-    on_cards = _squeezed("".join(texts(cards)))
-    in_letters = _squeezed("".join(texts(letters)))
+    on_cards = _normalise("".join(texts(cards)))
+    in_letters = _normalise("".join(texts(letters)))
     names = [row.name for row in app.overview.rows() if row.state == "active"]
     assert len(names) == 184
-    assert [name for name in names if _squeezed(name) not in on_cards] == []
-    assert [name for name in names if _squeezed(name) not in in_letters] == []
+    assert [name for name in names if _normalise(name) not in on_cards] == []
+    assert [name for name in names if _normalise(name) not in in_letters] == []
 
 
 def test_a_letter_is_two_pages_and_carries_what_a_convocation_must_say(draft: ConvocationDraft, letters: bytes) -> None:
     pages = texts(letters)
     assert len(pages) == 2 * len(draft.recipients)
+
     meeting = draft.meeting
     for wanted in (
         draft.association.name,
@@ -87,9 +88,10 @@ def test_a_letter_is_two_pages_and_carries_what_a_convocation_must_say(draft: Co
         "pouvoir",
         *(item.title for item in meeting.agenda),
     ):
-        assert _squeezed(wanted) in _squeezed(pages[0] + pages[1]), wanted
-    voter = next(index for index, row in enumerate(draft.recipients) if row.may_vote)
-    assert "1 voix" in pages[2 * voter].replace("\xa0", " ").replace("\u202f", " ")
+        assert _normalise(wanted) in _normalise(pages[0] + pages[1]), wanted
+
+    voter_index = next(index for index, row in enumerate(draft.recipients) if row.may_vote)
+    assert "1 voix" in pages[2 * voter_index].replace("\xa0", " ").replace("\u202f", " ")
 
 
 def test_the_code_of_a_card_decodes_and_verifies(app: Application, cards: bytes) -> None:
@@ -97,24 +99,31 @@ def test_the_code_of_a_card_decodes_and_verifies(app: Application, cards: bytes)
     barcodes = zxingcpp.read_barcodes(render_grey_page(cards))
     tokens = sorted(code.text for code in barcodes)
     assert len(tokens) == 10
+
     for token in tokens:
         assert token.startswith("ASSO1|M")
         assert has_valid_signature(key, token)
         assert not has_valid_signature(key, token.replace("ASSO1|M", "ASSO1|N"))
-    x = [code.position for code in barcodes]
-    widths = [(position.top_right.x - position.top_left.x) / (render_grey_page(cards).width / 210) for position in x]
+
+    positions = [code.position for code in barcodes]
+    widths = [
+        (position.top_right.x - position.top_left.x) / (render_grey_page(cards).width / 210)
+        for position in positions
+    ]
     assert min(widths) >= 15
 
 
-def test_the_pouvoir_of_a_voter_can_be_scanned(app: Application, draft: ConvocationDraft, letters: bytes) -> None:
-    voter = next(index for index, row in enumerate(draft.recipients) if row.may_vote)
-    (code,) = zxingcpp.read_barcodes(render_grey_page(letters, 2 * voter + 1))
-    assert code.text.startswith(f"POUV1|{draft.meeting.reference}|{draft.recipients[voter].number}|")
+def test_code_on_the_proxy_form_of_a_voter_decodes_and_verifies(
+    app: Application, draft: ConvocationDraft, letters: bytes
+) -> None:
+    voter_index = next(index for index, row in enumerate(draft.recipients) if row.may_vote)
+    (code,) = zxingcpp.read_barcodes(render_grey_page(letters, 2 * voter_index + 1))
+    assert code.text.startswith(f"POUV1|{draft.meeting.reference}|{draft.recipients[voter_index].number}|")
     assert has_valid_signature(draft.association.card_key, code.text)
 
 
 @pytest.mark.parametrize("letter", [0, 3, 50, 100, 183])
-def test_the_address_shows_through_the_window(letters: bytes, letter: int) -> None:
+def test_address_lies_within_the_envelope_window(letters: bytes, letter: int) -> None:
     box = find_printed_bounds(render_grey_page(letters, 2 * letter), 90, 35, 205, 95)
     assert box is not None
     left, top, right, bottom = box

@@ -47,30 +47,33 @@ FIRST_DAY = date(YEAR, 1, 1)
 LAST_DAY = date(YEAR, 12, 31)
 
 
-def find(app: Application, query: str) -> Any:
+def select_highest(app: Application, query: str) -> Any:
     with app.store.read() as unit:
         return unit.session.execute(text(f"SELECT {query} ORDER BY 1 DESC LIMIT 1")).scalar_one()
 
 
 def find_next_assembly(app: Application, column: str = "id") -> Any:
-    return find(app, f"{column} FROM meeting WHERE kind = 'ordinary' AND held_on > '{LAST_DAY}'")
+    return select_highest(app, f"{column} FROM meeting WHERE kind = 'ordinary' AND held_on > '{LAST_DAY}'")
 
 
 def find_past_meeting(app: Application, kind: str = "ordinary") -> int:
-    return find(app, f"id FROM meeting WHERE kind = '{kind}' AND id IN (SELECT meeting_id FROM minutes)")
+    return select_highest(app, f"id FROM meeting WHERE kind = '{kind}' AND id IN (SELECT meeting_id FROM minutes)")
 
 
 def find_event(app: Application) -> int:
-    return find(app, "event_id FROM registration")
+    return select_highest(app, "event_id FROM registration")
 
 
 def find_project(app: Application) -> int:
-    return find(app, "project_id FROM project_examination WHERE number <> ''")
+    return select_highest(app, "project_id FROM project_examination WHERE number <> ''")
 
 
 def write_deposit_slip(app: Application, file: Path) -> None:
     cheque = RecordPayment(
-        party_id=find(app, "party_id FROM enrolment"), paid_on=LAST_DAY, amount=Decimal(10), method=PaymentMethod.CHEQUE
+        party_id=select_highest(app, "party_id FROM enrolment"),
+        paid_on=LAST_DAY,
+        amount=Decimal(10),
+        method=PaymentMethod.CHEQUE,
     )
     app.dues.record_payment(cheque)
     slip = app.dues.create_deposit_slip(app.dues.undeposited_cheques(LAST_DAY).ids)
@@ -97,7 +100,7 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "meetings.ics": lambda app, file: app.planning.export_calendar(file),
     "convocations.pdf": lambda app, file: print_convocations(app, find_next_assembly(app, "reference"), file),
     "attendance.pdf": lambda app, file: app.minutes.print_attendance_sheet(find_next_assembly(app), file),
-    "ballots.pdf": lambda app, file: app.minutes.print_ballots(find(app, "id FROM election"), file),
+    "ballots.pdf": lambda app, file: app.minutes.print_ballots(select_highest(app, "id FROM election"), file),
     "voters.csv": lambda app, file: app.service(EvotingService).write_voters(
         find_next_assembly(app), next(iter(VotingTool)), file
     ),
@@ -186,7 +189,7 @@ def test_an_action_stores_french_and_reports_in_english(app: Application) -> Non
         unit.label("Valid until {date}", date=format_date(LAST_DAY))
         unit.notices.append(_("Members"))
 
-    assert find(app, "name FROM college") == "Adhérents"
+    assert select_highest(app, "name FROM college") == "Adhérents"
     assert app.history(limit=1)[0].label == f"Valid until 31 December {YEAR}"
     assert published[0].notices == ("Members",)
 

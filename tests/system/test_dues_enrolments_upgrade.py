@@ -1,4 +1,4 @@
-"""A club's file from before enrolments keeps its amounts, and its June cheques find their season."""
+"""Test that the upgrades to enrolments and due lines keep the amounts of a club's file."""
 
 import sqlite3
 from contextlib import closing
@@ -35,6 +35,7 @@ def test_upgrading_enrols_every_member_and_changes_no_due(
     app.dues.cancel_dues([CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade")])
     anne = add_person(app, "Anne Roy")
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(80), keep_credit=True))
+
     old_file = tmp_path / "old.secretariat"
     with monkeypatch.context() as patch:
         create_at_revision("0041", old_file, tmp_path, patch)
@@ -46,6 +47,7 @@ def test_upgrading_enrols_every_member_and_changes_no_due(
     upgraded = Application(Store.open(old_file, clock=clock))
     assert upgraded.dues.season_list().rows == app.dues.season_list().rows
     assert upgraded.dues.season_totals().expected.count == 0
+
     upgraded.dues.enrol([anne], 2027)
     assert [(due.year, due.paid) for due in upgraded.dues.member_dues(anne)] == [(2027, 40), (2026, 40)]
     upgraded.close_without_backup()
@@ -55,6 +57,7 @@ def test_upgrading_keeps_what_a_record_held_for_next_season(
     app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     club = DanceClub(app)
+
     old_file = tmp_path / "old.secretariat"
     with monkeypatch.context() as patch:
         create_at_revision("0048", old_file, tmp_path, patch)

@@ -1,4 +1,4 @@
-"""An election of officers made by version 1.0 becomes an election, and its seal still finds the former rows."""
+"""Test the upgrade of the elections of officers and of the limit on successive mandates."""
 
 from pathlib import Path
 
@@ -30,16 +30,18 @@ def test_the_sealed_rows_of_an_election_of_officers_survive(tmp_path: Path, monk
         for officer in OFFICERS:
             insert_raw_row(connection, "elected_officer", **officer)
         connection.commit()
+
     store = Store.open(file)
     with store.read() as unit:
         facts = build_meeting_snapshot(unit.session, unit.get(Meeting, 1))
     store.close()
+
     assert (facts["election"], facts["candidate"]) == ([], [])
     assert [{key: row[key] for key in ELECTION} for row in facts["office_election"]] == [ELECTION]
     assert [{key: row[key] for key in OFFICERS[0]} for row in facts["elected_officer"]] == OFFICERS
 
 
-def test_a_limit_of_terms_entered_for_the_assembly_becomes_the_only_one(
+def test_mandate_limit_entered_for_the_assembly_becomes_the_limit_of_the_board(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"

@@ -54,6 +54,7 @@ def test_every_write_action_is_allowed_or_refused_as_each_role_expects(tmp_path:
         errors="replace",
         check=False,
     )
+
     assert run.returncode == 0, run.stdout + run.stderr
     report = json.loads((tmp_path / "report.json").read_text(encoding="utf-8"))
     assert report["failures"] == []

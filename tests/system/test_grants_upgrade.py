@@ -1,4 +1,4 @@
-"""Grants show the same figures once their money is in the book, and nothing is counted twice."""
+"""Test that grants show the same figures once their money is in the ledger, and that nothing is counted twice."""
 
 from __future__ import annotations
 
@@ -35,6 +35,7 @@ def _fill(connection: sa.Connection) -> None:
     insert_row(connection, "books_lock", until=date(2025, 12, 31), last_line_id=9)
     insert_row(connection, "funder", name="Région", papers="{}")
     insert_row(connection, "task", text="Animation")
+
     insert_row(connection, "bank_account")
     insert_row(connection, "bank_statement")
     lines = (
@@ -45,6 +46,7 @@ def _fill(connection: sa.Connection) -> None:
     for line_id, (day, amount, heading) in enumerate(lines, 1):
         insert_row(connection, "bank_line", booked_on=day, amount=amount, fingerprint=str(line_id))
         insert_row(connection, "bank_match", line_id=line_id, kind="classed", amount=amount, heading=heading)
+
     insert_row(connection, "subsidy", **_GRANT, year_to=2025, granted=500_000, answers='{"gap:2": "Un poste"}')
     insert_row(connection, "subsidy", **_GRANT, year_to=2026, granted=200_001, answers="{}")
     for subsidy_id, kind, day, amount, line_id in (
@@ -59,22 +61,23 @@ def _fill(connection: sa.Connection) -> None:
         insert_row(
             connection, "subsidy_step", subsidy_id=subsidy_id, kind=kind, done_on=day, amount=amount, line_id=line_id
         )
+
     for expense_id, (nature, paid) in enumerate((("62", 42_000), ("64", 900_000), ("68", 0)), 1):
         insert_row(connection, "expense", label=nature, year=2025, nature=nature, paid=paid)
         insert_row(connection, "expense_share", expense_id=expense_id, percent=50, planned=10_000)
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
+def upgraded_app(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
     yield from open_upgraded("0032", _fill, tmp_path, request)
 
 
-def test_grants_keep_their_figures_and_the_book_gains_only_what_it_lacked(upgraded: Application) -> None:
-    first, second = (upgraded.service(GrantsService).detail(id_) for id_ in (1, 2))
+def test_grants_keep_their_figures_and_the_ledger_gains_only_missing_transactions(upgraded_app: Application) -> None:
+    first, second = (upgraded_app.service(GrantsService).detail(id_) for id_ in (1, 2))
     assert (first.row.granted, first.row.received, first.row.awaited) == (5000, 4500, 0)
     assert first.row.step(GrantStepKind.BALANCE).done_on == date(2025, 12, 20)
     assert (first.actual_cost, first.planned, first.answers[f"gap:{first.lines[0].id}"]) == (4710, 300, "Un poste")
     assert [step.done_on for step in second.row.advances] == [date(2026, 2, 3), date(2026, 9, 1), None]
-    assert [row.balance for row in upgraded.ledger.receivables(ReceivableFilter())] == [second.row.awaited]
-    assert [row.amount for row in upgraded.ledger.transactions(TransactionFilter())] == [600, 700, -420, 3000]
-    assert len(upgraded.ledger.conversion_notes()) == 6
+    assert [row.balance for row in upgraded_app.ledger.receivables(ReceivableFilter())] == [second.row.awaited]
+    assert [row.amount for row in upgraded_app.ledger.transactions(TransactionFilter())] == [600, 700, -420, 3000]
+    assert len(upgraded_app.ledger.conversion_notes()) == 6

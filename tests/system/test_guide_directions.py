@@ -1,4 +1,4 @@
-"""Check that the guide leads a newcomer to what she cannot see."""
+"""Test that the guide explains how to reach a hidden menu, and leads to the troubleshooting pages."""
 
 from __future__ import annotations
 

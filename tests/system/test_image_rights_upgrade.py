@@ -20,12 +20,12 @@ def _fill(connection):
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path, request):
+def upgraded_app(tmp_path, request):
     yield from open_upgraded("0060", _fill, tmp_path, request)
 
 
-def test_answers_become_consents_and_a_remark_goes_to_the_notes(upgraded):
-    with upgraded.store.read() as unit:
+def test_answers_become_consents_and_a_remark_goes_to_the_notes(upgraded_app):
+    with upgraded_app.store.read() as unit:
         session = unit.session
         consents = session.scalars(sa.select(Consent).order_by(Consent.party_id)).all()
         assert [(row.party_id, row.withdrawn_on is None) for row in consents] == [(1, True), (2, False), (3, True)]
@@ -36,8 +36,8 @@ def test_answers_become_consents_and_a_remark_goes_to_the_notes(upgraded):
         assert session.scalar(sa.select(SavedList.criteria)) == [["image_rights", "is", "no"]]
 
 
-def test_only_an_answer_that_is_a_date_counts_as_dated(upgraded):
-    with upgraded.store.read() as unit:
+def test_only_an_answer_that_is_a_date_counts_as_dated(upgraded_app):
+    with upgraded_app.store.read() as unit:
         assert list(unit.session.scalars(sa.select(Consent.is_undated).order_by(Consent.id))) == [True, True, False]
 
 
@@ -53,7 +53,7 @@ def upgraded_with_titles(tmp_path, request, titles):
 
 
 @pytest.mark.parametrize("titles", [["Autorisation sortie photo"], [TITLE, "Droit à l'image retiré le"]])
-def test_another_question_or_an_answer_in_several_fields_is_left_alone(upgraded_with_titles, titles):
+def test_field_on_another_subject_or_split_in_two_is_not_converted(upgraded_with_titles, titles):
     with upgraded_with_titles.store.read() as unit:
         assert unit.session.scalars(sa.select(Consent)).all() == []
         assert sorted(unit.session.scalars(sa.select(CustomField.name))) == titles

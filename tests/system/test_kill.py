@@ -1,4 +1,4 @@
-"""A program that is killed in the middle of a campaign leaves its file as before or as after, never between."""
+"""Test that a program killed while calling dues saves either the whole campaign or none of it."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ from secretariat.features.members.models import Category, Membership, Party
 pytestmark = pytest.mark.release
 
 MEMBERS = 6_000
-KILLER = Path(__file__).with_name("kill_campaign.py")
+CAMPAIGN_SCRIPT = Path(__file__).with_name("kill_campaign.py")
 
 
 @pytest.fixture(scope="module")
-def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def large_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Create a file with some thousand members and a scale."""
     file = tmp_path_factory.mktemp("kill") / "large.secretariat"
     app = Application(Store.create(file, workstation="seat-1"))
@@ -39,7 +39,7 @@ def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
         names = [f"Adhérent {id_:05d}" for id_ in ids]
         unit.insert_rows(
             Party,
-            [_party(id_, name) for id_, name in zip(ids, names, strict=True)],
+            [_build_party_row(id_, name) for id_, name in zip(ids, names, strict=True)],
         )
         unit.insert_rows(
             Membership,
@@ -48,6 +48,7 @@ def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
                 for membership, id_ in zip(unit.allocate_ids(Membership, MEMBERS), ids, strict=True)
             ],
         )
+
     app.dues.save_scale(
         SaveScale(
             name="Barème",
@@ -59,20 +60,21 @@ def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return file
 
 
-def _party(id_: int, name: str) -> dict[str, Any]:
+def _build_party_row(id_: int, name: str) -> dict[str, Any]:
     return {"id": id_, "name": name, "sort_key": name.lower(), "folded_name": name.lower(), "extra": {}}
 
 
 @pytest.mark.parametrize("milliseconds", [20, 90, 180, 300, 450, 1500])
-def test_a_campaign_killed_at_any_moment_is_whole_or_was_never(large: Path, tmp_path: Path, milliseconds: int) -> None:
+def test_killed_campaign_is_saved_completely_or_not_at_all(large_file: Path, tmp_path: Path, milliseconds: int) -> None:
     file = tmp_path / "killed.secretariat"
-    shutil.copy(large, file)
+    shutil.copy(large_file, file)
     process = subprocess.Popen(
-        [sys.executable, str(KILLER), str(file)],
+        [sys.executable, str(CAMPAIGN_SCRIPT), str(file)],
         stdout=subprocess.PIPE,
         text=True,
-        env={**os.environ, "PYTHONPATH": str(KILLER.parents[2])},
+        env={**os.environ, "PYTHONPATH": str(CAMPAIGN_SCRIPT.parents[2])},
     )
+
     assert process.stdout is not None
     assert process.stdout.readline() == "ready\n"
     try:
@@ -88,4 +90,5 @@ def test_a_campaign_killed_at_any_moment_is_whole_or_was_never(large: Path, tmp_
         dues = unit.session.scalar(select(func.count(Due.id)))
         next_number = unit.session.scalar(select(counter.c.next).where(counter.c.series == "COT-2027"))
     store.close()
+
     assert (campaigns, dues, next_number) in {(0, 0, None), (1, MEMBERS, MEMBERS + 1)}

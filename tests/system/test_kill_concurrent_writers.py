@@ -1,4 +1,4 @@
-"""A window, commands and ``cp`` on one file, killed at any moment: nothing recorded is lost."""
+"""Test that no saved member is lost when a window and commands write to one file, are copied, then killed."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from secretariat.features.association.commands import CreateAssociation
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import WriterProcess
 
-KILLED = rounds(3, 300)
+ROUND_COUNT = rounds(3, 300)
 pytestmark = [pytest.mark.release, long_timeout]
 
 
@@ -30,7 +30,7 @@ def file(tmp_path: Path) -> Path:
     return file
 
 
-def _names(file: Path) -> set[str]:
+def _read_member_names(file: Path) -> set[str]:
     app = Application(Store.open(file))
     stored_names = {row.name for row in app.overview.rows()}
     assert (app.store.check_integrity(), app.store.is_altered) == ("ok", False)
@@ -38,32 +38,40 @@ def _names(file: Path) -> set[str]:
     return stored_names
 
 
-def test_whatever_is_killed_while_all_write_what_was_told_is_kept(file: Path, tmp_path: Path) -> None:
-    chance = random.Random(9)
+def test_acknowledged_members_survive_when_concurrent_writers_are_killed(file: Path, tmp_path: Path) -> None:
+    rng = random.Random(9)
     acknowledged = set[str]()
     copied = 0
-    for killed in range(KILLED):
-        window = WriterProcess(file, tmp_path / "seat", f"Fenêtre {killed}", has_window=True)
-        commands = WriterProcess(file, tmp_path / "commands", f"Commande {killed}", has_window=False)
-        both = (window, commands)
+
+    for round_number in range(ROUND_COUNT):
+        window = WriterProcess(file, tmp_path / "seat", f"Fenêtre {round_number}", has_window=True)
+        commands = WriterProcess(file, tmp_path / "commands", f"Commande {round_number}", has_window=False)
+        writers = (window, commands)
         window.wait_for_first_save()
-        window.listen(chance.random() / 2)
-        for writer in both:
+        window.listen(rng.random() / 2)
+
+        # A copy made while the writers rest must be complete.
+        for writer in writers:
             writer.pause()
         window.listen(1)  # a second of rest
         copy = Path(shutil.copy(file, tmp_path / "stick.secretariat"))
-        assert acknowledged | window.saved_names | commands.saved_names <= _names(copy), f"the copy of round {killed}"
+        assert acknowledged | window.saved_names | commands.saved_names <= _read_member_names(copy), (
+            f"the copy of round {round_number}"
+        )
         copied += 1
-        for writer in both:
+
+        # Copy the file again while they write, then kill them.
+        for writer in writers:
             writer.resume()
-        window.listen(chance.random() / 2)
+        window.listen(rng.random() / 2)
         shutil.copy(file, tmp_path / "meanwhile.secretariat")
-        window.listen(chance.random() / 20)
-        for writer in chance.sample(both, 2):  # in any order
+        window.listen(rng.random() / 20)
+        for writer in rng.sample(writers, 2):  # in any order
             writer.kill()
         acknowledged |= window.saved_names | commands.saved_names
-        assert acknowledged <= _names(file), f"killed in round {killed}"
+        assert acknowledged <= _read_member_names(file), f"killed in round {round_number}"
+
     print(
-        f"{KILLED} killed at work: {len(acknowledged)} members told, "
-        f"none lost; {copied} copies after a second of rest whole"
+        f"{ROUND_COUNT} killed at work: {len(acknowledged)} members acknowledged, "
+        f"none lost; {copied} complete copies after a second of rest"
     )

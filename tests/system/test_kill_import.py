@@ -1,4 +1,4 @@
-"""A program killed during an import leaves the file as it was before, or as it is after: never in between."""
+"""Test that a program killed during an import saves either all of it or none of it."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ from tests.helpers.tables import dump_tables
 pytestmark = pytest.mark.release
 
 MEMBERS = 1500
+AFTER_COMMIT = 10_000  # more steps than any import has
 # The child is killed when it reports its n-th step; the last ones are the writing and the commit.
 SCRIPT = """
 import os, signal, sys
@@ -59,7 +60,7 @@ os.kill(os.getpid(), signal.SIGKILL)
 
 
 @pytest.fixture(scope="module")
-def association(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def association_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     file = tmp_path_factory.mktemp("kill") / "a.secretariat"
     app = Application(Store.create(file, actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
@@ -68,7 +69,7 @@ def association(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def members(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def members_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("list") / "liste.csv"
     with path.open("w", encoding="utf-8", newline="") as file:
         writer = csv.writer(file, delimiter=";")
@@ -79,55 +80,61 @@ def members(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [0, 4, 8, 11, 14, 10_000])
+@pytest.mark.parametrize("step", [0, 4, 8, 11, 14, AFTER_COMMIT])
 def test_a_killed_import_leaves_the_file_as_before_or_as_after(
-    association: Path, members: Path, tmp_path: Path, step: int
+    association_file: Path, members_file: Path, tmp_path: Path, step: int
 ) -> None:
     file = tmp_path / "a.secretariat"
-    shutil.copy(association, file)
-    content = _killed(SCRIPT, file, members, step)
-    count = MEMBERS if step == 10_000 else 0
+    shutil.copy(association_file, file)
+
+    content = _run_until_killed(SCRIPT, file, members_file, step)
+
+    count = MEMBERS if step == AFTER_COMMIT else 0
     assert (len(content["membership"]), len(content["headcount"])) == (count, count)
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [4, 10_000])
+@pytest.mark.parametrize("step", [4, AFTER_COMMIT])
 def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
-    association: Path, tmp_path: Path, step: int
+    association_file: Path, tmp_path: Path, step: int
 ) -> None:
     file = tmp_path / "a.secretariat"
     statement = tmp_path / "releve.csv"
-    shutil.copy(association, file)
+    shutil.copy(association_file, file)
     lines = (f"{number % 28 + 1:02}/03/2026;VIR MEMBRE {number};;60,00" for number in range(5_000))
     statement.write_text("\n".join(("Date;Libellé;Débit;Crédit", *lines)), encoding="utf-8")
-    content = _killed(SCRIPT.replace("app.imports", "app.service(BankService)"), file, statement, step)
-    assert len(content["bank_line"]) == (5_000 if step == 10_000 else 0)
-    assert len(content["bank_statement"]) == (step == 10_000)
+
+    content = _run_until_killed(SCRIPT.replace("app.imports", "app.service(BankService)"), file, statement, step)
+
+    assert len(content["bank_line"]) == (5_000 if step == AFTER_COMMIT else 0)
+    assert len(content["bank_statement"]) == (step == AFTER_COMMIT)
     assert len(content["bank_account"]) == 3, "a first statement is of the bank account that every file has"
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [0, 1, 3, 4, 10_000])
+@pytest.mark.parametrize("step", [0, 1, 3, 4, AFTER_COMMIT])
 def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(tmp_path: Path, step: int) -> None:
-    """It dies after a payment, its split, the last split, the matches, and the commit."""
+    """The steps kill the program after a payment, its split, the last split, the matches, and the commit."""
     file = tmp_path / "a.secretariat"
     app = Application(Store.create(file, actor="A", workstation="s"))
     prepare_with_dues(app)
     import_bank_lines(app, *(line.replace("/2027", "/2026").replace("COT", "") for line in (BRUME, CAILLOU)))
     app.store.close()
+
     accept = (
         "add = unit_of_work.WriteUnit.add;"
         "unit_of_work.WriteUnit.add = lambda unit, row: (add(unit, row), tick())[0];"
         "from tests.helpers.services.bank_sample import accept_first_proposals;"
         "accept_first_proposals(app, *app.service(BankService).unmatched_lines())"
     )
-    content = _killed(
+    content = _run_until_killed(
         SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step
     )
-    assert {len(content[name]) for name in ("payment", "split", "bank_match")} == {2 if step == 10_000 else 0}
+
+    assert {len(content[name]) for name in ("payment", "split", "bank_match")} == {2 if step == AFTER_COMMIT else 0}
 
 
-def _killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[tuple[Any, ...]]]:
+def _run_until_killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[tuple[Any, ...]]]:
     """Run an import that is killed at ``step``, check the file's integrity and return its tables."""
     child = subprocess.run(
         [sys.executable, "-c", script, str(file), str(source), str(step)],
@@ -138,7 +145,8 @@ def _killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[
         check=False,
     )
     assert child.returncode == -signal.SIGKILL, child.stderr
-    assert ("done" in child.stdout) == (step == 10_000)
+    assert ("done" in child.stdout) == (step == AFTER_COMMIT)
+
     store = Store.open(file, actor="A", workstation="s")
     try:
         assert store.check_integrity() == "ok"

@@ -1,4 +1,4 @@
-"""A program killed during a sitting, again and again, loses no arrival and no vote that it had acknowledged."""
+"""Test that a program killed repeatedly during a live meeting loses no acknowledged arrival, vote or note."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from tests.helpers.services.board_sample import prepare_board
 
 pytestmark = pytest.mark.release
 
-KILLER = Path(__file__).with_name("kill_live_meeting.py")
-TIMES = 50
+MEETING_SCRIPT = Path(__file__).with_name("kill_live_meeting.py")
+KILL_COUNT = 50
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="a child is forked and killed: test_kill_import ends one there")
-def test_fifty_deaths_in_the_middle_of_a_sitting_lose_nothing_acknowledged(tmp_path: Path) -> None:
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows cannot fork; test_kill_import kills a process there")
+def test_live_meeting_killed_fifty_times_loses_no_acknowledged_action(tmp_path: Path) -> None:
     file = tmp_path / "sitting.secretariat"
     app = Application(Store.create(file, workstation="seat-1"))
     meeting, people = prepare_board(app)
@@ -39,33 +39,43 @@ def test_fifty_deaths_in_the_middle_of_a_sitting_lose_nothing_acknowledged(tmp_p
     )
     app.voting.open_vote(resolution)
     app.close()
-    done = subprocess.run(
-        [sys.executable, str(KILLER), str(file), str(meeting), str(resolution), str(TIMES)],
+
+    process = subprocess.run(
+        [sys.executable, str(MEETING_SCRIPT), str(file), str(meeting), str(resolution), str(KILL_COUNT)],
         capture_output=True,
         text=True,
         timeout=300,
-        env={**os.environ, "PYTHONPATH": str(KILLER.parents[2])},
+        env={**os.environ, "PYTHONPATH": str(MEETING_SCRIPT.parents[2])},
     )
-    assert done.returncode == 0, done.stderr[-2000:]
-    rounds = [json.loads(line) for line in done.stdout.splitlines()]
-    assert len(rounds) == TIMES
-    seen = 0
+    assert process.returncode == 0, process.stderr[-2000:]
+    rounds = [json.loads(line) for line in process.stdout.splitlines()]
+    assert len(rounds) == KILL_COUNT
+
+    acknowledged_count = 0
     movements: list[list[object]] = []
     votes: dict[str, str] = {}
     for report in rounds:
         assert report["integrity"] == "ok"
-        new_actions = report["acknowledged"][seen:]
-        seen = len(report["acknowledged"])
-        # A child may have been killed after keeping one more action, and before telling it: never more than one.
-        came = [line for line in new_actions if line[0] in ("arrived", "left")]
-        kept = report["movements"]
-        movements = movements + came if movements else kept[: len(people)] + came
-        assert kept[: len(movements)] == movements
-        assert len(kept) <= len(movements) + 1
-        movements = kept
-        assert {line[1] for line in new_actions if line[0] == "note"} <= set(report["notes"])
-        votes |= {str(line[1]): line[2] for line in new_actions if line[0] == "vote"}
+        new_actions = report["acknowledged"][acknowledged_count:]
+        acknowledged_count = len(report["acknowledged"])
+
+        # A child may be killed between saving an action and acknowledging it, so one more action may be saved.
+        new_movements = [[kind, *values] for kind, *values in new_actions if kind in ("arrived", "left")]
+        saved_movements = report["movements"]
+        if not movements:  # the first round starts from the arrivals before the opening
+            movements = saved_movements[: len(people)]
+        movements = movements + new_movements
+        assert saved_movements[: len(movements)] == movements
+        assert len(saved_movements) <= len(movements) + 1
+        movements = saved_movements
+
+        note_ids = {values[0] for kind, *values in new_actions if kind == "note"}
+        assert note_ids <= set(report["notes"])
+
+        new_votes = [values for kind, *values in new_actions if kind == "vote"]
+        votes |= {str(party_id): choice for party_id, choice in new_votes}
         assert votes.keys() <= report["votes"].keys()
         assert sum(votes.get(party) != choice for party, choice in report["votes"].items()) <= 1
         votes = report["votes"]
-    assert seen > TIMES, done.stderr[-2000:]
+
+    assert acknowledged_count > KILL_COUNT, process.stderr[-2000:]

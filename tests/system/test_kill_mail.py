@@ -1,4 +1,4 @@
-"""Killed or cut while it sends: each reader has one message, or is shown as uncertain; nobody ever has two."""
+"""Test that after an interrupted delivery each message was sent once or is marked as uncertain, never twice."""
 
 from __future__ import annotations
 
@@ -30,10 +30,10 @@ from tests.helpers.services.mail_sample import (
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import PROCESSES
 
-KILLED = rounds(6, 200)
-READERS = 8
-STEPS = 5 + 4 * READERS  # what a server says while it takes them all
-BETWEEN_S = 0.02  # from one of them to the next
+INTERRUPTION_COUNT = rounds(6, 200)
+RECIPIENT_COUNT = 8
+REPLY_COUNT = 5 + 4 * RECIPIENT_COUNT  # the replies of the server during a complete delivery
+REPLY_INTERVAL_S = 0.02  # from one reply to the next
 pytestmark = [pytest.mark.release, long_timeout]
 
 
@@ -51,64 +51,73 @@ def _deliver(file: Path, mail_account: MailAccount, at: datetime) -> None:
     _open_workstation(file, mail_account, at).deliver()
 
 
-def test_a_program_killed_while_it_sends_writes_to_nobody_twice_and_forgets_nobody(
+def test_program_killed_during_delivery_sends_no_message_twice_and_loses_none(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("SSL_CERT_FILE", "PYTHON_KEYRING_BACKEND"):
         monkeypatch.setenv(name, "")
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
+
     file = tmp_path / "amis.secretariat"
-    chance = random.Random(20261223)
+    rng = random.Random(20261223)
     now = SystemClock().now()
     Store.create(file).close()
+
     with mail_server() as server:
         app = _open_workstation(file, account(server), now)
         add_association(app)
-        names = [f"lecteur-{rank}" for rank in range(READERS)]
+        names = [f"lecteur-{rank}" for rank in range(RECIPIENT_COUNT)]
         ids = {name: add_recipient(app, name, f"{name}@asso.example") for name in names}
         mailings = []
-        for killed in range(KILLED):
-            addresses = {name: f"{name}.{killed}@asso.example" for name in names}
+
+        for round_number in range(INTERRUPTION_COUNT):
+            addresses = {name: f"{name}.{round_number}@asso.example" for name in names}
             mailings.append(
                 queue_messages(app, *(build_email(ids[name], name, address) for name, address in addresses.items()))
             )
             now += timedelta(hours=1)
-            until = server.reply_count + chance.randrange(STEPS)
+
+            # Kill the delivery shortly after a random reply of the server.
+            until = server.reply_count + rng.randrange(REPLY_COUNT)
             program = PROCESSES.Process(target=_deliver, args=(file, account(server), now), daemon=True)
             program.start()
             while server.reply_count <= until and program.is_alive():
                 threading.Event().wait(0.001)
-            threading.Event().wait(chance.uniform(0, BETWEEN_S))
+            threading.Event().wait(rng.uniform(0, REPLY_INTERVAL_S))
             program.kill()
             program.join()
+
         app.store.close()
         app = _open_workstation(file, account(server), now + timedelta(hours=1))
         app.deliver()
-        had = Counter(server.readers)
-        assert max(had.values()) == 1
-        became = Counter[str]()
-        for killed, mailing in enumerate(mailings):
+
+        received_counts = Counter(server.readers)
+        assert max(received_counts.values()) == 1
+        state_counts = Counter[str]()
+        for round_number, mailing in enumerate(mailings):
             for name, state in states(app.outbox.messages(mailing)).items():
-                became[state] += 1
+                state_counts[state] += 1
                 assert state in (MessageState.ACCEPTED, MessageState.UNCERTAIN)
-                assert state == MessageState.UNCERTAIN or had[f"{name}.{killed}@asso.example"] == 1
-        assert became[MessageState.UNCERTAIN] <= KILLED
+                assert state == MessageState.UNCERTAIN or received_counts[f"{name}.{round_number}@asso.example"] == 1
+        assert state_counts[MessageState.UNCERTAIN] <= INTERRUPTION_COUNT
         assert app.store.check_integrity() == "ok"
         app.store.close()
-    print(f"{KILLED} killed while sending: {dict(became)}, nobody was written to twice")
+    print(f"{INTERRUPTION_COUNT} killed while sending: {dict(state_counts)}, nobody was written to twice")
 
 
-def test_a_line_that_is_cut_again_and_again_writes_to_nobody_twice_and_forgets_nobody(
+def test_repeatedly_cut_connection_sends_no_message_twice_and_loses_none(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("SSL_CERT_FILE", "PYTHON_KEYRING_BACKEND"):
         monkeypatch.setenv(name, "")
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
+
     file = tmp_path / "amis.secretariat"
     now = SystemClock().now()
-    count = 3 * KILLED
-    cuts = random.Random(20261226).sample(range(count), KILLED)
+    count = 3 * INTERRUPTION_COUNT
+    cuts = random.Random(20261226).sample(range(count), INTERRUPTION_COUNT)
     Store.create(file).close()
+
     with mail_server(
         SmtpBehaviour(cuts_in_text=frozenset(cuts[::2]), cuts_before_answer=frozenset(cuts[1::2]))
     ) as server:
@@ -116,15 +125,21 @@ def test_a_line_that_is_cut_again_and_again_writes_to_nobody_twice_and_forgets_n
         add_association(app)
         mailing = queue_messages(app, *(build_email(0, f"{rank}", f"{rank}@asso.example") for rank in range(count)))
         app.deliver()
+
         app.store.close()
         app = _open_workstation(file, account(server), now + timedelta(days=1))
         app.deliver()
-        had = Counter(server.readers)
+        received_counts = Counter(server.readers)
         message_states = states(app.outbox.messages(mailing))
         app.store.close()
-    assert max(had.values()) == 1
+
+    assert max(received_counts.values()) == 1
     assert all(
-        state == MessageState.UNCERTAIN or had[f"{name}@asso.example"] == 1 for name, state in message_states.items()
+        state == MessageState.UNCERTAIN or received_counts[f"{name}@asso.example"] == 1
+        for name, state in message_states.items()
     )
-    assert Counter(message_states.values()) == {MessageState.ACCEPTED: count - KILLED, MessageState.UNCERTAIN: KILLED}
-    print(f"{KILLED} cuts while sending: {dict(Counter(message_states.values()))}, nobody was written to twice")
+    assert Counter(message_states.values()) == {
+        MessageState.ACCEPTED: count - INTERRUPTION_COUNT,
+        MessageState.UNCERTAIN: INTERRUPTION_COUNT,
+    }
+    print(f"{INTERRUPTION_COUNT} cuts while sending: {dict(Counter(message_states.values()))}, no message sent twice")

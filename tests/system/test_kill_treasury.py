@@ -1,5 +1,7 @@
-"""``kill -9`` while a statement comes in, lines are accepted, slips are made, accounts are locked: no gap, no double,
-no half. ``-s`` shows where the ends fell."""
+"""Test that the treasurer's actions are saved completely or not at all when the program is killed.
+
+Run with ``-s`` to see during which action each kill happened.
+"""
 
 from __future__ import annotations
 
@@ -29,12 +31,12 @@ from tests.helpers.services.dues_sample import add_member, build_dues_call, prep
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.stress_rounds import long_timeout, rounds
 
-KILLED = rounds(2, 200)
+KILL_COUNT = rounds(2, 200)
 PAYERS = 20
 pytestmark = [pytest.mark.release, long_timeout]
 
 
-def _cheque(app: Application, amount: int) -> None:
+def _record_cheque(app: Application, amount: int) -> None:
     command = RecordPayment(
         payer=f"Payeur {amount}",
         paid_on=app.today,
@@ -45,7 +47,7 @@ def _cheque(app: Application, amount: int) -> None:
     app.dues.record_payment(command)
 
 
-def _build(file: Path) -> None:
+def _create_file(file: Path) -> None:
     """Create a file with the 2027 dues called, unmatched transfers and three undeposited cheques."""
     Store.create(file).close()
     app = open_with_fixed_clock(file)
@@ -56,35 +58,35 @@ def _build(file: Path) -> None:
     dues = [due for due in app.dues.debts() if due.name.startswith("Société")]
     import_bank_lines(app, *(f"03/05/2027;VIR {due.name.upper()} {due.reference};;600,00" for due in dues))
     for amount in (10, 20, 30):
-        _cheque(app, amount)
+        _record_cheque(app, amount)
     app.close_without_backup()
 
 
 @pytest.fixture
-def model(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> Path:
+def treasury_file(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> Path:
     file = tmp_path / "a.secretariat"
-    file.write_bytes(build_file_once(tmp_path_factory, "treasury", _build).read_bytes())
+    file.write_bytes(build_file_once(tmp_path_factory, "treasury", _create_file).read_bytes())
     return file
 
 
-def _import(app: Application) -> None:
+def _import_statement(app: Application) -> None:
     lines = (f"{number % 28 + 1:02}/03/2028;VIR MEMBRE {number};;60,00" for number in range(1_000))
     assert app.service(BankService).import_file(statement(*lines), file_name="mars.csv").added_count == 1_000
 
 
-def _accept(app: Application) -> None:
+def _accept_proposals(app: Application) -> None:
     assert accept_first_proposals(app, *app.service(BankService).unmatched_lines()) == 600 * PAYERS
 
 
-def _type(app: Application) -> None:
-    _cheque(app, 40)
+def _record_another_cheque(app: Application) -> None:
+    _record_cheque(app, 40)
 
 
-def _deposit_slip(app: Application) -> None:
+def _create_deposit_slip(app: Application) -> None:
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
 
 
-def _unslip(app: Application) -> None:
+def _undo_deposit_slip(app: Application) -> None:
     app.dues.undo_deposit_slip(app.dues.deposit_slips()[0].id)
 
 
@@ -113,18 +115,21 @@ def _unlock(app: Application) -> None:
     app.closing.unlock(UnlockAccounts(first_on=date(2027, 7, 1), reason="Un oubli"))
 
 
-def _archive(app: Application) -> Path:
+def _get_archive_path(app: Application) -> Path:
     return Path(app.store.target).with_name("dossier.zip")
 
 
-def _hand_over(app: Application) -> None:
-    app.closing.export_archive(_archive(app), YEAR, [AccountingDocumentKind.JOURNAL])
+def _export_archive(app: Application) -> None:
+    app.closing.export_archive(_get_archive_path(app), YEAR, [AccountingDocumentKind.JOURNAL])
 
 
-def _handed_over(app: Application) -> object:
-    """Made twice, an archive has other bytes: it is whole or not there, and what is noted of it was kept."""
-    if _archive(app).exists():
-        with zipfile.ZipFile(_archive(app)) as archive:
+def _read_exports(app: Application) -> object:
+    """Check that the archive is absent or intact, and return whether each recorded export has its content.
+
+    The archives themselves cannot be compared, because their bytes differ from one export to the next.
+    """
+    if _get_archive_path(app).exists():
+        with zipfile.ZipFile(_get_archive_path(app)) as archive:
             assert archive.testzip() is None
     with app.store.read() as unit:
         return [
@@ -133,30 +138,40 @@ def _handed_over(app: Application) -> object:
         ]
 
 
-def test_a_statement_is_there_with_all_its_lines_or_not_at_all(model: Path) -> None:
-    print("import:", kill_during([_import], model, KILLED))
+def test_killed_statement_import_saves_all_its_lines_or_none(treasury_file: Path) -> None:
+    print("import:", kill_during([_import_statement], treasury_file, KILL_COUNT))
 
 
-def test_a_batch_is_accepted_with_all_its_payments_and_matches_or_not_at_all(model: Path) -> None:
-    print("batch:", kill_during([_accept], model, KILLED))
+def test_killed_batch_of_matches_saves_all_its_payments_or_none(treasury_file: Path) -> None:
+    print("batch:", kill_during([_accept_proposals], treasury_file, KILL_COUNT))
 
 
-def test_each_deposit_slip_is_whole_and_no_number_is_missing(model: Path) -> None:
-    print("slips:", kill_during([_type, _deposit_slip, _unslip, _deposit_slip], model, KILLED))
+def test_killed_deposit_slips_are_complete_and_numbered_without_gap(treasury_file: Path) -> None:
+    print(
+        "slips:",
+        kill_during(
+            [_record_another_cheque, _create_deposit_slip, _undo_deposit_slip, _create_deposit_slip],
+            treasury_file,
+            KILL_COUNT,
+        ),
+    )
 
 
-def test_payments_and_slips_in_an_encrypted_file_are_whole(model: Path) -> None:
-    encrypt_file(model)
-    print("encrypted:", kill_during([_accept, _type, _deposit_slip], model, KILLED))
+def test_killed_payments_and_slips_are_complete_in_an_encrypted_file(treasury_file: Path) -> None:
+    encrypt_file(treasury_file)
+    print(
+        "encrypted:",
+        kill_during([_accept_proposals, _record_another_cheque, _create_deposit_slip], treasury_file, KILL_COUNT),
+    )
 
 
-def test_an_expense_and_a_bounce_are_there_with_all_their_splits_or_not_at_all(model: Path) -> None:
-    print("book:", kill_during([_spend_and_transfer, _deposit_slip, _bounce], model, KILLED))
+def test_killed_expense_and_bounce_save_all_their_splits_or_none(treasury_file: Path) -> None:
+    print("book:", kill_during([_spend_and_transfer, _create_deposit_slip, _bounce], treasury_file, KILL_COUNT))
 
 
-def test_accounts_are_locked_and_unlocked_wholly_or_not_at_all(model: Path) -> None:
-    print("locking:", kill_during([_lock, _unlock, _lock], model, KILLED))
+def test_killed_lock_or_unlock_is_saved_completely_or_not_at_all(treasury_file: Path) -> None:
+    print("locking:", kill_during([_lock, _unlock, _lock], treasury_file, KILL_COUNT))
 
 
-def test_the_file_of_the_accountant_is_whole_or_was_never(model: Path) -> None:
-    print("file:", kill_during([_hand_over], model, rounds(1, 40), _handed_over))
+def test_killed_accountant_export_is_complete_or_absent(treasury_file: Path) -> None:
+    print("file:", kill_during([_export_archive], treasury_file, rounds(1, 40), _read_exports))

@@ -1,4 +1,4 @@
-"""The file that is open is opened by SQLite only, whoever names it and wherever."""
+"""Test that only SQLite opens the association's file, so that the file keeps its locks and its latest writes."""
 
 from __future__ import annotations
 
@@ -102,19 +102,19 @@ from tests.helpers.external_reader import count_entries_externally, holds_file_l
 
 pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
-# Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
+# The modules that open files directly, and why those are never an association. All others use ``read_user_file``.
 OPENERS = {
-    secretariat.features.mail.sender: "the numbers of what left this seat, in its own folder",
+    secretariat.features.mail.sender: "the numbers of the messages sent by this workstation, in its own folder",
     secretariat.features.association.default_letter_texts: "the texts of the program",
-    secretariat.core.sandbox: "the lines between two processes",
+    secretariat.core.sandbox: "the pipes between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
     secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
     secretariat.core.postcode_lookup: "the communes of the program",
     secretariat.core.i18n: "the catalogues of the program",
-    secretariat.core.tempfiles: "the notes of the seat",
-    secretariat.core.logging_setup: "the logs of the seat",
+    secretariat.core.tempfiles: "the notes of the workstation",
+    secretariat.core.logging_setup: "the logs of the workstation",
     secretariat.core.unsafe_locations: "the list of file systems",
-    secretariat.core.workstation_settings: "the settings of the seat",
+    secretariat.core.workstation_settings: "the settings of the workstation",
     secretariat.features.closing.documents.accountant_archive: "workbooks that were just written",
     secretariat.features.closing.service: "a new file, made by replacing",
     secretariat.pdf.enclosures: "letters that were just printed",
@@ -140,13 +140,13 @@ OPENERS = {
     secretariat.db.replaced_file_detection: "a WAL, on which SQLite holds no lock",
     secretariat.db.writer_note: "the note beside the file",
     secretariat.db.verified_copy: "a file that does not exist yet",
-    secretariat.features.mobile_checkin.web_page: "the page of the door, and the colours of the program",
+    secretariat.features.mobile_checkin.web_page: "the check-in page, and the colours of the program",
     secretariat.db.engines: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
     secretariat.features.grants.service: "a new file, made by replacing",
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
-    secretariat.core.draft_storage: "the drafts of the seat",
+    secretariat.core.draft_storage: "the drafts of the workstation",
     secretariat.core.error_trace: "the logs of this computer",
     secretariat.core.atomic_write: "a temporary file that it has just created",
     secretariat.ui.dialogs.problem_report_dialog: "a new file, made by replacing",
@@ -172,13 +172,13 @@ OPENERS = {
     secretariat.features.grants.ui.dossier_dialog: "a new copy of a document of a subsidy",
     secretariat.ui.theme: "drawings of the program",
 }
-READING = {"read_bytes", "read_text", "write_bytes", "write_text"}
-COPYING = {"copy", "copy2", "copyfile", "copyfileobj", "copytree", "move"}
-# Qt's own ways; QFileDialog reads every file it lists unless it is told not to.
-OF_QT = {"QFile", "QFileDialog", "QFileIconProvider", "QFileSystemModel", "QSaveFile", "QSqlDatabase"}
+PATH_METHODS = {"read_bytes", "read_text", "write_bytes", "write_text"}
+COPY_FUNCTIONS = {"copy", "copy2", "copyfile", "copyfileobj", "copytree", "move"}
+# QFileDialog reads every file that it lists, unless an option prevents it.
+QT_FILE_CLASSES = {"QFile", "QFileDialog", "QFileIconProvider", "QFileSystemModel", "QSaveFile", "QSqlDatabase"}
 
 
-def _opens(node: ast.AST) -> bool:
+def _is_file_opening(node: ast.AST) -> bool:
     if not isinstance(node, ast.Call):
         return False
     called = node.func
@@ -187,31 +187,32 @@ def _opens(node: ast.AST) -> bool:
     if not isinstance(called, ast.Attribute):
         return False
     if isinstance(called.value, ast.Name) and called.value.id in {"shutil", "os", "io"}:
-        return called.attr in COPYING | {"open"}
-    if called.attr == "open":  # that of a dialog takes nothing, and Store.open is ours
+        return called.attr in COPY_FUNCTIONS | {"open"}
+    if called.attr == "open":  # a dialog's ``open`` takes no argument, and ``Store.open`` is the program's own
         is_ours = isinstance(called.value, ast.Name) and called.value.id[:1].isupper()
         return not is_ours and (
             bool(node.keywords) or any(isinstance(argument, ast.Constant) for argument in node.args)
         )
-    return called.attr in READING
+    return called.attr in PATH_METHODS
 
 
-def test_nobody_opens_files_by_a_way_of_his_own() -> None:
+def test_only_the_listed_modules_open_files_directly() -> None:
     openers = set()
     dialogs = set()
     for name, source in read_sources().items():
         tree = ast.parse(source)
-        if any(map(_opens, ast.walk(tree))):
+        if any(map(_is_file_opening, ast.walk(tree))):
             openers.add(import_module(name))
-        if any(isinstance(node, ast.Name) and node.id in OF_QT for node in ast.walk(tree)):
+        if any(isinstance(node, ast.Name) and node.id in QT_FILE_CLASSES for node in ast.walk(tree)):
             dialogs.add(import_module(name))
+
     assert secretariat.core.lock_preserving_file_reads in openers
-    assert openers <= set(OPENERS), "read a chosen file with read_chosen, or say here why it is no association"
+    assert openers <= set(OPENERS), "use read_user_file, or state in OPENERS why the file is not an association"
     assert dialogs == {secretariat.ui.dialogs.file_chooser}
 
 
 @pytest.fixture(scope="session")
-def example(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def example_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Create a minimal association flagged as a demo."""
     file = tmp_path_factory.mktemp("example") / "example.secretariat"
     store = Store.create(file)
@@ -222,17 +223,17 @@ def example(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def live(example: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Store, Path]]:
+def open_file(example_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Store, Path]]:
     """Open a copy of the example, write to it, and yield the store and path."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "seat"))
-    file = Path(shutil.copy(example, tmp_path / "open.secretariat"))
+    file = Path(shutil.copy(example_file, tmp_path / "open.secretariat"))
     store = Store.open(file)
-    _add(store, "Avant")
+    _add_category(store, "Avant")
     yield store, file
     store.close()
 
 
-def _add(store: Store, name: str) -> None:
+def _add_category(store: Store, name: str) -> None:
     with store.write("Added") as unit:
         unit.add(Category(name=name))
 
@@ -242,7 +243,7 @@ def _write_over(file: Path) -> None:
         partial.write_text("a list")
 
 
-GESTURES: dict[str, Callable[[Path], object]] = {
+OPERATIONS: dict[str, Callable[[Path], object]] = {
     "opened again": check_database_file,
     "opened in a second window": lambda file: Store.open(file).close(),
     "looked at": lambda file: Store.open(file, read_only=True).close(),
@@ -273,19 +274,20 @@ def _copy(file: Path) -> Path:
     return copy
 
 
-@pytest.mark.parametrize("gesture", GESTURES.values(), ids=GESTURES)
-def test_no_gesture_on_the_open_file_takes_its_locks(
-    live: tuple[Store, Path], gesture: Callable[[Path], object]
+@pytest.mark.parametrize("operation", OPERATIONS.values(), ids=OPERATIONS)
+def test_no_operation_on_the_open_file_releases_its_locks(
+    open_file: tuple[Store, Path], operation: Callable[[Path], object]
 ) -> None:
-    store, file = live
+    store, file = open_file
     with suppress(SecretariatError):
-        gesture(file)
+        operation(file)
+
     assert holds_file_locks(file)
-    _add(store, "Après")
-    assert {"Avant", "Après"} <= _names(file)
+    _add_category(store, "Après")
+    assert {"Avant", "Après"} <= _read_category_names(file)
 
 
-def _names(file: Path) -> set[str]:
+def _read_category_names(file: Path) -> set[str]:
     store = Store.open(file, read_only=True)
     with store.read() as unit:
         names = {row.name for row in unit.session.query(Category)}
@@ -293,49 +295,52 @@ def _names(file: Path) -> set[str]:
     return names
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps a journal that is open in its place")
-def test_what_is_recorded_after_another_program_took_the_journal_is_kept(live: tuple[Store, Path]) -> None:
-    store, file = live
-    with file.open("rb"):  # what no part of the program does any more
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows does not let an open journal be removed")
+def test_write_after_the_file_locks_were_lost_is_saved_and_restores_them(open_file: tuple[Store, Path]) -> None:
+    store, file = open_file
+    with file.open("rb"):  # closing it releases the locks of the whole process
         pass
     assert not holds_file_locks(file)
-    _add(store, "Après")
+
+    _add_category(store, "Après")
     assert holds_file_locks(file)
-    assert {"Avant", "Après"} <= _names(file)
+    assert {"Avant", "Après"} <= _read_category_names(file)
     assert store.check_integrity() == "ok"
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps a journal that is open in its place")
-def test_what_is_being_recorded_when_the_journal_is_taken_is_kept(live: tuple[Store, Path]) -> None:
-    store, file = live
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows does not let an open journal be removed")
+def test_write_is_saved_when_another_program_opens_the_unlocked_file_meanwhile(open_file: tuple[Store, Path]) -> None:
+    store, file = open_file
     with file.open("rb"):
         pass
     with store.write("Added") as unit:
         unit.add(Category(name="Pendant"))
         count_entries_externally(file)
+
     assert count_entries_externally(file)
-    _add(store, "Après")
-    assert {"Avant", "Pendant", "Après"} <= _names(file)
+    _add_category(store, "Après")
+    assert {"Avant", "Pendant", "Après"} <= _read_category_names(file)
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
-def test_nothing_is_recorded_in_a_file_whose_place_was_taken(live: tuple[Store, Path]) -> None:
-    store, file = live
+def test_write_is_refused_once_the_open_file_was_replaced(open_file: tuple[Store, Path]) -> None:
+    store, file = open_file
     other = _copy(file)
     other.replace(file)
     with pytest.raises(InfrastructureError, match=r"a été remplacé"):
-        _add(store, "Perdue")
+        _add_category(store, "Perdue")
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
-def test_an_older_copy_put_over_the_open_file_takes_nothing_however_often_one_tries_again(
-    live: tuple[Store, Path],
+def test_older_copy_put_over_the_open_file_is_never_written_to_despite_retries(
+    open_file: tuple[Store, Path],
 ) -> None:
-    store, file = live
+    store, file = open_file
     other = _copy(file)
-    _add(store, "Après")
+    _add_category(store, "Après")
     other.replace(file)
     before = file.read_bytes()
+
     retried: tuple[Callable[[], object], ...] = (
         lambda: None,
         lambda: store.poll(),
@@ -344,20 +349,24 @@ def test_an_older_copy_put_over_the_open_file_takes_nothing_however_often_one_tr
         lambda: Path(f"{file}-wal").unlink(missing_ok=True),
         lambda: store.poll(),
     )
+
     for between in retried:
         with suppress(InfrastructureError):
             between()
         with pytest.raises(InfrastructureError, match=r"a été remplacé"):
-            _add(store, "Perdue")
+            _add_category(store, "Perdue")
+
     store.close()
     assert file.read_bytes() == before
-    again = Store.open(file)
-    _add(again, "De nouveau")
-    again.close()
-    assert _names(file) == {"Avant", "De nouveau"}
+
+    reopened = Store.open(file)
+    _add_category(reopened, "De nouveau")
+    reopened.close()
+    assert _read_category_names(file) == {"Avant", "De nouveau"}
 
 
-def test_only_databases_are_taken_for_one(tmp_path: Path, live: tuple[Store, Path]) -> None:
+def test_only_a_database_is_recognised_as_a_database(tmp_path: Path, open_file: tuple[Store, Path]) -> None:
+    _store, file = open_file
     contents = {"empty": b"", "short": b"a", "list": b"Nom;Ville\n" * 900, "zeros": bytes(9000), "folder": None}
     for name, content in contents.items():
         if content is None:
@@ -365,28 +374,32 @@ def test_only_databases_are_taken_for_one(tmp_path: Path, live: tuple[Store, Pat
         else:
             (tmp_path / name).write_bytes(content)
         assert not is_database(tmp_path / name), name
+
     assert not is_database(tmp_path / "nowhere")
-    assert is_database(live[1])
+    assert is_database(file)
     with pytest.raises(UserError):
-        read_user_file(live[1], 1)
+        read_user_file(file, 1)
 
 
-def test_a_stop_while_the_journal_was_brought_over_is_no_damage(tmp_path: Path) -> None:
-    """The file alone says that it has pages which only the journal holds."""
+def test_file_from_an_interrupted_checkpoint_is_not_taken_for_damaged(tmp_path: Path) -> None:
+    """The header of the file counts pages that only the write-ahead log holds."""
     app = Application(Store.create(tmp_path / "amis.secretariat"))
     app.association.create_association(CreateAssociation(name="Amis"))
+
     stopped = tmp_path / "stopped"
     stopped.mkdir()
     for path in tmp_path.glob("amis.secretariat*"):
         if not path.name.endswith("-shm"):
             shutil.copy(path, stopped / path.name)
     file = stopped / "amis.secretariat"
-    assert Path(f"{file}-wal").stat().st_size, "the last writing stands in the journal"
+    assert Path(f"{file}-wal").stat().st_size, "the last write is in the write-ahead log"
+
     header = bytearray(file.read_bytes())
-    header[28:32] = (10_000).to_bytes(4, "big")
-    header[92:96] = header[24:28]
+    header[28:32] = (10_000).to_bytes(4, "big")  # the page count
+    header[92:96] = header[24:28]  # SQLite trusts that count only when these two change counters are equal
     file.write_bytes(header)
     app.store.close()
-    again = Store.open(file)
-    assert again.check_integrity() == "ok"
-    again.close()
+
+    reopened = Store.open(file)
+    assert reopened.check_integrity() == "ok"
+    reopened.close()

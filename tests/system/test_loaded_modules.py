@@ -60,6 +60,7 @@ def visit(club_demonstration: Path, tmp_path_factory: pytest.TempPathFactory) ->
 def test_a_feature_that_is_off_loads_only_its_declarations(visit: dict[str, list[str]]) -> None:
     switched_off = get_features().keys() - visit["features"]
     assert {"charters", "grants", "press", "projects"} <= switched_off
+
     loaded = set()
     for module in visit["modules"]:
         feature = find_feature(module)
@@ -68,6 +69,7 @@ def test_a_feature_that_is_off_loads_only_its_declarations(visit: dict[str, list
         name = module.removeprefix(f"{feature.package}.")
         if name not in _DECLARATIONS:
             loaded.add(f"{feature.name}.{name}")
+
     assert loaded - _RETENTION_QUERIES == set()
 
 

@@ -93,6 +93,7 @@ def test_the_log_lists_each_operation_without_personal_data(tmp_path: Path, monk
         "published the file",
     ):
         assert operation in read_recent_log()
+
     logs = "".join(log.read_text("utf-8") for log in logs_folder().iterdir()).lower()
     for private in ("kervadec", "tugdual", "goémons", "morvan", "durand", "camille", "bagad", "chorale", "@", PASSWORD):
         assert private.lower() not in logs

@@ -1,4 +1,4 @@
-"""The migrations lead to exactly the tables of the models, and keep the data on the way."""
+"""Test that the migrations produce exactly the tables of the models, and keep the data."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from tests.helpers.services.meetings_sample import list_convocations
 
 pytestmark = pytest.mark.gate(postgresql=True)
 
-# What made files is never edited: a change is a new script. Add a script here once it has made files.
+# A script that has created files is never edited: a change needs a new script. List each such script here.
 FROZEN = {
     "0001_initial_schema.py": "c8c00c331e989f32",
     "0002_votes_proxies_and_minute_book.py": "eaa3f1e52f1bfdfb",
@@ -103,8 +103,8 @@ FROZEN = {
 }
 
 
-def test_scripts_that_made_files_are_never_edited() -> None:
-    """A file made between two states of one script opened, then « no such column »."""
+def test_frozen_migration_scripts_are_unchanged() -> None:
+    """A file created by an earlier state of an edited script would open, then fail on a missing column."""
     digests = {
         path.name: hashlib.sha256(path.read_text(encoding="utf-8").encode()).hexdigest()[:16]
         for path in sorted((get_migrations_folder() / "versions").glob("0*.py"))
@@ -118,17 +118,18 @@ def test_scripts_that_made_files_are_never_edited() -> None:
 def test_a_file_whose_tables_are_not_those_of_its_revision_is_refused_and_left_as_it_was(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, revision: str
 ) -> None:
-    """The files of trial versions."""
+    """Trial versions of the program created such files."""
     file = tmp_path / "trial.secretariat"
     create_at_revision(revision, file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
         connection.execute("ALTER TABLE mandate DROP COLUMN signature")
-    before = _contents(file)
+    before = _read_tables(file)
+
     for _again in range(2):
         with pytest.raises(WrongFileError, match="trial"):
             Store.open(file)
-    assert _contents(file) == before
+    assert _read_tables(file) == before
     assert [path.name for path in tmp_path.glob("*.secretariat")] == [file.name]
 
 
@@ -140,23 +141,24 @@ def test_the_newest_migration_equals_the_models(tmp_path: Path) -> None:
     store.close()
 
 
-def test_no_table_ever_gives_an_id_again(tmp_path: Path) -> None:
+def test_no_table_reuses_an_id(tmp_path: Path) -> None:
     file = tmp_path / "new.secretariat"
     Store.create(file).close()
     with raw_connection(file) as connection:
         definitions = dict(connection.execute("SELECT name, sql FROM sqlite_master WHERE type = 'table'"))
+
     records = [mapper.local_table.name for mapper in Base.registry.mappers if issubclass(mapper.class_, Record)]
     assert len(records) > 30
     assert [name for name in records if "AUTOINCREMENT" not in definitions[name]] == []
 
 
-def test_the_head_is_known_without_loading_alembic() -> None:
+def test_head_and_revisions_listed_without_alembic_match_those_of_alembic() -> None:
     directory = ScriptDirectory(str(get_migrations_folder()))
     assert directory.get_heads() == [get_head_revision()]
     assert sorted(script.revision for script in directory.walk_revisions()) == list_revisions()
 
 
-def test_a_file_of_this_program_needs_no_migration(tmp_path: Path) -> None:
+def test_new_file_needs_no_migration(tmp_path: Path) -> None:
     store = Store.create(tmp_path / "new.secretariat")
     assert not needs_migration(store.engine, store.target)
     store.close()
@@ -182,27 +184,32 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
 ) -> None:
     file = tmp_path / "old.secretariat"
     copy_as(demonstration, file, kind)
+
     folder = tmp_path / "migrations"
     shutil.copytree(get_migrations_folder(), folder)
-    (folder / "versions" / "9999_next.py").write_text(_next(), encoding="utf-8")
+    (folder / "versions" / "9999_next.py").write_text(_build_next_script(), encoding="utf-8")
     monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
+
     with raw_connection(file, mode="rw") as connection:
         connection.execute("UPDATE sqlite_sequence SET seq = 40 WHERE name = 'category'")
         connection.commit()
-    before = _contents(file)
+    before = _read_tables(file)
+
     store = Store.open(file)
     store.close()
-    after = _contents(file)
+    after = _read_tables(file)
+
     assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence")) | {"conversion_note": 1}
     assert after.pop("alembic_version") == [("9999",)]
     monkeypatch.undo()
     assert before.pop("alembic_version") == [(get_head_revision(),)]
     assert [column[-1] for column in after.pop("category")] == [""] * len(before.pop("category"))
+
     (copy,) = (backup.path for backup in list_backups(file) if backup.is_before_upgrade)
     assert before.pop("conversion_note") == []
     assert [str(copy) in note for note in after.pop("conversion_note")] == [True]
     assert after == before
-    assert _contents(copy)["alembic_version"] == [(get_head_revision(),)]
+    assert _read_tables(copy)["alembic_version"] == [(get_head_revision(),)]
     assert read_file_key(copy) == store.key
 
 
@@ -214,13 +221,14 @@ def test_a_failed_upgrade_leaves_the_file_as_it_was(
     copy_as(demonstration, file, kind)
     folder = tmp_path / "migrations"
     shutil.copytree(get_migrations_folder(), folder)
-    broken = _next() + '    raise RuntimeError("after the change")\n'
+    broken = _build_next_script() + '    raise RuntimeError("after the change")\n'
     (folder / "versions" / "9999_next.py").write_text(broken, encoding="utf-8")
     monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
-    before = _contents(file)
+    before = _read_tables(file)
+
     with pytest.raises(RuntimeError):
         Store.open(file)
-    assert _contents(file) == before
+    assert _read_tables(file) == before
 
 
 @pytest.mark.parametrize("kind", FILE_KINDS)
@@ -237,32 +245,37 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
         for table in tables:
             if table not in ("alembic_version", "sqlite_sequence"):
                 shape = connection.execute(f'PRAGMA main.table_info("{table}")').fetchall()
-                columns = ", ".join(f'"{row[1]}"' for row in shape)
-                # What the first version could not hold: the seats of a body in a roll, for one.
-                held = " AND ".join(f'"{row[1]}" IS NOT NULL' for row in shape if row[3])
+                columns = ", ".join(f'"{name}"' for _index, name, *_rest in shape)
+                # Skip the rows that the first version could not hold, such as a committee's seats in a roll.
+                required = [name for _index, name, _type, is_required, *_rest in shape if is_required]
+                condition = " AND ".join(f'"{name}" IS NOT NULL' for name in required)
                 connection.execute(f'DELETE FROM main."{table}"')
                 source = FORMER_TABLES.get(table, f'full."{table}"')
                 connection.execute(
-                    f'INSERT INTO main."{table}" ({columns}) SELECT {columns} FROM {source} WHERE {held}'
+                    f'INSERT INTO main."{table}" ({columns}) SELECT {columns} FROM {source} WHERE {condition}'
                 )
-        # There, minutes were signed after their approval: the state is called by its last step (decision 050).
+        # In the first version, minutes were signed after their approval, and the state named that last step (decision
+        # 050).
         connection.execute("UPDATE main.meeting SET minutes_state = 'signed' WHERE minutes_state = 'approved'")
         connection.execute("PRAGMA user_version = 0")  # the first version sealed nothing
         connection.commit()
         association_columns = [row[1] for row in connection.execute("PRAGMA main.table_info(association)")]
+
     if kind == "encrypted":
         encrypt_file(file)
-    before = _contents(file)
+    before = _read_tables(file)
     dropped = association_columns.index("letters_on_recto")  # by migration 0060
     before["association"] = [row[:dropped] + row[dropped + 1 :] for row in before["association"]]
     before["meeting"] = [tuple("approved" if cell == "signed" else cell for cell in row) for row in before["meeting"]]
+
     monkeypatch.undo()
     store = Store.open(file)
     application = Application(store)
     assert build_integrity_report(application)["integrity"] == "ok"
     assert build_integrity_report(application)["members"] == 184
     application.close()
-    after = _contents(file)
+
+    after = _read_tables(file)
     # Places and credits are receivables now, after the dues, and allocations are splits.
     after["due"] = after["due"][: len(before["due"])]
     after["counter"] = [row for row in after["counter"] if not str(row[0]).startswith("BIL-")]
@@ -270,13 +283,11 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
     assert {row[2:] for row in before.pop("allocation")} <= settled
     for table, rows in before.items():
         if table not in ("alembic_version", "sqlite_sequence", "convocation_issued"):
-            kept = len(rows[0]) if rows else 0
-            assert [row[:kept] for row in after[table]] == rows, table
+            column_count = len(rows[0]) if rows else 0
+            assert [row[:column_count] for row in after[table]] == rows, table
 
 
-def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_assigned_holder_of_a_proxy_becomes_its_first_transfer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = tmp_path / "third.secretariat"
     create_at_revision("0003", file, tmp_path, monkeypatch)
     with raw_connection(file, mode="rw") as connection:
@@ -299,9 +310,11 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
         for message in ("Proxy of {name} given to {holder}", "Arrival of {name} recorded"):
             insert_raw_row(connection, "journal_entry", message=message, is_undoable=1)
         connection.commit()
+
     monkeypatch.undo()
     Store.open(file).close()
-    after = _contents(file)
+
+    after = _read_tables(file)
     assert after["proxy_handing"] == [(1, 1, 7, 3, "2027-06-17 13:12:00.000000")]
     assert [row[0] for row in after["proxy"]] == [7, 8]
     assert dict(after["sqlite_sequence"])["proxy"] == 8  # type: ignore[arg-type]
@@ -311,7 +324,7 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
 
 
 @pytest.mark.parametrize("backend", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
+def test_issued_convocations_move_to_the_outbox_with_all_their_details(
     backend: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
     target = str(tmp_path / "tenth.secretariat")
@@ -321,6 +334,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
 
         with psycopg.connect(target.replace("/tenth", "/postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE tenth TEMPLATE template0")
+
     create_at_revision("0010", target, tmp_path, monkeypatch)
     store = open_old_store(target, actor="Yasmine", workstation="here")
     with store.write("Convocations made") as unit:
@@ -348,6 +362,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
                 starts=time(18),
             )
         )
+
         created_at = unit.now
         later = unit.now + timedelta(hours=1)
         day = date(2027, 6, 2)
@@ -358,22 +373,24 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
             "party_id": 1,
             "address": "rue Haute",
             "digest": "d",
-            "issued_at": _stored(created_at, backend),
+            "issued_at": _to_stored_datetime(created_at, backend),
             "return_reason": "",
             "is_erratum": False,
         }
-        for more in (
+        for values in (
             {"channel": "email", "sent_on": day},
             {"channel": "paper", "sent_on": day, "returned_on": day, "return_reason": "parti"},
             {"channel": "paper"},
-            {"channel": "email", "withdrawn_at": _stored(later, backend)},
+            {"channel": "email", "withdrawn_at": _to_stored_datetime(later, backend)},
             {"channel": "hand", "sent_on": day, "is_erratum": True},
         ):
-            unit.session.execute(table.insert().values(**shared | more))
+            unit.session.execute(table.insert().values(**shared | values))
         unit.row_changes.append(RowChange("convocation_issued", 1, 5, "block"))
     close_old_store(store)
+
     monkeypatch.undo()
     application = Application(Store.open(target, workstation="here"))
+
     rows = sorted(list_convocations(application, 1), key=lambda row: row.id)
     assert {(row.name, row.address, row.digest, row.issued_at) for row in rows} == {
         ("Abeille", "rue Haute", "d", created_at)
@@ -387,33 +404,35 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
         (Channel.PAPER, MessageState.PRINTED, None, None, "", False),
         (Channel.PAPER, MessageState.RETURNED, day, day, "parti", False),
     ]
+
     with application.store.read() as unit:
         columns = (Mailing.title, Mailing.created_by, Mailing.is_erratum)
         mailings = [tuple(row) for row in unit.session.execute(sa.select(*columns).order_by(Mailing.id))]
         withdrawn = unit.session.scalars(sa.select(Message.state_at).where(Message.state == "withdrawn")).one()
     assert mailings == [("AG 2027", "Yasmine", False), ("AG 2027", "Yasmine", True)]
     assert withdrawn == later
+
     with pytest.raises(NothingToUndoError):
         application.undo()
     application.close()
 
 
-def _stored(at: datetime, backend: str) -> datetime:
+def _to_stored_datetime(at: datetime, backend: str) -> datetime:
     """Convert a datetime to its stored form, which is naive on SQLite."""
     return at if backend == "postgresql" else at.replace(tzinfo=None)
 
 
-def _contents(file: Path) -> dict[str, list[tuple[object, ...]]]:
+def _read_tables(file: Path) -> dict[str, list[tuple[object, ...]]]:
     with raw_connection(file) as connection:
         names = [row[0] for row in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
         return {name: connection.execute(f'SELECT * FROM "{name}" ORDER BY 1').fetchall() for name in names}
 
 
-def _next() -> str:
-    return NEXT.replace("{down}", get_head_revision())
+def _build_next_script() -> str:
+    return NEXT_SCRIPT.replace("{down}", get_head_revision())
 
 
-NEXT = '''"""A later schema, for tests: batch mode rebuilds a table that others point to."""
+NEXT_SCRIPT = '''"""A later schema, for tests: batch mode rebuilds a table that others point to."""
 
 import sqlalchemy as sa
 from alembic import op

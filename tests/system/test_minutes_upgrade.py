@@ -1,4 +1,4 @@
-"""Minutes of a file in which they were submitted, approved and only then signed."""
+"""Test the upgrade of minutes, which were formerly submitted, approved and only then signed."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ _STEP = """
 """
 
 
-def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
+def test_submitted_and_approved_minutes_become_drafts_and_all_minutes_can_be_finished(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"
@@ -50,20 +50,24 @@ def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
             connection.execute(_MINUTES, values)
         connection.execute(_STEP)
         connection.commit()
+
     app = Application(Store.open(file, workstation="s"))
     try:
         with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
             app.undo()
+
         copy, minutes, _colleagues = app.take_upgrade_notice()
         assert copy.endswith(str(list_backups(file)[0].path))
         assert "brouillons" in minutes
         assert app.take_upgrade_notice() == []
+
         app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
         draft = MinutesState.DRAFT
         approved = MinutesState.APPROVED
         assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2, 3)] == [draft, draft, approved]
         with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
             app.undo(1)
+
         for meeting_id in (1, 2):
             app.minute_book.finish(meeting_id)
         assert [app.minute_book.approval(meeting_id).approved_on for meeting_id in (1, 2)] == [None, date(2020, 6, 1)]

@@ -1,4 +1,4 @@
-"""The door in real browsers: three telephones and the laptop at once, a network that drops, a photograph of a badge."""
+"""Test the mobile check-in in real browsers, with several phones, a failing network and badge photographs."""
 
 from __future__ import annotations
 
@@ -34,10 +34,14 @@ from tests.helpers.ui.page_setup import new_file
 pytestmark = pytest.mark.browser
 
 NOW = datetime(2027, 6, 1, 8, 20, tzinfo=PARIS)
-FIRST = ("Amélie", "Bruno", "Chloé", "Dylan", "Élodie", "Farid", "Gaëlle", "Hugo", "Inès", "Jules") * 2
-LAST = [f"{start}{end}" for start in ("Mar", "Le Go", "N’Dia", "Cœu") for end in ("tin", "ret", "lin", "sec", "vel")]
-# Fingers are slower than a test: the clock of the page is put forward before each touch.
-LATER = "{ const now = Date.now; let ahead = 0; Date.now = () => now() + ahead; window.later = () => (ahead += 600); }"
+FIRST_NAMES = ("Amélie", "Bruno", "Chloé", "Dylan", "Élodie", "Farid", "Gaëlle", "Hugo", "Inès", "Jules") * 2
+LAST_NAMES = [
+    f"{start}{end}" for start in ("Mar", "Le Go", "N’Dia", "Cœu") for end in ("tin", "ret", "lin", "sec", "vel")
+]
+# The test taps faster than a person, so the page's clock is moved forward before each tap.
+SHIFT_CLOCK = (
+    "{ const now = Date.now; let ahead = 0; Date.now = () => now() + ahead; window.later = () => (ahead += 600); }"
+)
 TOUCH_ALL = """(async (names) => {{
   const lines = [...document.querySelectorAll("#people button")];
   for (const name of names) {{
@@ -56,22 +60,22 @@ def app(tmp_path: Path) -> Iterator[Application]:
         yield application
 
 
-def event_of(app: Application, names: list[str]) -> int:
+def create_event(app: Application, names: list[str]) -> int:
     people = tuple(BulkRegistration(name=name, organisation_name="Quai Libre", registered_at=NOW) for name in names)
     return app.events.add_events_in_bulk([BulkEvent(details=draft(on=date(2027, 6, 1)), registrations=people)])[0]
 
 
-def started(stack: ExitStack, folder: Path, how_many: int) -> list[Browser]:
+def start_phones(stack: ExitStack, folder: Path, how_many: int) -> list[Browser]:
     executable = browser.find_browser()
     if executable is None:
         pytest.skip("no browser is installed here: it is Debian's package chromium")
-    return [stack.enter_context(closing(Browser(executable, folder / f"phone-{at}"))) for at in range(how_many)]
+    return [stack.enter_context(closing(Browser(executable, folder / f"phone-{index}"))) for index in range(how_many)]
 
 
-def show(phone: Browser, door: MobileCheckInServer) -> None:
-    phone.open(door.link)
+def open_check_in_page(phone: Browser, server: MobileCheckInServer) -> None:
+    phone.open(server.link)
     phone.wait_until("document.querySelector('#people button')")
-    phone.evaluate(LATER)
+    phone.evaluate(SHIFT_CLOCK)
 
 
 def touch(phone: Browser, selector: str) -> None:
@@ -79,58 +83,66 @@ def touch(phone: Browser, selector: str) -> None:
     phone.touch(selector)
 
 
-def present(app: Application, event_id: int) -> list[str]:
+def list_present_names(app: Application, event_id: int) -> list[str]:
     return [row.name for row in app.events.registrations(event_id) if row.state is RegistrationState.PRESENT]
 
 
-def test_three_telephones_and_the_laptop_check_in_400_people_nobody_twice_nobody_lost(
-    app: Application, tmp_path: Path
-) -> None:
-    """Each takes a quarter and ten of the next one's. Every seventh answer is lost after its gestures were recorded;
-    one telephone works without a network; another is closed with its queue, and comes back."""
-    names = [f"{first}{'-Lou' * (at >= 10)} {last}" for at, first in enumerate(FIRST) for last in LAST]
+def test_three_phones_and_the_laptop_check_in_400_people_exactly_once(app: Application, tmp_path: Path) -> None:
+    """Each device checks in a quarter of the people, and ten of the next device's.
+
+    Every seventh answer is lost after its check-ins were saved. One phone works offline for a while, and another is
+    reloaded while its check-ins are still queued.
+    """
+    first_names = [*FIRST_NAMES[:10], *(f"{first}-Lou" for first in FIRST_NAMES[10:])]
+    names = [f"{first} {last}" for first in first_names for last in LAST_NAMES]
     random.Random(15).shuffle(names)
-    shares = [(names * 2)[at : at + 110] for at in range(0, 400, 100)]
-    event_id = event_of(app, names)
+    shares = [(names * 2)[index : index + 110] for index in range(0, 400, 100)]
+    event_id = create_event(app, names)
     ids = {row.name: row.id for row in app.events.registrations(event_id)}
-    with ExitStack() as stack, ThreadPoolExecutor(4) as hands:
-        phones = started(stack, tmp_path, 3)
-        door = stack.enter_context(closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)))
-        list(hands.map(lambda phone: show(phone, door), phones))
-        exchange = door._server._exchange
+
+    with ExitStack() as stack, ThreadPoolExecutor(4) as executor:
+        phones = start_phones(stack, tmp_path, 3)
+        server = stack.enter_context(closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)))
+        list(executor.map(lambda phone: open_check_in_page(phone, server), phones))
+        exchange = server._server._exchange
         turns = count(1)
 
-        def lossy(body: bytes) -> HttpResponse:
+        def exchange_and_lose_answers(body: bytes) -> HttpResponse:
             answer = exchange(body)
             if next(turns) % 7 == 2:
                 raise ConnectionResetError
             return answer
 
-        door._server._exchange = lossy
+        server._server._exchange = exchange_and_lose_answers
 
-        def at_the_laptop() -> None:
+        def check_in_on_laptop() -> None:
             for name in shares[3]:
                 with suppress(ParticipantAlreadyPresentError):
                     app.events.check_in(ids[name])
 
-        def on_telephone(at: int) -> None:
-            phone = phones[at]
-            phone.evaluate(TOUCH_ALL.format(json.dumps(shares[at][:50])))
-            phone.set_network(is_online=at == 0)
-            phone.evaluate(TOUCH_ALL.format(json.dumps(shares[at][50:])))
-            if at:
+        def check_in_on_phone(index: int) -> None:
+            phone = phones[index]
+            phone.evaluate(TOUCH_ALL.format(json.dumps(shares[index][:50])))
+            phone.set_network(is_online=index == 0)
+            phone.evaluate(TOUCH_ALL.format(json.dumps(shares[index][50:])))
+            if index:
                 phone.wait_until("part('network').innerText.includes('pointages sont en attente')")
-            if at == 2:
-                phone.open(door.link)
+            if index == 2:
+                phone.open(server.link)
             phone.set_network(is_online=True)
             phone.wait_until(ALL_SENT)
 
-        for done in [hands.submit(at_the_laptop), *(hands.submit(on_telephone, at) for at in range(3))]:
-            done.result()
-        assert sorted(present(app, event_id)) == sorted(names)
+        for future in [
+            executor.submit(check_in_on_laptop),
+            *(executor.submit(check_in_on_phone, index) for index in range(3)),
+        ]:
+            future.result()
+
+        assert sorted(list_present_names(app, event_id)) == sorted(names)
         arrivals = [row for row in app.history(limit=1000) if row.message == "{name} checked in"]
         assert Counter(row.values["name"] for row in arrivals) == Counter(names)
         assert {row.actor for row in arrivals} == {"Camille Morel", "Téléphone 1", "Téléphone 2", "Téléphone 3"}
+
         for phone in phones:
             phone.wait_until(f"{ALL_SENT} && document.querySelector('[value=here] b').textContent === '400'")
             assert (phone.text("#missed"), phone.errors) == ("", [])
@@ -144,22 +156,25 @@ def photograph(app: Application, event_id: int, name: str, file: Path) -> Path:
     page = render_grey_page(buffer.getvalue()).convert("L")
     mm = page.width / 210
     ImageDraw.Draw(page).ellipse([coordinate * mm for coordinate in (92, 80, 94, 82)], fill=0)
-    seen = [coordinate * mm for coordinate in (35, 15, 12, 98, 110, 125, 128, 52)]
-    taken = page.transform((1600, 1500), Image.Transform.QUAD, seen, Image.Resampling.BICUBIC)
+    corners = [coordinate * mm for coordinate in (35, 15, 12, 98, 110, 125, 128, 52)]
+    taken = page.transform((1600, 1500), Image.Transform.QUAD, corners, Image.Resampling.BICUBIC)
     shade = Image.linear_gradient("L").resize(taken.size).point(lambda light: 240 - light // 2)
     ImageChops.multiply(taken.filter(ImageFilter.GaussianBlur(1.2)), shade).save(file, quality=70)
     return file
 
 
-def test_a_morning_on_one_telephone(app: Application, tmp_path: Path) -> None:
-    """A name found and touched, taken back; a guest; badges photographed; a mistake mended without a network."""
+def test_one_phone_checks_in_by_name_as_a_guest_and_by_badge_and_cancels_a_mistake_offline(
+    app: Application, tmp_path: Path
+) -> None:
     hostile = "<img src=x onerror=alert(1)> Zed"
-    event_id = event_of(app, ["Amélie Cœuret", "Bruno N’Diaye", "Chloé Le Goff", "Dylan Martin", hostile])
-    other = event_of(app, ["Hugo Delmas"])
+    event_id = create_event(app, ["Amélie Cœuret", "Bruno N’Diaye", "Chloé Le Goff", "Dylan Martin", hostile])
+    other_event_id = create_event(app, ["Hugo Delmas"])
+
     with ExitStack() as stack:
-        (phone,) = started(stack, tmp_path, 1)
-        door = stack.enter_context(closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)))
-        show(phone, door)
+        (phone,) = start_phones(stack, tmp_path, 1)
+        server = stack.enter_context(closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)))
+        open_check_in_page(phone, server)
+
         assert hostile in phone.text("#people")
         sizes = "[...document.querySelectorAll('button, input')].map((each) => each.offsetHeight).filter(Boolean)"
         assert min(phone.evaluate(sizes)) >= 44
@@ -172,27 +187,27 @@ def test_a_morning_on_one_telephone(app: Application, tmp_path: Path) -> None:
         touch(phone, "#people li:not([hidden]) button")
         phone.wait_until(ALL_SENT)
         assert phone.text("#said") == "Arrivée d’Amélie Cœuret pointée"
-        assert present(app, event_id) == ["Amélie Cœuret"]
+        assert list_present_names(app, event_id) == ["Amélie Cœuret"]
         touch(phone, "#next")
         phone.wait_until(ALL_SENT)
-        assert present(app, event_id) == []
+        assert list_present_names(app, event_id) == []
 
         phone.type("#search", "zoé aubert")
         touch(phone, "#invite")
         phone.type("#guest-from", "Dioptrix")
         touch(phone, "#guest .primary")
         phone.wait_until(ALL_SENT)
-        assert present(app, event_id) == ["Zoé Aubert"]
+        assert list_present_names(app, event_id) == ["Zoé Aubert"]
 
-        for event, name, verdict in ((other, "Hugo Delmas", "refusé"), (event_id, "Chloé Le Goff", "valide")):
+        for event, name, verdict in ((other_event_id, "Hugo Delmas", "refusé"), (event_id, "Chloé Le Goff", "valide")):
             phone.choose_file("#picture", photograph(app, event, name, tmp_path / f"{event}.jpg"))
             phone.wait_until(
                 f"part('verdict').textContent.match('{verdict}') || part('said').innerText == words.unread"
             )
             assert phone.text("#verdict").lower() == f"code qr {verdict}"
-        assert present(app, event_id) == ["Chloé Le Goff", "Zoé Aubert"]
+        assert list_present_names(app, event_id) == ["Chloé Le Goff", "Zoé Aubert"]
 
-        # Touched by mistake and taken back, both without a network; meanwhile he comes in at the laptop.
+        # Checked in by mistake and cancelled, both offline; meanwhile he is checked in on the laptop.
         phone.set_network(is_online=False)
         phone.type("#search", "ndiaye")
         touch(phone, "#people li:not([hidden]) button")
@@ -201,6 +216,6 @@ def test_a_morning_on_one_telephone(app: Application, tmp_path: Path) -> None:
         app.events.check_in(next(row.id for row in app.events.registrations(event_id) if "Bruno" in row.name))
         phone.set_network(is_online=True)
         phone.wait_until(ALL_SENT)
-        assert present(app, event_id) == ["Bruno N’Diaye", "Chloé Le Goff", "Zoé Aubert"]
+        assert list_present_names(app, event_id) == ["Bruno N’Diaye", "Chloé Le Goff", "Zoé Aubert"]
         assert phone.evaluate("Object.keys(localStorage)") == ["phone"], "no name stays on the telephone"
         assert phone.errors == []

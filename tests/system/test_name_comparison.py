@@ -55,11 +55,11 @@ _SQUEEZE = collapse_spaces.__name__
 _WORDS = split_words.__name__
 _NAME = r"[\w.]*(?:name|payer|partners|assignee|author|signer|secretary|representative|_by|organi[sz]ation)\b"
 _FOLDED = rf"(?:\b{_FOLD}\((?:{_SQUEEZE}\()?{_NAME}\)+|\b{_NAME}\.(?:casefold|lower)\(\))"
-ON_THE_SPOT = re.compile(
+DIRECT_COMPARISON = re.compile(
     rf"{_FOLDED}(?: [!=]= | in | not in |: |\])|(?:[!=]= |\.get\(|\.pop\(| in \(){_FOLDED}|map\({_FOLD}, {_NAME}"
     rf"|(?:set\(|\{{\*){_WORDS}\({_NAME}|sorted\(\w*(?:words|{_WORDS})\(\w+\)\)"
 )
-# How many lines of each file may.
+# The number of direct comparisons allowed in each module.
 ALLOWED = {
     # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli: 1,
@@ -90,12 +90,13 @@ ALLOWED = {
 }
 
 
-def test_no_name_is_compared_in_a_way_of_its_own() -> None:
+def test_names_are_compared_directly_only_in_the_listed_modules() -> None:
     counts = Counter(
         import_module(module)
         for module, source in read_sources().items()
         for line in source.splitlines()
-        if any(hint in line for hint in (_FOLD, _WORDS, "casefold", "lower", "words(")) and ON_THE_SPOT.search(line)
+        if any(hint in line for hint in (_FOLD, _WORDS, "casefold", "lower", "words("))
+        and DIRECT_COMPARISON.search(line)
     )
     assert dict(counts) == ALLOWED
 
@@ -111,7 +112,7 @@ def test_no_name_is_compared_in_a_way_of_its_own() -> None:
         ("Awa N’Diaye", "Ali Ndiaye", False),
     ],
 )
-def test_every_way_to_ask_gives_the_same_answer(one: str, other: str, is_same: bool) -> None:
+def test_all_name_comparisons_agree(one: str, other: str, is_same: bool) -> None:
     for typed, name in ((one, other), (other, one)):
         namesakes = NamesakeGroups[str]()
         namesakes[name].append(name)
@@ -130,16 +131,14 @@ def test_every_way_to_ask_gives_the_same_answer(one: str, other: str, is_same: b
         assert answers == [is_same] * len(answers)
 
 
-def test_a_name_is_begun_at_any_of_its_words() -> None:
-    assert [
-        prefix for prefix in ("legof", "le g", "gof", "egoff", "-") if not is_name_prefix(prefix, "Gaël Le Goff")
-    ] == [
-        "egoff",
-        "-",
-    ]
+def test_name_prefix_may_start_at_any_word() -> None:
+    prefixes = ("legof", "le g", "gof", "egoff", "-")
+    assert [prefix for prefix in prefixes if not is_name_prefix(prefix, "Gaël Le Goff")] == ["egoff", "-"]
     assert complete_name("ndiaye", ["Awa N’Diaye", "Gaël Le Goff"]) == "Awa N’Diaye"
 
 
-def test_a_long_pasted_text_is_told_from_a_name_without_rotating_it(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_long_text_is_found_different_from_a_name_without_listing_its_rotations(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.delattr(secretariat.core.text_normalization, "list_name_rotations")
     assert not is_same_name("mot " * 5000, "Hugo Guérin")

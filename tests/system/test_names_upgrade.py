@@ -1,4 +1,4 @@
-"""The former names of older files get their table."""
+"""Test that the upgrade moves the former names of a party to their own table."""
 
 from __future__ import annotations
 
@@ -22,7 +22,9 @@ def test_the_former_names_of_an_older_file_are_kept_one_by_one(tmp_path: Path, m
         extra = '{"formerly": "Bocage ; Au Bon Pain", "sponsor": "Léa"}'
         insert_raw_row(connection, "party", id=1, kind="organisation", channel="email", extra=extra, parent_id=None)
         connection.commit()
+
     Store.open(file).close()
+
     with raw_connection(file) as connection:
         names = connection.execute("SELECT party_id, name FROM party_name").fetchall()
         assert names == [(1, "Bocage"), (1, "Au Bon Pain")]

@@ -1,4 +1,4 @@
-"""The newest libraries: the one that breaks the program is named, whatever comes with it."""
+"""Test that the check of the newest libraries names exactly those that break the program."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def test_each_library_that_breaks_is_named_and_no_other(numbers: list[int], data
     assert len(tries) <= 2 + len(broken) * (2 + len(libraries).bit_length())
 
 
-def test_what_breaks_is_told_with_the_version_that_was_tried(
+def test_breaking_library_is_reported_with_the_version_that_was_tried(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(newest, "newer_libraries", lambda folder: ["babel==99", "reportlab==98"])
@@ -51,7 +51,7 @@ def test_what_breaks_is_told_with_the_version_that_was_tried(
     assert "BROKEN BY reportlab" not in output
 
 
-def test_a_library_is_tried_with_its_compiled_half() -> None:
+def test_library_is_tried_together_with_its_binary_package() -> None:
     pairs = newest.in_pairs(["psycopg-binary==3.3", "babel==2.19", "psycopg==3.3"])
     assert pairs == ["babel==2.19", "psycopg-binary==3.3 psycopg==3.3"]
 

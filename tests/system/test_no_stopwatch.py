@@ -1,4 +1,4 @@
-"""No test passes or fails by how fast the computer is."""
+"""Test that no test depends on the speed of the computer."""
 
 from __future__ import annotations
 
@@ -7,20 +7,20 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 STOPWATCH = re.compile(r"\b(?:perf_counter|monotonic|process_time|thread_time|time\.time|QElapsedTimer)\(")
-WITH_ONE = {
-    "helpers/relative_timing.py": "compares two works in the same run",
+ALLOWED_FILES = {
+    "helpers/relative_timing.py": "compares two durations from the same run",
     "helpers/microsoft_servers.py": "defines a simulated clock, and reads no real one",
     "helpers/cups_server.py": "stops waiting for a server that does not start",
     "helpers/writer_process.py": "lets a program live for a while before it is killed",
-    "helpers/random_kills.py": "learns how long each stage of a work takes here, to break it off within",
+    "helpers/random_kills.py": "measures each stage of a task, in order to interrupt it",
     "helpers/random_tester/player.py": "stops waiting for a job or for a control that does not come",
     "system/kill_live_meeting.py": "lets a program live for a while before it is killed",
-    "system/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
-    "core/test_sandbox.py": "tells a reader that was stopped from one whose two minutes were over",
-    "application/test_damaged_files.py": "calls a minute on one small file a hang",
+    "system/test_kill_restore.py": "measures a restore, in order to interrupt it",
+    "core/test_sandbox.py": "distinguishes a reader that was stopped from one that reached its two-minute limit",
+    "application/test_damaged_files.py": "treats a minute spent on one small file as a hang",
 }
 
 
 def test_no_test_reads_a_stopwatch() -> None:
     offenders = [path for path in ROOT.rglob("*.py") if STOPWATCH.search(path.read_text("utf-8"))]
-    assert {path.relative_to(ROOT).as_posix() for path in offenders} == set(WITH_ONE)
+    assert {path.relative_to(ROOT).as_posix() for path in offenders} == set(ALLOWED_FILES)

@@ -1,4 +1,4 @@
-"""Migration 0048 drops the office closures."""
+"""Test that migration 0048 drops the office closures."""
 
 from __future__ import annotations
 

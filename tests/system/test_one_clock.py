@@ -1,4 +1,4 @@
-"""Every instant is told by the clock of the association, never by that of the computer."""
+"""Test that dates and times come from the association's clock, never from the computer's."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.helpers.discovery import (
 from tests.helpers.project_files import ROOT
 from tests.helpers.shifted_clock import TESTS_START
 
-WITHOUT_ONE = {
+ALLOWED_MODULES = {
     secretariat.core.clock: "gives forms a date until they have loaded the association's",
     secretariat.startup.cli.database_commands: (
         "names a file beside a damaged or replaced one, while no association is open"
@@ -32,9 +32,9 @@ WITHOUT_ONE = {
 }
 
 
-def test_nothing_is_told_by_the_clock_of_the_computer() -> None:
+def test_only_the_listed_modules_use_the_time_zone_of_the_computer() -> None:
     modules = find_modules(r"datetime\.now\(\)|\.astimezone\(\)|fromtimestamp|QDateTime|QTime\.")
-    assert modules == set(WITHOUT_ONE)
+    assert modules == set(ALLOWED_MODULES)
 
 
 def test_only_the_clock_reads_the_real_date() -> None:

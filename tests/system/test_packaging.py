@@ -1,4 +1,4 @@
-"""What the Windows program is built from is pinned, agrees with the rest of the project and is complete."""
+"""Test that what the Windows program is built from is pinned, complete and consistent with the project."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ WINDOWS = {
     "python_version": "3.13",
     "python_full_version": "3.13.15",
 }
-# Of the development extra, what checks the source, builds the guide or starts a server: done on Linux only.
+# Development tools that check the source, build the guide or start a server, which is done on Linux only.
 LINUX_ONLY = {
     "authlib",
     "check-jsonschema",
@@ -43,14 +43,14 @@ LINUX_ONLY = {
 }
 
 
-def _locked() -> dict[str, str]:
+def _read_locked_versions() -> dict[str, str]:
     lines = [line for line in LOCK.read_text("utf-8").splitlines() if line and not line.startswith("#")]
     matches = [re.fullmatch(r"([\w.-]+)==(\S+) --hash=sha256:[0-9a-f]{64}", line) for line in lines]
     assert all(matches), "each line of the lock is one version with one hash"
     return {match[1]: match[2] for match in matches if match}
 
 
-def _for_windows(lines: list[str]) -> dict[str, Requirement]:
+def _parse_windows_requirements(lines: list[str]) -> dict[str, Requirement]:
     wanted = [Requirement(line) for line in lines if line.strip() and not line.startswith("#")]
     return {
         canonicalize_name(requirement.name): requirement
@@ -59,21 +59,22 @@ def _for_windows(lines: list[str]) -> dict[str, Requirement]:
     }
 
 
-def test_the_lock_for_windows_agrees_with_the_versions_that_were_tried() -> None:
-    tried = _for_windows((ROOT / "constraints.txt").read_text("utf-8").splitlines())
+def test_windows_lock_agrees_with_the_constraints() -> None:
+    tried = _parse_windows_requirements((ROOT / "constraints.txt").read_text("utf-8").splitlines())
     wrong = {
         name: (version, str(tried[name].specifier))
-        for name, version in _locked().items()
+        for name, version in _read_locked_versions().items()
         if name in tried and not tried[name].specifier.contains(version)
     }
     assert not wrong
 
 
-def test_the_lock_for_windows_holds_all_that_the_project_asks_for() -> None:
+def test_windows_lock_holds_every_dependency_of_the_project() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     extras = project["optional-dependencies"]
-    asked = _for_windows([*project["dependencies"], *extras["postgresql"], *extras["dev"]])
-    locked = _locked()
+    asked = _parse_windows_requirements([*project["dependencies"], *extras["postgresql"], *extras["dev"]])
+    locked = _read_locked_versions()
+
     for name, requirement in asked.items():
         if name not in LINUX_ONLY | {"secretariat"}:
             assert requirement.specifier.contains(locked[name]), name
@@ -90,8 +91,10 @@ def test_the_locked_runtime_is_recent_and_its_hashes_are_enforced(
     for package, digest in read_lock().items():
         name, version, build = package.split("=")
         records[name] = {"name": name, "version": version, "build": build, "sha256": digest}
+
     assert Version(records["python"]["version"]).release >= OLDEST_PYTHON
     assert Version(records["libsqlite"]["version"]).release >= OLDEST_SQLITE
+
     records["openssl"]["sha256"] = "0" * 64
     (tmp_path / "conda-meta").mkdir()
     for name, record in records.items():
@@ -107,11 +110,12 @@ def test_a_release_gets_the_client_id_of_the_repository(monkeypatch: pytest.Monk
     source = ACCOUNTS.read_text("utf-8")
     client_id = "0a1b2c3d-0000-4000-8000-00000000000f"
     assert f'\nDEFAULT_CLIENT_ID = "{client_id}"\n' in fill_in(source, f"{client_id.upper()}\n")
+
     with pytest.raises(ValueError, match="badly formed"):
         fill_in(source, "secret")
 
 
-def test_the_vat_numbers_of_every_member_state_are_in_the_built_program(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_built_program_includes_the_vat_rules_of_every_member_state(monkeypatch: pytest.MonkeyPatch) -> None:
     from stdnum.eu import vat
 
     monkeypatch.syspath_prepend(str(ROOT / "packaging"))
@@ -135,6 +139,7 @@ def test_the_installer_and_the_built_program_list_the_licences_of_what_was_colle
     modules = [(name, f"{name}.pyc", "PYMODULE") for name in ("idna", "msal")]
     report = Report(SimpleNamespace(pure=modules, binaries=[], datas=[]), ROOT, "1.2.3")
     report.write(tmp_path)
+
     listed = (tmp_path / "licences" / "index.txt").read_text("utf-8")
     assert f"msal {metadata.version('msal')} — MIT" in listed
     assert "SQLAlchemy" not in listed

@@ -1,4 +1,4 @@
-"""Holders typed in an attendance list become proxies, unless the minutes are finished."""
+"""Test that the upgrade turns the holders typed in an attendance list into proxies, unless the minutes are finished."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -26,6 +26,7 @@ def _fill(connection: sa.Connection) -> None:
         enabled_features="[]",
     )
     insert_row(connection, "body", kind="board")
+
     holders = {"Léa Guérin": "", "Paul Roy": "lea guerin", "Zoé Petit": "Bruno Bar"}
     for name in holders:
         insert_row(connection, "party", kind="person", name=name)
@@ -48,23 +49,23 @@ def _fill(connection: sa.Connection) -> None:
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
+def upgraded_app(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
     yield from open_upgraded("0043", _fill, tmp_path, request)
 
 
-def test_typed_holders_become_proxies_and_finished_figures_stay(upgraded: Application) -> None:
-    with upgraded.store.read() as unit:
+def test_typed_holders_become_proxies_and_finished_minutes_keep_their_figures(upgraded_app: Application) -> None:
+    with upgraded_app.store.read() as unit:
         proxies = unit.session.scalars(sa.select(Proxy).order_by(Proxy.id))
         assert [(row.meeting_id, row.giver_id, row.holder_id, row.holder_name) for row in proxies] == [
             (1, 2, 1, ""),
             (1, 3, None, "Bruno Bar"),
         ]
-    assert upgraded.meetings.quorum(2).represented == 2
+    assert upgraded_app.meetings.quorum(2).represented == 2
 
 
-def test_upgrade_notice_warns_of_colleagues_and_of_each_draft_with_another_quorum(upgraded: Application) -> None:
-    notice = upgraded.take_upgrade_notice()
+def test_upgrade_notice_warns_of_colleagues_and_of_each_draft_with_another_quorum(upgraded_app: Application) -> None:
+    notice = upgraded_app.take_upgrade_notice()
     assert "doivent installer" in notice[-1]
     (quorum,) = (sentence for sentence in notice if "quorum" in sentence)
-    assert f"de 3 à {upgraded.meetings.quorum(1).counted}" in quorum
-    assert upgraded.take_upgrade_notice() == []
+    assert f"de 3 à {upgraded_app.meetings.quorum(1).counted}" in quorum
+    assert upgraded_app.take_upgrade_notice() == []

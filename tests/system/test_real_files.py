@@ -1,4 +1,4 @@
-"""Files that real programs wrote are imported once, however often they are given."""
+"""Test that files written by other programs are imported, and that a second import adds nothing."""
 
 from __future__ import annotations
 
@@ -17,28 +17,28 @@ pytestmark = [
     pytest.mark.release,
     needs_real_files("the real member lists and bank statements named in this module"),
 ]  # imports of whole files
-EXPECTED = {
+MEMBER_COUNTS = {
     "hitobito_list.csv": 4,
     "etalab_sample_etablissements_OK.csv": 3,
     "ez-vcard_outlook-2003.vcf": 1,
 }
 
 
-@pytest.mark.parametrize("name", EXPECTED)
-def test_a_real_file_gives_its_members_once(name: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("name", MEMBER_COUNTS)
+def test_real_member_list_creates_its_members_only_once(name: str, tmp_path: Path) -> None:
     path = REAL_FILES / name
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
-        assert app.imports.import_file(path).to_create == EXPECTED[name]
-        assert len(app.overview.rows()) == EXPECTED[name]
+        assert app.imports.import_file(path).to_create == MEMBER_COUNTS[name]
+        assert len(app.overview.rows()) == MEMBER_COUNTS[name]
         again = app.imports.import_file(path)
         assert (again.to_create, again.to_change) == (0, 0)
     finally:
         app.close()
 
 
-STATEMENTS = {  # lines, their sum, and those that cannot be read, as ``index.md`` tells them
+STATEMENTS = {  # the number of lines, their sum and the number of unreadable lines, as listed in ``index.md``
     "enobase_qonto.csv": (5, "3594.01", 0),  # without the 200.00 that are pending
     "genkgo_camt053.v2.multi.statement.xml": (2, "1.85", 0),
     "gloas_helloasso_export-paiements.example.csv": (3, "99.97", 0),
@@ -50,7 +50,7 @@ STATEMENTS = {  # lines, their sum, and those that cannot be read, as ``index.md
 
 
 @pytest.mark.parametrize("name", STATEMENTS)
-def test_a_real_statement_gives_its_sum_once(name: str, tmp_path: Path) -> None:
+def test_real_statement_adds_its_lines_only_once_and_has_the_expected_sum(name: str, tmp_path: Path) -> None:
     count, total, unread = STATEMENTS[name]
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))

@@ -1,4 +1,4 @@
-"""The report of the demonstration, figure by figure, beside counts that are written by hand in SQL."""
+"""Test each figure of the demonstration's annual report against a count written by hand in SQL."""
 
 from __future__ import annotations
 
@@ -63,6 +63,8 @@ hours AS (SELECT * FROM hours_given WHERE given_on BETWEEN :first AND :last)
 """
 _BOARDS = "JOIN sat ON sat.id = meeting_id WHERE sat.kind = 'board'"
 _LABELLED = "count(*) FILTER (WHERE opinion IN ('labelled', 'reserves'))"
+
+# One query for each figure. A key that ends with a colon is a breakdown, whose query gives one row for each part.
 _COUNTS = {
     "members": "count(*) FROM member",
     "jobs": "sum(jobs) FROM member",
@@ -141,16 +143,21 @@ _COUNTS = {
 }
 
 
-def by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
-    """Value and whole of every figure that is not nothing."""
+def count_by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
+    """Return by key the value and the denominator of each figure that is not zero."""
     # Times are stored in UTC, and a year begins one hour earlier in Paris.
     days = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31", "utc_offset": "+1 hour"}
     counts = {}
     with closing(sqlite3.connect(file)) as connection:
         for key, count in _COUNTS.items():
             for row in connection.execute(f"{_VIEWS} SELECT {count}", days):
-                name, (value, whole, *_none) = (f"{key}{row[0]}", (row[1], 0)) if ":" in key else (key, (*row, 0))
-                counts[name] = (value or 0, whole or 0)
+                if ":" in key:
+                    part, value = row
+                    counts[f"{key}{part}"] = (value or 0, 0)
+                else:
+                    value, whole, *_rest = (*row, 0)
+                    counts[key] = (value or 0, whole or 0)
+
     if not any(counts["left"]):  # built early in the year, the demonstration has no departure in it yet
         for key in ("first_members", "balance", "loyalty"):
             del counts[key]
@@ -173,7 +180,7 @@ def detail(app: Application) -> ReportDetail:
     return app.reports.detail(app.today.year - 1)
 
 
-def test_it_gives_the_figures_that_the_network_publishes(detail: ReportDetail) -> None:
+def test_report_gives_the_published_figures_of_the_demonstration(detail: ReportDetail) -> None:
     assert [detail.report.value(key) for key in ("members", "jobs", "events", "areas")] == [184, 9891, 110, 4]
 
 
@@ -183,28 +190,29 @@ def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, deta
     counted = {
         figure.key: (figure.value, figure.whole or 0) for figure in report.figures if figure.value or figure.whole
     }
-    assert counted == by_hand(file, report.year)
-    before = by_hand(file, report.year - 1)
+    assert counted == count_by_hand(file, report.year)
+
+    before = count_by_hand(file, report.year - 1)
     compared = [figure for figure in report.figures if figure.indicator.card is not ReportCard.YEARS]
     assert {figure.key: (figure.before or 0, figure.before_whole or 0) for figure in compared} == {
         figure.key: before.get(figure.key, (0, 0)) for figure in compared
     }
 
 
-def test_the_board_of_the_demonstration_sits_for_active_members(app: Application) -> None:
+def test_board_members_of_the_demonstration_represent_active_members(app: Application) -> None:
     states = {row.id: row.state for row in app.overview.rows()}
     with app.store.read() as unit:
-        live_meeting = (
+        organisations_query = (
             select(Mandate.organisation_id)
             .join(Committee, Committee.id == Mandate.body_id)
             .where(
                 Committee.kind == CommitteeKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None)
             )
         )
-        assert {states[party_id] for party_id in unit.session.scalars(live_meeting) if party_id} == {"active"}
+        assert {states[party_id] for party_id in unit.session.scalars(organisations_query) if party_id} == {"active"}
 
 
-def test_each_figure_is_its_lines_and_each_card_adds_up(detail: ReportDetail) -> None:
+def test_each_figure_matches_its_detail_lines(detail: ReportDetail) -> None:
     report = detail.report
     for figure in report.figures:
         lines = detail.lines[figure.key]
@@ -212,6 +220,10 @@ def test_each_figure_is_its_lines_and_each_card_adds_up(detail: ReportDetail) ->
         assert is_a_sum or (figure.unit in (FigureUnit.COUNT, FigureUnit.RATE) and figure.value == len(lines)), (
             figure.key
         )
+
+
+def test_the_figures_of_each_card_add_up_to_their_total(detail: ReportDetail) -> None:
+    report = detail.report
     for total, cards in (
         ("participations", (ReportCard.KINDS, ReportCard.AREAS, ReportCard.MONTHS)),
         ("jobs", (ReportCard.JOBS,)),
@@ -228,8 +240,10 @@ def test_each_figure_is_its_lines_and_each_card_adds_up(detail: ReportDetail) ->
 def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: Application) -> None:
     held = [row for row in app.meetings.meetings() if "-AGO-" in row.reference and row.state == "closed"]
     report = app.reports.report(max(row.held_on.year for row in held))
+
     head = {figure.key: figure for figure in report.get_card_figures(ReportCard.HEAD)}
     assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
+
     approved = app.reports.detail(report.year - 1)
     assert (approved.report.approved_on is not None, approved.changed) == (True, ())
     assert app.reports.write_pdf(report, io.BytesIO()) == 4

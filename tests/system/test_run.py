@@ -1,4 +1,4 @@
-"""``run.py`` prepares once, mends what was interrupted, and tells what it may not install itself."""
+"""Test that ``run.py`` sets up once, restarts an interrupted setup, and says what it cannot install itself."""
 
 from __future__ import annotations
 
@@ -16,57 +16,62 @@ import pytest
 import run
 
 ROOT = Path(__file__).resolve().parents[2]
-Steps = list[tuple[str, ...]]
+Commands = list[tuple[str, ...]]
 
 
 @pytest.fixture
-def steps(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Steps:
+def setup_commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Commands:
     """Point ``run`` at a fresh folder and record setup commands instead of running them."""
-    taken: Steps = []
+    commands: Commands = []
     for name in ("RUN_FOLDER", "VENV", "STAMP_FILE", "CONSTRAINTS"):
         monkeypatch.setattr(run, name, tmp_path / "mes programmes été" / getattr(run, name).name)
     (tmp_path / "mes programmes été").mkdir()
     run.CONSTRAINTS.write_text("babel==2.18.0", "utf-8")
-    monkeypatch.setattr(run, "run_setup_command", lambda *command: taken.append(command))
-    return taken
-
-
-def _taken(steps: Steps) -> list[str]:
-    commands = [" ".join(step[2:4]) if step[2] == "venv" else step[-1] for step in steps]
-    steps.clear()
+    monkeypatch.setattr(run, "run_setup_command", lambda *command: commands.append(command))
     return commands
 
 
-def test_a_second_start_prepares_nothing(steps: Steps) -> None:
+def _pop_commands(setup_commands: Commands) -> list[str]:
+    """Return a short form of the recorded commands, and clear the record."""
+    commands = [" ".join(step[2:4]) if step[2] == "venv" else step[-1] for step in setup_commands]
+    setup_commands.clear()
+    return commands
+
+
+def test_second_start_runs_no_setup_command(setup_commands: Commands) -> None:
     run.ensure_environment("[dev]")
-    assert _taken(steps) == ["venv --clear", ".[dev]"]
+    assert _pop_commands(setup_commands) == ["venv --clear", ".[dev]"]
+
     run.ensure_environment("[dev]")
     run.ensure_environment("")  # the program needs less than the tests
-    assert _taken(steps) == []
+    assert _pop_commands(setup_commands) == []
 
 
-def test_the_tests_add_to_what_the_program_has(steps: Steps) -> None:
+def test_development_extra_is_added_to_the_existing_environment(setup_commands: Commands) -> None:
     run.ensure_environment("")
-    assert _taken(steps) == ["venv --clear", "."]
+    assert _pop_commands(setup_commands) == ["venv --clear", "."]
+
     run.ensure_environment("[dev]")
-    assert _taken(steps) == [".[dev]"]
+    assert _pop_commands(setup_commands) == [".[dev]"]
 
 
-def test_another_set_of_versions_or_another_python_is_prepared_anew(
-    steps: Steps, monkeypatch: pytest.MonkeyPatch
+def test_environment_is_rebuilt_when_the_constraints_or_python_change(
+    setup_commands: Commands, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     run.ensure_environment("")
-    _taken(steps)
+    _pop_commands(setup_commands)
+
     run.CONSTRAINTS.write_text("babel==2.19.0", "utf-8")
     run.ensure_environment("")
-    assert _taken(steps) == ["venv --clear", "."]
+    assert _pop_commands(setup_commands) == ["venv --clear", "."]
+
     monkeypatch.setattr(sys, "version", "3.99.0")
     run.ensure_environment("")
-    assert _taken(steps) == ["venv --clear", "."]
+    assert _pop_commands(setup_commands) == ["venv --clear", "."]
 
 
 @pytest.mark.parametrize("extra", ["", "[dev]"])
-def test_an_interrupted_preparation_is_begun_again(steps: Steps, extra: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_interrupted_setup_starts_again(setup_commands: Commands, extra: str, monkeypatch: pytest.MonkeyPatch) -> None:
     def interrupted(*command: str) -> None:
         if "pip" in command:
             raise KeyboardInterrupt
@@ -77,41 +82,50 @@ def test_an_interrupted_preparation_is_begun_again(steps: Steps, extra: str, mon
         patch.setattr(run, "run_setup_command", interrupted)
         with pytest.raises(KeyboardInterrupt):
             run.ensure_environment(extra)
-    _taken(steps)
+
+    _pop_commands(setup_commands)
     run.ensure_environment(extra)
-    assert _taken(steps) == ["venv --clear", f".{extra}"]
+    assert _pop_commands(setup_commands) == ["venv --clear", f".{extra}"]
 
 
-def test_two_starts_at_once_prepare_one_after_the_other(steps: Steps, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_two_starts_at_once_prepare_one_after_the_other(
+    setup_commands: Commands, monkeypatch: pytest.MonkeyPatch
+) -> None:
     notified = threading.Event()
     monkeypatch.setattr(run, "print_message", lambda sentence: notified.set() if "en cours" in sentence else None)
     second = threading.Thread(target=run.ensure_environment, args=("",))
+
     with run.hold_setup_lock():
         second.start()
         assert notified.wait(60)
-        assert steps == []
+        assert setup_commands == []
+
     second.join(60)
-    assert _taken(steps) == ["venv --clear", "."]
+    assert _pop_commands(setup_commands) == ["venv --clear", "."]
 
 
-def test_a_step_uses_the_versions_that_were_tried_for_building_too_and_says_when_it_fails(
+def test_setup_command_gets_the_install_and_build_constraints(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.chdir(ROOT)
-    look = "import os, sys; sys.exit(not all(os.path.exists(os.environ[n]) for n in sys.argv[1:]))"
-    run.run_setup_command(sys.executable, "-c", look, "PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT")
+    script = "import os, sys; sys.exit(not all(os.path.exists(os.environ[n]) for n in sys.argv[1:]))"
+    run.run_setup_command(sys.executable, "-c", script, "PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT")
+
+
+def test_failed_setup_command_asks_to_try_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(ROOT)
     with pytest.raises(SystemExit, match="recommencez"):
         run.run_setup_command(sys.executable, "-c", "raise SystemExit(3)")
 
 
-def test_a_python_that_is_too_old_is_told_in_one_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_python_that_is_too_old_is_refused_in_one_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
     ast.parse((ROOT / "run.py").read_text("utf-8"), feature_version=(3, 6))
     monkeypatch.setattr(sys, "version_info", (3, 10, 13, "final", 0))
     with pytest.raises(SystemExit, match=r"demande Python 3\.11 ou plus récent ; celui-ci est Python 3\.10\.$"):
         runpy.run_path(str(ROOT / "run.py"))["main"]([])
 
 
-def test_an_unknown_word_names_the_two_commands() -> None:
+def test_unknown_command_names_the_two_valid_commands() -> None:
     with pytest.raises(SystemExit, match=r"« python run\.py » .* « python run\.py test »"):
         run.main(["tests"])
 
@@ -124,30 +138,33 @@ def missing_libraries(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[s
     plugins.mkdir(parents=True)
     (plugins / "libqxcb.so").write_bytes(b"")  # no library: it cannot be loaded
 
-    def note(command: list[str], **_options: Any) -> subprocess.CompletedProcess[str]:
+    def record_command(command: list[str], **_options: Any) -> subprocess.CompletedProcess[str]:
         commands.append(" ".join(command))
         return subprocess.CompletedProcess(command, 0)
 
     monkeypatch.setattr(run, "VENV", tmp_path)
-    monkeypatch.setattr(run.subprocess, "run", note)
+    monkeypatch.setattr(run.subprocess, "run", record_command)
     monkeypatch.setattr(run.shutil, "which", lambda name: f"/usr/bin/{name}")
     return commands
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Qt asks Windows for nothing")
-def test_libraries_of_the_system_are_installed_where_that_is_allowed(
+@pytest.mark.skipif(sys.platform == "win32", reason="Qt needs no system library on Windows")
+def test_missing_qt_libraries_are_installed_for_root(
     missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     run.ensure_qt_libraries("offscreen")
     assert missing_libraries == []
+
     run.ensure_qt_libraries("xcb")
     assert missing_libraries[0].startswith("apt-get update")
     assert "libxcb-cursor0" in missing_libraries[1]
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Qt asks Windows for nothing")
-def test_elsewhere_the_one_line_to_type_is_told(missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.skipif(sys.platform == "win32", reason="Qt needs no system library on Windows")
+def test_missing_qt_libraries_give_other_users_the_command_to_type(
+    missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     with pytest.raises(SystemExit, match=r'(?m)^    sudo sh -c "apt-get update; apt-get install .*libegl1.*"$'):
         run.ensure_qt_libraries("xcb")
@@ -156,7 +173,7 @@ def test_elsewhere_the_one_line_to_type_is_told(missing_libraries: list[str], mo
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
 @pytest.mark.parametrize(("user", "installed"), [(0, True), (1000, False)])
-def test_the_server_of_the_tests_is_installed_or_they_go_on_without_it(
+def test_missing_postgresql_is_installed_for_root_and_skipped_for_other_users(
     missing_libraries: list[str],
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
@@ -165,7 +182,8 @@ def test_the_server_of_the_tests_is_installed_or_they_go_on_without_it(
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: user)
     run.ensure_postgresql()
-    assert missing_libraries == []  # it is there
+    assert missing_libraries == []  # already installed
+
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name == "initdb" else f"/usr/bin/{name}")
     monkeypatch.setattr(run.Path, "glob", lambda *_: iter(()))
     run.ensure_postgresql()
@@ -174,12 +192,11 @@ def test_the_server_of_the_tests_is_installed_or_they_go_on_without_it(
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
-def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(
-    missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_missing_browser_is_installed_for_root(missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     run.ensure_browser()
-    assert missing_libraries == []  # it is there
+    assert missing_libraries == []  # already installed
+
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name in run.BROWSERS else f"/usr/bin/{name}")
     run.ensure_browser()
     assert missing_libraries[-1].endswith(" chromium")
@@ -198,14 +215,14 @@ def test_only_the_full_level_installs_postgresql_chromium_and_cups(options: list
     assert output.split() == expected
 
 
-def test_a_python_without_environments_tells_its_package(
-    steps: Steps, missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
+def test_python_without_venv_names_the_package_to_install(
+    setup_commands: Commands, missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000, raising=False)
     monkeypatch.setattr(run.importlib.util, "find_spec", lambda name: None)
     with pytest.raises(SystemExit, match=r"python3\.\d+-venv"):
         run.ensure_environment("")
-    assert steps == []
+    assert setup_commands == []
 
 
 def test_the_exit_code_is_that_of_the_program() -> None:
@@ -213,21 +230,21 @@ def test_the_exit_code_is_that_of_the_program() -> None:
     assert subprocess.run([sys.executable, "-c", script], cwd=ROOT).returncode == 3
 
 
-def test_without_arguments_the_club_is_opened(steps: Steps, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_arguments_the_club_is_opened(setup_commands: Commands, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(ROOT)
     monkeypatch.setattr(os, "environ", {})
     monkeypatch.setattr("signal.signal", lambda *_: None)
-    monkeypatch.setattr(run, "exec_in_venv", lambda *command: steps.append(command))
+    monkeypatch.setattr(run, "exec_in_venv", lambda *command: setup_commands.append(command))
     run.main([])
-    assert steps[-1] == ("-m", "secretariat", "demo", "--club", "--keep")
+    assert setup_commands[-1] == ("-m", "secretariat", "demo", "--club", "--keep")
 
 
-def test_no_library_is_compiled(steps: Steps) -> None:
+def test_no_library_is_compiled(setup_commands: Commands) -> None:
     run.ensure_environment("")
-    assert "--only-binary=:all:" in steps[-1]
+    assert "--only-binary=:all:" in setup_commands[-1]
 
 
-def test_a_step_shows_its_output_only_on_failure(capfd: pytest.CaptureFixture[str]) -> None:
+def test_setup_command_shows_its_output_only_on_failure(capfd: pytest.CaptureFixture[str]) -> None:
     script = "import sys; print('Collecting', flush=True); print('Warning', file=sys.stderr)"
     run.run_setup_command(sys.executable, "-c", script)
     assert capfd.readouterr() == ("", "")
@@ -239,7 +256,7 @@ def test_a_step_shows_its_output_only_on_failure(capfd: pytest.CaptureFixture[st
 
 @pytest.mark.parametrize("line", ["--language en test -k dues", "test -k dues --language=en"])
 def test_the_language_option_reaches_the_messages_and_the_program(
-    steps: Steps, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], line: str
+    setup_commands: Commands, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], line: str
 ) -> None:
     monkeypatch.chdir(ROOT)
     monkeypatch.setattr(os, "environ", {"SECRETARIAT_LANGUAGE": "fr"})

@@ -43,7 +43,7 @@ def url(server: str) -> Iterator[str]:
 
 
 @pytest.fixture
-def small(run: Any, tmp_path: Path) -> Path:
+def small_file(run: Any, tmp_path: Path) -> Path:
     file = tmp_path / "small.secretariat"
     assert run("new", file, "--name", "Les Amis").code == 0
     return file
@@ -86,20 +86,21 @@ def test_the_demonstration_goes_to_a_server_and_back_unchanged(run: Any, demo: P
     assert run("--db", demo, *payment).code == 0
     deleted_id, _number = read_last_payment(demo)
     assert run("--db", demo, "undo").code == 0
-    back = demo.with_stem("back")
+    returned_file = demo.with_stem("back")
 
-    there = run("copy", demo, url.replace("postgres@", "postgres:hunter2@"))
-    assert (there.code, there.err) == (0, "")
-    assert "hunter2" not in there.out
-    report = json.loads(run("copy", url, back, "--json").out)
+    copied = run("copy", demo, url.replace("postgres@", "postgres:hunter2@"))
+    assert (copied.code, copied.err) == (0, "")
+    assert "hunter2" not in copied.out
+    report = json.loads(run("copy", url, returned_file, "--json").out)
 
     original = dump_file(demo)
-    assert dump_file(back) == original
+    assert dump_file(returned_file) == original
     with raw_connection(demo) as connection:
         (cents,) = connection.execute("SELECT sum(amount) FROM payment").fetchone()
     assert report["tables"]["payment"] == {"rows": len(original["payment"]), "totals": {"amount": f"{cents / 100:.2f}"}}
+
     results = []
-    for target in (demo, url, back):
+    for target in (demo, url, returned_file):
         check = json.loads(run("--db", target, "check", "--json").out)
         assert (check["register"], check["register_sealed"] > 0) == ("ok", True)
         history = run("--db", target, "history", "--json", "--limit", "10000").out
@@ -108,23 +109,25 @@ def test_the_demonstration_goes_to_a_server_and_back_unchanged(run: Any, demo: P
         assert run("--db", target, *payment).code == 0
         results.append((check, history, read_last_payment(target)))
     assert results[0] == results[1] == results[2]
-    assert results[0][2][0] == deleted_id + 1
+    _check, _history, (last_payment_id, _number) = results[0]
+    assert last_payment_id == deleted_id + 1
 
 
-def test_a_copy_never_replaces_an_association(run: Any, small: Path, url: str) -> None:
-    assert run("restore", small, url).code == 0
-    refused = run("restore", small, url)
+def test_a_copy_never_replaces_an_association(run: Any, small_file: Path, url: str) -> None:
+    assert run("restore", small_file, url).code == 0
+    refused = run("restore", small_file, url)
     assert refused.code == 1
     assert "n’est pas vide" in refused.err
-    before = small.read_bytes()
+
+    before = small_file.read_bytes()
     with pytest.raises(DestinationNotEmptyError):
-        copy_tables(url, str(small))
-    assert small.read_bytes() == before
+        copy_tables(url, str(small_file))
+    assert small_file.read_bytes() == before
 
 
 @pytest.mark.parametrize("target", ["postgresql"], indirect=True)
-def test_a_server_with_blank_tables_accepts_a_backup(run: Any, small: Path, target: str) -> None:
-    assert run("--db", small, "backup", target).code == 0
+def test_a_server_with_blank_tables_accepts_a_backup(run: Any, small_file: Path, target: str) -> None:
+    assert run("--db", small_file, "backup", target).code == 0
     assert json.loads(run("--db", target, "check", "--json").out)["association"] == "Les Amis"
 
 
@@ -138,31 +141,31 @@ def test_a_server_with_blank_tables_accepts_a_backup(run: Any, small: Path, targ
         ("journal_entry", "at = 'yesterday'"),
     ],
 )
-def test_a_value_that_the_server_refuses_names_its_table(small: Path, url: str, table: str, change: str) -> None:
-    change_file(small, f"UPDATE {table} SET {change}")
+def test_a_value_that_the_server_refuses_names_its_table(small_file: Path, url: str, table: str, change: str) -> None:
+    change_file(small_file, f"UPDATE {table} SET {change}")
     with pytest.raises(UserError, match=table):
-        copy_tables(str(small), url)
+        copy_tables(str(small_file), url)
     assert list_server_tables(url) == []
 
 
-def test_a_value_that_the_server_rounds_is_found_by_reading_back(small: Path, url: str) -> None:
-    change_file(small, "UPDATE bank_account SET version = 1.5")
+def test_a_value_that_the_server_rounds_is_found_by_reading_back(small_file: Path, url: str) -> None:
+    change_file(small_file, "UPDATE bank_account SET version = 1.5")
     with pytest.raises(InfrastructureError, match="bank_account"):
-        copy_tables(str(small), url)
+        copy_tables(str(small_file), url)
     assert list_server_tables(url) == []
 
 
-def test_an_altered_file_is_not_copied(small: Path) -> None:
-    small.write_bytes(small.read_bytes().replace(b"Les Amis", b"Les Amos"))
+def test_an_altered_file_is_not_copied(small_file: Path) -> None:
+    small_file.write_bytes(small_file.read_bytes().replace(b"Les Amis", b"Les Amos"))
     with pytest.raises(DamagedFileError):
-        copy_tables(str(small), str(small.with_stem("copy")))
+        copy_tables(str(small_file), str(small_file.with_stem("copy")))
 
 
-def test_a_cancelled_copy_leaves_no_file(small: Path) -> None:
+def test_a_cancelled_copy_leaves_no_file(small_file: Path) -> None:
     progress = Progress(lambda *_state: progress.cancel())
     with pytest.raises(OperationCancelledError):
-        copy_tables(str(small), str(small.with_stem("copy")), progress)
-    assert not list(small.parent.glob("copy*"))
+        copy_tables(str(small_file), str(small_file.with_stem("copy")), progress)
+    assert not list(small_file.parent.glob("copy*"))
 
 
 _KILLED_COPY = """
@@ -173,19 +176,24 @@ table_copy.copy_tables(*sys.argv[1:])
 """
 
 
-def test_a_killed_copy_leaves_nothing_and_can_be_made_again(small: Path, url: str) -> None:
-    file = small.with_stem("copy")
+def test_a_killed_copy_leaves_nothing_and_can_be_made_again(small_file: Path, url: str) -> None:
+    file = small_file.with_stem("copy")
     for destination in (url, file):
-        assert subprocess.run([sys.executable, "-c", _KILLED_COPY, small, destination], check=False).returncode == 9
+        assert (
+            subprocess.run([sys.executable, "-c", _KILLED_COPY, small_file, destination], check=False).returncode == 9
+        )
     assert list_server_tables(url) == []
     assert not file.exists()
-    copy_tables(str(small), url)
+
+    copy_tables(str(small_file), url)
     copy_tables(url, str(file))
-    assert dump_file(file) == dump_file(small)
+    assert dump_file(file) == dump_file(small_file)
 
 
-def test_the_copy_is_one_snapshot_while_others_write(small: Path, url: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    copy_tables(str(small), url)
+def test_the_copy_is_one_snapshot_while_others_write(
+    small_file: Path, url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    copy_tables(str(small_file), url)
     start_summary = table_copy._start_summary
 
     def write_meanwhile(table: Any) -> Any:
@@ -194,75 +202,83 @@ def test_the_copy_is_one_snapshot_while_others_write(small: Path, url: str, monk
         return start_summary(table)
 
     monkeypatch.setattr(table_copy, "_start_summary", write_meanwhile)
-    copy_tables(url, str(small.with_stem("copy")))
-    assert dump_file(small.with_stem("copy")) == dump_file(small)
+    copy_tables(url, str(small_file.with_stem("copy")))
+    assert dump_file(small_file.with_stem("copy")) == dump_file(small_file)
 
 
-def test_a_copy_holds_its_queued_mail_until_its_first_action(small: Path, url: str) -> None:
-    copy_tables(str(small), url)
-    copy_tables(url, str(small.with_stem("copy")))
-    for target in (url, small.with_stem("copy")):
+def test_a_copy_holds_its_queued_mail_until_its_first_action(small_file: Path, url: str) -> None:
+    copy_tables(str(small_file), url)
+    copy_tables(url, str(small_file.with_stem("copy")))
+    for target in (url, small_file.with_stem("copy")):
         app = Application(Store.open(target))
         assert app.store.was_copy
-        act_on(app, 1)
+        write_action(app, 1)
         app.close_without_backup()
         store = Store.open(target)
         store.close()
         assert not store.was_copy
 
 
-def test_a_login_that_may_not_create_the_database_is_told_so(server: str, small: Path, url: str) -> None:
+def test_login_that_cannot_create_the_database_is_referred_to_the_administrator(
+    server: str, small_file: Path, url: str
+) -> None:
     login = f"guest_{uuid4().hex}"
     execute_on(server.format(name="postgres"), f"CREATE ROLE {login} LOGIN")
     with pytest.raises(UserError, match="administrateur"):
-        copy_tables(str(small), url.replace("postgres@", f"{login}@"))
+        copy_tables(str(small_file), url.replace("postgres@", f"{login}@"))
 
 
 @needs_sqlcipher
-def test_an_encrypted_file_keeps_its_key_in_a_file_and_warns_of_a_server(
-    run: Any, small: Path, url: str, clock: FixedClock
+def test_copy_of_an_encrypted_file_keeps_its_key_or_warns_that_a_server_is_not_protected(
+    run: Any, small_file: Path, url: str, clock: FixedClock
 ) -> None:
     key = EncryptionKey.generate()
-    file = small.with_stem("copy")
-    change_file_key(small, key, now=clock.now(), actor="Marie", workstation="here")
-    assert run("copy", small, file).err == ""
+    file = small_file.with_stem("copy")
+    change_file_key(small_file, key, now=clock.now(), actor="Marie", workstation="here")
+
+    assert run("copy", small_file, file).err == ""
     assert read_file_key(file) == key
     assert b"Les Amis" not in file.read_bytes()
-    assert dump_file(file) == dump_file(small)
+    assert dump_file(file) == dump_file(small_file)
+
     copied = run("copy", file, url)
     assert (copied.code, "ne protège ni le serveur" in copied.err) == (0, True)
 
 
-def act_on(app: Application, number: int) -> None:
+def write_action(app: Application, number: int) -> None:
     with app.store.write() as unit:
         unit.reserve_undoable_numbers("test", number, number)
 
 
 def test_a_server_is_backed_up_once_a_day_if_it_changed(
-    small: Path, url: str, clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    small_file: Path, url: str, clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    copy_tables(str(small), url)
+    copy_tables(str(small_file), url)
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "colleague"))
     monkeypatch.setattr("secretariat.application.backup_manager._IDLE_DELAY_S", 0.0)
+
     store = Store.open(url, clock=clock)
-    rested = threading.Event()
-    store.run_when_idle(0.01, rested.set)
+    is_idle = threading.Event()
+    store.run_when_idle(0.01, is_idle.set)
     app = Application(store)
-    assert rested.wait(60), "the first one follows the opening, without any action"
+    assert is_idle.wait(60), "the first backup follows the opening, without any action"
     store.stop_background_checkpoints()
     manager = app.backup_manager
     (first,) = manager.list_local()
-    assert first.path.parent == find_backup_folder(small)
-    assert dump_file(first.path) == dump_file(small)
+    assert first.path.parent == find_backup_folder(small_file)
+    assert dump_file(first.path) == dump_file(small_file)
 
     clock.instant += timedelta(days=1)
     manager.back_up_if_due()
     assert manager.list_local() == [first]
-    act_on(app, 1)
-    (stick := tmp_path / "stick").mkdir()
+
+    write_action(app, 1)
+    stick = tmp_path / "stick"
+    stick.mkdir()
     manager.set_mirror(stick)
     manager.back_up_if_due()
-    act_on(app, 2)
+
+    write_action(app, 2)
     clock.instant += timedelta(hours=1)
     manager.back_up_if_due()
     assert len(manager.list_local()) == len(manager.list_mirrored()) == 2
@@ -276,6 +292,7 @@ def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) 
     with engine.begin() as connection:
         migrate.run_migrations(connection, "0030")
         connection.exec_driver_sql("INSERT INTO counter VALUES ('PAI-2027', 12)")
+
     backups_root().parent.mkdir(parents=True, exist_ok=True)
     backups_root().write_text("not a folder")
     with pytest.raises(InfrastructureError, match="pas pu passer à la nouvelle version"):
@@ -292,10 +309,11 @@ def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) 
     assert (tables["alembic_version"], tables["counter"]) == ([("0030",)], [("PAI-2027", 12)])
 
 
-def test_check_says_what_it_cannot_see_on_a_server_and_finds_a_lost_column(run: Any, small: Path, url: str) -> None:
-    copy_tables(str(small), url)
+def test_check_of_a_server_states_its_limits_and_finds_a_missing_column(run: Any, small_file: Path, url: str) -> None:
+    copy_tables(str(small_file), url)
     checked = run("--db", url, "check")
     assert (checked.code, "un autre programme" in checked.out) == (0, True)
+
     execute_on(url, "ALTER TABLE hour_rate DROP COLUMN amount")
     checked = run("--db", url, "check")
     assert (checked.code, "hour_rate" in checked.err) == (1, True)

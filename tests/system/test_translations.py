@@ -1,4 +1,4 @@
-"""French is complete, written with its own typography, and keeps every placeholder."""
+"""Test that the French catalogue is complete, follows French typography and keeps every placeholder."""
 
 from __future__ import annotations
 
@@ -18,36 +18,36 @@ ROOT = Path(__file__).resolve().parents[2]
 FRENCH = ROOT / "resources" / "locale" / "fr.po"
 
 
-def _entries() -> list[Message]:
+def _read_entries() -> list[Message]:
     with FRENCH.open("rb") as stream:
         return [entry for entry in read_po(stream) if entry.id]
 
 
-def _texts(entry: Message) -> list[str]:
+def _list_translations(entry: Message) -> list[str]:
     text = entry.string
     return list(text) if isinstance(text, (list, tuple)) else [text]
 
 
-def _placeholders(text: str) -> set[str]:
+def _find_placeholders(text: str) -> set[str]:
     return {name for _, name, _, _ in string.Formatter().parse(text) if name}
 
 
 def test_every_message_of_the_sources_has_its_french_and_none_is_stale(tmp_path: Path) -> None:
-    """``python -m secretariat.core.catalogues`` writes what is missing here and takes away what is not asked for."""
+    """``python -m secretariat.core.catalogues`` adds the missing messages and removes the unused ones."""
     copy = tmp_path / "fr.po"
     copy.write_bytes(FRENCH.read_bytes())
     assert not update_catalogue(copy, extract_messages(ROOT / "secretariat"))
     assert copy.read_bytes().splitlines()[16:] == FRENCH.read_bytes().splitlines()[16:]
-    assert not any(entry.fuzzy for entry in _entries())
+    assert not any(entry.fuzzy for entry in _read_entries())
 
 
 def test_placeholders_are_the_same_in_both_languages() -> None:
     wrong = []
-    for entry in _entries():
+    for entry in _read_entries():
         messages = entry.id if isinstance(entry.id, (list, tuple)) else (entry.id,)
-        allowed = set().union(*(_placeholders(message) for message in messages))
-        for text in _texts(entry):
-            if not _placeholders(text) <= allowed or (len(messages) == 1 and _placeholders(text) != allowed):
+        allowed = set().union(*(_find_placeholders(message) for message in messages))
+        for text in _list_translations(entry):
+            if not _find_placeholders(text) <= allowed or (len(messages) == 1 and _find_placeholders(text) != allowed):
                 wrong.append(repr(entry.id))
     assert not wrong, "\n".join(wrong)
 
@@ -62,8 +62,8 @@ def test_placeholders_are_the_same_in_both_languages() -> None:
         ("a no-break space stands before : at a word's end", r"[a-zé»)]:(?=\s|$)"),
     ],
 )
-def test_french_typography(rule: str, pattern: str) -> None:
-    wrong = [repr(text) for entry in _entries() for text in _texts(entry) if re.search(pattern, text)]
+def test_french_texts_follow_the_typographic_rule(rule: str, pattern: str) -> None:
+    wrong = [repr(text) for entry in _read_entries() for text in _list_translations(entry) if re.search(pattern, text)]
     assert not wrong, rule + "\n" + "\n".join(wrong)
 
 
@@ -80,26 +80,28 @@ def test_french_typography(rule: str, pattern: str) -> None:
     ],
 )
 def test_french_avoids_the_words_that_the_glossary_rejects(english: str, rejected: str) -> None:
-    wrong = [
-        text
-        for entry in _entries()
-        if re.search(english, f"{entry.context}:{entry.id}" if entry.context else str(entry.id), re.IGNORECASE)
-        for text in _texts(entry)
-        if re.search(rejected, text, re.IGNORECASE)
-    ]
+    wrong = []
+    for entry in _read_entries():
+        message = f"{entry.context}:{entry.id}" if entry.context else str(entry.id)
+        if re.search(english, message, re.IGNORECASE):
+            wrong += [text for text in _list_translations(entry) if re.search(rejected, text, re.IGNORECASE)]
+
     assert not wrong
 
 
 def test_no_message_stands_inside_an_f_string_where_the_catalogue_would_not_find_it() -> None:
-    hidden = [
-        f"{path.name}:{call.lineno}"
-        for path in (ROOT / "secretariat").rglob("*.py")
-        if re.search(r"(?:_|gettext)\('", source := path.read_text("utf-8"))  # inside "…" its quotes are these
-        for part in ast.walk(ast.parse(source))
-        if isinstance(part, ast.FormattedValue)
-        for call in ast.walk(part)
-        if isinstance(call, ast.Call) and re.match(r"(?:N?_|[np]gettext)\(['\"]", ast.unparse(call))
-    ]
+    hidden = []
+    for path in (ROOT / "secretariat").rglob("*.py"):
+        source = path.read_text("utf-8")
+        if not re.search(r"(?:_|gettext)\('", source):  # inside an f-string, a message has single quotes
+            continue
+
+        fields = [node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FormattedValue)]
+        for field in fields:
+            for call in ast.walk(field):
+                if isinstance(call, ast.Call) and re.match(r"(?:N?_|[np]gettext)\(['\"]", ast.unparse(call)):
+                    hidden.append(f"{path.name}:{call.lineno}")
+
     assert not hidden
 
 
@@ -108,10 +110,10 @@ def test_former_wording_of_a_stored_message_is_still_translated() -> None:
 
 
 def test_each_reworded_message_leads_to_a_current_one_with_the_same_placeholders() -> None:
-    current = {entry.id for entry in _entries() if not entry.context}
+    current = {entry.id for entry in _read_entries() if not entry.context}
     wrong = [
         former
         for former, message in load_reworded_messages().items()
-        if former in current or message not in current or _placeholders(former) != _placeholders(message)
+        if former in current or message not in current or _find_placeholders(former) != _find_placeholders(message)
     ]
     assert not wrong

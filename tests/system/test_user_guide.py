@@ -79,6 +79,7 @@ def test_every_picture_can_be_made(
     cache = tmp_path_factory.mktemp("guide-cache")
     shutil.copy(demonstration, cache / f"cluster-{read_system_date()}.secretariat")  # the longest one to build
     run_guide("pictures", "--output", tmp_path, "--cache", cache)
+
     sizes = {file.name: file.stat().st_size for file in tmp_path.iterdir()}
     assert sizes.keys() == {file.name for file in resource_path("guide", "pictures").iterdir()}
     assert len(sizes) >= 40
@@ -98,6 +99,7 @@ def test_the_site_builds_without_a_warning_and_loads_nothing_from_elsewhere(tmp_
 def test_the_pdf_has_a_bookmark_for_each_page_and_the_pictures(tmp_path: Path) -> None:
     pytest.importorskip("typst")
     assert run_guide("pdf", tmp_path / "guide.pdf") == ""
+
     reader = PdfReader(tmp_path / "guide.pdf")
     pages = load_all_pages().values()
     bookmarks = [entry.title for part in reader.outline if isinstance(part, list) for entry in part]

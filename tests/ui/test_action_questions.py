@@ -38,6 +38,7 @@ def test_each_question_is_asked_once_and_the_form_waits_for_a_single_end(app_the
     context.choose = choose
     job = submit()
     job.ended.connect(lambda: events.append("ended"))
+
     assert context.runner.wait_idle()
     assert asked == [SEASON, HOUSEHOLD]
     assert events == expected

@@ -1,4 +1,4 @@
-"""A screen reader says what appears away from the keyboard focus."""
+"""Test that a screen reader announces what appears away from the keyboard focus."""
 
 from __future__ import annotations
 
@@ -14,27 +14,27 @@ from tests.helpers.ui.screen_reader import listen
 
 
 @pytest.fixture
-def heard(monkeypatch: pytest.MonkeyPatch, app_theme: Theme) -> list[str]:
+def announcements(monkeypatch: pytest.MonkeyPatch, app_theme: Theme) -> list[str]:
     return listen(monkeypatch)
 
 
-def test_a_notice_is_said_once_even_during_a_countdown(qtbot: QtBot, heard: list[str]) -> None:
+def test_notice_is_announced_once_even_during_a_countdown(qtbot: QtBot, announcements: list[str]) -> None:
     qtbot.addWidget(bar := NoticeBar())
     bar.show_notice(Notice(text="Envoi dans 9 s", seconds=9, text_at="Envoi dans {} s".format))
     bar._count_down()
     bar.show_notice(Notice(text="Fiche enregistrée"))
     bar._count_down()
-    assert heard == ["Envoi dans 9 s", "Fiche enregistrée"]
+    assert announcements == ["Envoi dans 9 s", "Fiche enregistrée"]
 
 
-def test_each_check_in_of_an_event_is_said(qtbot: QtBot, heard: list[str]) -> None:
+def test_each_check_in_of_an_event_is_announced(qtbot: QtBot, announcements: list[str]) -> None:
     qtbot.addWidget(banner := CheckInResultBanner())
     for _scan in range(2):
         banner.show_message("warn", "Zoé Aubert", "Cotisation en retard")
-    assert heard == ["Zoé Aubert. Cotisation en retard"] * 2
+    assert announcements == ["Zoé Aubert. Cotisation en retard"] * 2
 
 
-def test_a_check_in_of_an_assembly_is_said(qtbot: QtBot, heard: list[str]) -> None:
+def test_check_in_of_an_assembly_is_announced(qtbot: QtBot, announcements: list[str]) -> None:
     qtbot.addWidget(pane := MeetingCheckInPanel())
     pane.show_status("ok", "Zoé Aubert", "2 voix")
-    assert heard == ["Zoé Aubert. 2 voix"]
+    assert announcements == ["Zoé Aubert. 2 voix"]

@@ -1,4 +1,4 @@
-"""The first page says when a copy was last verified; a second place is chosen once, from the settings."""
+"""Test the state of the backups and of their mirror, in the settings and on the home page."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
 
-def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_verified(
+def test_backup_mirror_is_chosen_in_the_settings_and_shown_on_the_home_page(
     demo_window: MainWindow, home: Path, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     stick = home / "CLE USB"
@@ -28,6 +28,7 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     dialog = demo_window.show_settings("backups")
     settle(demo_window)
     (section,) = dialog.findChildren(BackupsSection)
+
     user.click(section.backup_button)
     menu = QApplication.activePopupWidget()
     click_entry(user, menu, list_entries(menu)[-1])
@@ -35,15 +36,19 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     assert "CLE USB" in section.copy_status.detail.text()
     assert len(list(stick.glob("*/*.secretariat"))) == 1
     assert "même disque" in section.copy_status.text.text()
+
     monkeypatch.setattr("secretariat.core.unsafe_locations.is_on_same_disk", lambda *_files: False)  # as a real stick
     section.load()
     settle(demo_window)
     assert section.copy_status.property("strip") == "info"
+
+    # Unplug the stick.
     stick.rename(home / "drawer")
     section.load()
     settle(demo_window)
     assert section.copy_status.property("strip") == "warn"
     assert "Branchez" in section.copy_status.detail.text()
+
     (home / "drawer").rename(stick)
     dialog.close()
     (page,) = demo_window.findChildren(HomePage)
@@ -53,12 +58,14 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     assert "CLE USB" in page.header.subtitle.toolTip()
 
 
-def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
+def test_backup_status_describes_a_missing_an_old_and_a_damaged_backup() -> None:
     today = date(2027, 6, 17)
     assert format_last_backup(BackupStatus(), today) == "pas encore de sauvegarde"
+
     status = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), mirror=Path("/media/CLE"))
     assert format_last_backup(status, today).replace("\xa0", " ") == "sauvegarde vérifiée le 3 juin"
     assert "Branchez" in format_backup_status(status)
+
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
     assert format_last_backup(damaged, today) == "dernière sauvegarde endommagée"
     assert "endommagée" in format_backup_status(damaged)
@@ -74,14 +81,16 @@ def test_a_backup_of_a_server_is_listed_and_viewed_but_not_restored(
     settle(window)
     (page,) = window.findChildren(HomePage)
     assert "sauvegarde vérifiée" in page.header.subtitle.text()
+
     dialog = window.show_settings("backups")
     settle(window)
     (section,) = dialog.findChildren(BackupsSection)
     assert not section.restore_button.isVisible()
+
     user.click(section.view_button)
     settle(window)
-    (look,) = window.backup_viewers
-    settle(look)
-    assert (look.context.app.store.is_read_only, look.context.app.association.detail().name) == (True, "Les Amis")
-    look.close()
+    (viewer,) = window.backup_viewers
+    settle(viewer)
+    assert (viewer.context.app.store.is_read_only, viewer.context.app.association.detail().name) == (True, "Les Amis")
+    viewer.close()
     dialog.close()
