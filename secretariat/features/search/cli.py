@@ -52,7 +52,7 @@ def _echo_results_json(text: str, results: SearchResults) -> None:
             "detail": answer.detail.text,
             "date": answer.entry.day,
             "source": answer.entry.source.title,
-            "phone": answer.matched_phone[0],
+            "phone": answer.matched_phone.number,
             "email": answer.entry.email,
             "is_synonym": answer.quality is MatchQuality.NEAR,
         }

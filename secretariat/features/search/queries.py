@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_money, format_short_day_month, join_details
 from secretariat.core.routes import EventRoute, MemberRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
@@ -45,6 +45,8 @@ _ROUTES_BY_TABLE: dict[str, Callable[[int], Route]] = {
     Meeting.__tablename__: MeetingRoute,
 }
 _RECENT_CHANGES = 200
+_MAX_BRIEFING_EVENTS = 2
+_MAX_BRIEFING_TASKS = 2
 
 
 def load_recent_journal_ids(session: Session, seen: frozenset[int]) -> frozenset[int]:
@@ -52,7 +54,7 @@ def load_recent_journal_ids(session: Session, seen: frozenset[int]) -> frozenset
 
     The overlap is needed because a server may commit entries out of order.
     """
-    last = max(seen) if seen else session.scalar(select(func.max(journal_entry.c.id))) or 0
+    last = max(seen) if seen else (session.scalar(select(func.max(journal_entry.c.id))) or 0)
     return frozenset(session.scalars(select(journal_entry.c.id).where(journal_entry.c.id > last - POLL_OVERLAP)))
 
 
@@ -68,6 +70,7 @@ def load_recently_changed_routes(session: Session) -> list[Route]:
     latest = (
         select(change.entry_id, change.table_name, change.first_id).order_by(change.id.desc()).limit(_RECENT_CHANGES)
     )
+
     # One record per journal entry is enough.
     route_by_entry = {
         entry: _ROUTES_BY_TABLE[table](id_)
@@ -88,23 +91,28 @@ def iter_document_entries(
     """Yield a search entry for each document's title, and for each of its pages in ``texts`` (by digest)."""
     for file, title, route, owner, day in chain.from_iterable(load(session) for load in STORED_FILES.enabled(features)):
         pages = texts.get(file.digest)
-        is_unreadable = pages is not None and not any(pages)
-        unreadable_note = _("text cannot be read (picture)") if pages else _("text cannot be read")
+        detail = join_details(owner)
+        if pages is not None and not any(pages):
+            detail = join_details(owner, _("text cannot be read (picture)") if pages else _("text cannot be read"))
         source = SearchEntrySource(title, join_details(owner, format_long_date(day)))
+
         yield SearchEntry(
             SearchGroup.DOCUMENTS,
             route,
             source,
             title,
-            detail=join_details(owner, unreadable_note if is_unreadable else ""),
+            detail=detail,
             day=day,
             facts=file.name,
             about=owner,
             after=pages[0] if pages else "",
             file=file,
         )
-        for number, text in enumerate(pages or (), 1):
-            page = _("page {number}", number=number) if len(pages or ()) > 1 else ""
+        if not pages:
+            continue
+
+        for number, text in enumerate(pages, start=1):
+            page = _("page {number}", number=number) if len(pages) > 1 else ""
             if text:
                 yield SearchEntry(
                     SearchGroup.DOCUMENTS,
@@ -117,9 +125,6 @@ def iter_document_entries(
                     heading=page,
                     file=file._replace(page=number),
                 )
-
-
-_MAX_EVENTS = _MAX_TASKS = 2
 
 
 def load_caller_briefing(
@@ -156,14 +161,14 @@ def _iter_dues_lines(session: Session, party_id: int, today: date) -> Iterator[C
 def _iter_ticket_lines(session: Session, party_id: int, caller_id: int, today: date) -> Iterator[CallerBriefingLine]:
     """Yield the ticket amounts still to pay or refund, the caller's first."""
     unsettled = load_party_registration_balances(session, party_id, today)
-    for ticket in sorted(unsettled, key=lambda ticket: caller_id not in ticket.party_ids)[:_MAX_EVENTS]:
+    for ticket in sorted(unsettled, key=lambda ticket: caller_id not in ticket.party_ids)[:_MAX_BRIEFING_EVENTS]:
         yield CallerBriefingLine(
             "euro", "warn", format_ticket_balance(ticket), format_short_day_month(ticket.held_on, today)
         )
 
 
 def _iter_task_lines(session: Session, party_id: int, today: date) -> Iterator[CallerBriefingLine]:
-    for task in load_tasks(session, party_id)[:_MAX_TASKS]:
+    for task in load_tasks(session, party_id)[:_MAX_BRIEFING_TASKS]:
         tone: Tone = "bad" if task.due_on and task.due_on < today else "warn"
         when = format_short_day_month(task.due_on, today) if task.due_on else ""
         yield CallerBriefingLine("check", tone, _("To do: {text}", text=task.text), when)
@@ -183,23 +188,26 @@ def _iter_registration_lines(
         .where(Registration.state.in_(EXPECTED | {RegistrationState.WAITING}))
         .order_by(Event.starts_at, Registration.id)
     )
+
     first_by_event: dict[object, Any] = {}
     for row in sorted(session.execute(query), key=lambda row: row.person_id != caller_id):
-        first_by_event.setdefault(row[:2], row)
-    for title, starts_at, zone, state, person_id, name in list(first_by_event.values())[:_MAX_EVENTS]:
-        text = _(
-            N_("Registered for “{title}”") if state in EXPECTED else N_("On the waiting list for “{title}”"),
-            title=title,
-        )
-        if person_id != caller_id:
-            if state in EXPECTED:
-                other = N_("{name} is attending “{title}”")
-            else:
-                other = N_("{name} is on the waiting list for “{title}”")
-            text = _(other, name=name, title=title)
-        yield CallerBriefingLine(
-            "calendar", "info", text, format_short_day_month(starts_at.astimezone(ZoneInfo(zone)).date(), today)
-        )
+        first_by_event.setdefault((row.title, row.starts_at), row)
+
+    for row in list(first_by_event.values())[:_MAX_BRIEFING_EVENTS]:
+        text = _format_registration(row, is_caller=row.person_id == caller_id)
+        day = row.starts_at.astimezone(ZoneInfo(row.time_zone)).date()
+        yield CallerBriefingLine("calendar", "info", text, format_short_day_month(day, today))
+
+
+def _format_registration(row: Any, *, is_caller: bool) -> str:
+    is_expected = row.state in EXPECTED
+    if is_caller and is_expected:
+        return _("Registered for “{title}”", title=row.title)
+    if is_caller:
+        return _("On the waiting list for “{title}”", title=row.title)
+    if is_expected:
+        return _("{name} is attending “{title}”", name=row.name, title=row.title)
+    return _("{name} is on the waiting list for “{title}”", name=row.name, title=row.title)
 
 
 def _iter_proxy_lines(session: Session, party_id: int, today: date) -> Iterator[CallerBriefingLine]:
@@ -208,6 +216,7 @@ def _iter_proxy_lines(session: Session, party_id: int, today: date) -> Iterator[
     )
     if (meeting := session.scalar(convened.order_by(Meeting.held_on).limit(1))) is None:
         return
+
     proxies = select(Proxy.id).where(Proxy.meeting_id == meeting.id, Proxy.giver_id == party_id)
     active = select(Membership.id).where(Membership.party_id == party_id, Membership.state == State.ACTIVE)
     if session.scalar(proxies.where(Proxy.withdrawn_at.is_(None)).limit(1)):
@@ -229,5 +238,7 @@ def _iter_note_lines(session: Session, party_id: int, today: date) -> Iterator[C
             _("Last call: {text}", text=collapse_spaces(call.text)),
             format_short_day_month(day, today),
         )
-    if (pinned := session.scalar(latest.where(Note.is_pinned))) is not None and pinned is not call:
+
+    pinned = session.scalar(latest.where(Note.is_pinned))
+    if pinned is not None and pinned is not call:
         yield CallerBriefingLine("pin", "text2", collapse_spaces(pinned.text))

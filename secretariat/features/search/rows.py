@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_phone
@@ -22,6 +23,14 @@ from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.search import SearchEntry, SearchGroup
 
 _MAX_CONTEXT_LENGTH = 300  # characters of a sentence shown around the match
+_AGENDA_LINES = 8  # lines of an agenda or programme shown around the match
+
+
+class MatchedPhone(NamedTuple):
+    """Hold a formatted phone number and the label of its kind."""
+
+    number: str
+    kind: str
 
 
 @dataclass(frozen=True)
@@ -35,6 +44,7 @@ class SearchResult:
 
     @cached_property
     def _sentences(self) -> tuple[list[str], int]:
+        """Return the sentences of the entry's text, and the index of the one that best matches the query."""
         parts = split_sentences(self.entry.text) or [""]
         return parts, find_best_sentence(parts, self.query)
 
@@ -45,19 +55,21 @@ class SearchResult:
         return parts[index]
 
     @cached_property
-    def matched_phone(self) -> tuple[str, str]:
-        """Return the (formatted number, kind) of the matching phone, else of the first; empty strings if none."""
-        phones = [(format_phone(number), kind, number) for number, kind in self.entry.phones]
+    def matched_phone(self) -> MatchedPhone:
+        """Return the entry's phone that matches the query, else its first; empty strings if it has none."""
+        if not self.entry.phones:
+            return MatchedPhone("", "")
+
         digits = self.query.phone_digits.lstrip("0")
-        return next(
-            (candidate for candidate in phones if digits in candidate[2]), phones[0] if phones else ("", "", "")
-        )[:2]
+        matching = [(number, kind) for number, kind in self.entry.phones if digits in number]
+        number, kind = matching[0] if matching else self.entry.phones[0]
+        return MatchedPhone(format_phone(number), kind)
 
     @cached_property
     def line(self) -> HighlightedText:
         """Return the result's first line, with matches highlighted."""
         if self.group is SearchGroup.PHONES:
-            return highlight_matches(f"{self.matched_phone[0]} · {self.entry.title}", self.query)
+            return highlight_matches(f"{self.matched_phone.number} · {self.entry.title}", self.query)
         if self.entry.title:
             return highlight_matches(self.entry.title, self.query)
         return build_excerpt(self.sentence, self.query)
@@ -70,6 +82,7 @@ class SearchResult:
         default = highlight_matches(entry.detail, query)
         if self.line.marks or default.marks or not entry.title:
             return default
+
         former = (_("formerly {name}", name=name) for name in entry.names)
         for other in (*former, entry.email, self.sentence):
             if (excerpt := build_excerpt(other, query)).marks:
@@ -81,12 +94,12 @@ class SearchResult:
         """Return the matching sentence and its neighbours, with matches highlighted."""
         parts, index = self._sentences
         entry = self.entry
-        if entry.group is SearchGroup.OCCASIONS:  # show more lines of an agenda or programme
-            return tuple(
-                highlight_matches(part[:_MAX_CONTEXT_LENGTH], self.query)
-                for part in parts[max(0, index - 4) :][:8]
-                if part
-            )
+        if entry.group is SearchGroup.OCCASIONS:
+            start = max(0, index - _AGENDA_LINES // 2)
+            lines = parts[start : start + _AGENDA_LINES]
+            return tuple(highlight_matches(line[:_MAX_CONTEXT_LENGTH], self.query) for line in lines if line)
+
+        # At either end of the text, the neighbour comes from the entry's surroundings.
         before = parts[index - 1] if index else "".join(split_sentences(entry.before)[-1:])
         after = parts[index + 1] if index + 1 < len(parts) else "".join(split_sentences(entry.after)[:1])
         context = (before[:_MAX_CONTEXT_LENGTH], parts[index], after[:_MAX_CONTEXT_LENGTH])
@@ -97,7 +110,7 @@ class SearchResult:
         """Return the text to copy: the sentence with its source, or a name with its contact details."""
         entry = self.entry
         if entry.title:
-            return ", ".join(filter(None, (entry.title, entry.detail, self.matched_phone[0], entry.email)))
+            return ", ".join(filter(None, (entry.title, entry.detail, self.matched_phone.number, entry.email)))
         where = filter(None, (entry.source.title, entry.source.subtitle, entry.heading))
         return _("“{sentence}” ({source})", sentence=self.sentence, source=", ".join(where))
 

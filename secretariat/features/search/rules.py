@@ -14,15 +14,27 @@ from secretariat.hookspecs.search import SearchGroup
 class MatchQuality(enum.IntEnum):
     """Quality of a match, best first."""
 
-    IS = 0  # the query is exactly the name, number or date
+    EXACT = 0  # the query is exactly the name, number or date
     NAMED = 1  # the name contains the words
     QUOTED = 2  # the text contains the words as a phrase
-    SAYS = 3  # the text contains the words
+    IN_TEXT = 3  # the text contains the words
     NEAR = 4  # the entry contains synonyms
 
 
+class _Band(enum.IntEnum):
+    """Band of result groups, in display order."""
+
+    NAMED_ACTION = 0
+    NAMED_PERSON = 1
+    OTHER_ACTION = 2
+    NAMED_RECORD = 3
+    PHRASE = 4
+    WORDS = 5
+
+
 _DEFAULT_ORDER = {group: index for index, group in enumerate(SearchGroup)}
-_PRIORITY_GROUPS = (SearchGroup.PHONES, SearchGroup.ACTIONS, SearchGroup.PEOPLE)
+_KIND_GROUPS = (SearchGroup.OCCASIONS, SearchGroup.WORKS, SearchGroup.PAYMENTS)  # their titles also match synonyms
+_MIN_PREFIX_LENGTH = 3  # for prefix matches outside names
 
 
 def compute_group_rank(group: SearchGroup, quality: MatchQuality) -> tuple[int, int]:
@@ -31,23 +43,21 @@ def compute_group_rank(group: SearchGroup, quality: MatchQuality) -> tuple[int, 
     Title matches come before text matches: « règlement intérieur » lists that document before the minutes that mention
     it.
     """
-    default_rank = _DEFAULT_ORDER[group]
+    is_named = quality <= MatchQuality.NAMED
     if group is SearchGroup.ACTIONS:
-        return (0 if quality <= MatchQuality.NAMED else 2, default_rank)
-    if quality <= MatchQuality.NAMED and group in _PRIORITY_GROUPS:
-        return (1, default_rank)
-    if quality <= MatchQuality.NAMED and group in (SearchGroup.OCCASIONS, SearchGroup.WORKS, SearchGroup.DOCUMENTS):
-        return (3, default_rank)
-    return (4 if quality <= MatchQuality.QUOTED else 5, default_rank)
+        band = _Band.NAMED_ACTION if is_named else _Band.OTHER_ACTION
+    elif is_named and group in (SearchGroup.PHONES, SearchGroup.PEOPLE):
+        band = _Band.NAMED_PERSON
+    elif is_named and group in (SearchGroup.OCCASIONS, SearchGroup.WORKS, SearchGroup.DOCUMENTS):
+        band = _Band.NAMED_RECORD
+    else:
+        band = _Band.PHRASE if quality <= MatchQuality.QUOTED else _Band.WORDS
+    return band, _DEFAULT_ORDER[group]
 
 
 def count_precise_terms(terms: Iterable[QueryTerm]) -> int:
     """Count the terms that are not vague."""
     return sum(not term.is_vague for term in terms)
-
-
-_KIND_GROUPS = (SearchGroup.OCCASIONS, SearchGroup.WORKS, SearchGroup.PAYMENTS)  # their titles also match synonyms
-_MIN_PREFIX_LENGTH = 3  # for prefix matches outside names
 
 
 class QueryCoverage(NamedTuple):
@@ -70,7 +80,7 @@ class QueryCoverage(NamedTuple):
 
 class _MatchMode(enum.IntEnum):
     WHOLE = 0  # the word, with any ending
-    BEGUN = 1
+    BEGUN = 1  # the words that start with it too
     NEAR = 2  # its synonyms too
 
 
@@ -100,41 +110,46 @@ class FtsExpressionBuilder:
                 for digits in (query.phone_digits, f"r{query.phone_digits[::-1]}"):
                     yield MatchQuality.NAMED, f'dial: "{digits}"*'
             return
-        # every paragraph of the minutes would match the date
+
+        # Every paragraph of the minutes would match the date.
         if query.day and group is not SearchGroup.MINUTES:
-            yield MatchQuality.IS, self._match_date()
+            yield MatchQuality.EXACT, self._match_date()
+
         if query.day and query.terms[0].is_phrase:  # otherwise the date may also be a number
-            yield MatchQuality.SAYS, self._match_all_terms("{title text}", _MatchMode.WHOLE, is_name)
+            yield MatchQuality.IN_TEXT, self._match_all_terms("{title text}", _MatchMode.WHOLE, is_name)
         else:
-            yield from self._iter_title_tiers(group) if group in self._coverage.in_title else ()
+            if group in self._coverage.in_title:
+                yield from self._iter_title_tiers(group)
             if group is SearchGroup.PAYMENTS and not query.has_digits:
                 return
-            if query.typed[1:]:
-                yield MatchQuality.QUOTED, f"text: {_quote(' '.join(word.text for word in query.typed))}"
-            yield MatchQuality.SAYS, self._match_all_terms("{title text}", _MatchMode.WHOLE, is_name)
-            yield from (
-                (MatchQuality.SAYS, self._match_with_context("title text", mode, is_name))
-                for mode in (_MatchMode.WHOLE, _MatchMode.BEGUN)
-            )
-            yield MatchQuality.NEAR, self._match_with_context("title text", _MatchMode.NEAR, is_name)
+            yield from self._iter_text_tiers(is_name)
+
         if query.period and group is SearchGroup.OCCASIONS:
-            yield MatchQuality.SAYS, f"about: {_quote(query.period)}"
+            yield MatchQuality.IN_TEXT, f"about: {_quote(query.period)}"
+
+    def _iter_text_tiers(self, is_name: bool) -> Iterator[tuple[MatchQuality, str]]:
+        typed = self._query.typed
+        if len(typed) > 1:
+            yield MatchQuality.QUOTED, f"text: {_quote(' '.join(word.text for word in typed))}"
+        yield MatchQuality.IN_TEXT, self._match_all_terms("{title text}", _MatchMode.WHOLE, is_name)
+        yield MatchQuality.IN_TEXT, self._match_with_context("title text", _MatchMode.WHOLE, is_name)
+        yield MatchQuality.IN_TEXT, self._match_with_context("title text", _MatchMode.BEGUN, is_name)
+        yield MatchQuality.NEAR, self._match_with_context("title text", _MatchMode.NEAR, is_name)
 
     def _iter_title_tiers(self, group: SearchGroup) -> Iterator[tuple[MatchQuality, str]]:
         query = self._query
         is_name = group is SearchGroup.PEOPLE
         if group in self._coverage.exact:
-            yield MatchQuality.IS, self._exact_expression
+            yield MatchQuality.EXACT, self._exact_expression
+
+        # The titles that also have the typed words that the query leaves out come first.
         if len(query.typed) > len(query.words):
             typed = " AND ".join(self._format_word(word, _MatchMode.BEGUN, is_name=True) for word in query.typed)
-            yield (
-                MatchQuality.NAMED,
-                f"title: ({typed}) AND {self._match_all_terms('title', _MatchMode.BEGUN, is_name)}",
-            )
-        yield from (
-            (MatchQuality.NAMED, self._match_all_terms("title", mode, is_name))
-            for mode in (_MatchMode.WHOLE, _MatchMode.BEGUN)
-        )
+            all_terms = self._match_all_terms("title", _MatchMode.BEGUN, is_name)
+            yield MatchQuality.NAMED, f"title: ({typed}) AND {all_terms}"
+
+        yield MatchQuality.NAMED, self._match_all_terms("title", _MatchMode.WHOLE, is_name)
+        yield MatchQuality.NAMED, self._match_all_terms("title", _MatchMode.BEGUN, is_name)
         yield MatchQuality.NAMED, self._match_title(group)
 
     def _match_title(self, group: SearchGroup) -> str:
@@ -148,12 +163,18 @@ class FtsExpressionBuilder:
         """
         query = self._query
         if group is SearchGroup.PAYMENTS and not query.has_digits:  # found by a kind and a name: « facture dupont »
-            return self._match_title(group) if query.terms[1:] else ""
-        if not (not query.is_amount if group is SearchGroup.PEOPLE else query.is_selective):
+            return self._match_title(group) if len(query.terms) > 1 else ""
+        applies = not query.is_amount if group is SearchGroup.PEOPLE else query.is_selective
+        if not applies:
             return ""
+
         if group is SearchGroup.PHONES or query.day or query.period:
-            tiers = (tier for tier in self.iter_tiers(group) if not needs_title or tier[0] <= MatchQuality.NAMED)
-            return " OR ".join(f"({expression})" for _fit, expression in tiers)
+            return " OR ".join(
+                f"({expression})"
+                for quality, expression in self.iter_tiers(group)
+                if quality <= MatchQuality.NAMED or not needs_title
+            )
+
         if needs_title:
             broadest = self._match_title(group)
         else:
@@ -171,9 +192,9 @@ class FtsExpressionBuilder:
         terms = self._format_terms(mode, is_name)
         if len(terms) == 1:
             return self._match_all_terms(f"{{{columns}}}" if " " in columns else columns, mode, is_name)
-        return (
-            f"{self._match_all_terms(f'{{{columns} about}}', mode, is_name)} AND {{{columns}}}: ({' OR '.join(terms)})"
-        )
+
+        all_terms = self._match_all_terms(f"{{{columns} about}}", mode, is_name)
+        return f"{all_terms} AND {{{columns}}}: {_join_or(terms)}"
 
     def _format_terms(self, mode: _MatchMode, is_name: bool) -> list[str]:
         if (mode, is_name) not in self._terms_cache:
@@ -183,26 +204,29 @@ class FtsExpressionBuilder:
     def _format_term(self, term: QueryTerm, mode: _MatchMode, is_name: bool) -> str:
         if term.is_phrase:
             return _quote(" ".join(word.text for word in term.words))
+
         literal = " AND ".join(self._format_word(word, mode, is_name=is_name) for word in term.words)
-        synonyms = map(self._format_synonym, term.synonyms if mode is _MatchMode.NEAR and not is_name else ())
-        return _join_or((f"({literal})", *synonyms))
+        alternatives = [f"({literal})"]
+        if mode is _MatchMode.NEAR and not is_name:
+            alternatives += [self._format_synonym(synonym) for synonym in term.synonyms]
+        return _join_or(alternatives)
 
     def _format_word(self, word: QueryWord, mode: _MatchMode, *, is_name: bool) -> str:
         indexed_forms = sorted(self._indexed_words & (word.plurals if is_name else word.forms))
-        is_prefix = (
-            word.text in self._coverage.prefixes and word.is_open and (is_name or len(word.text) >= _MIN_PREFIX_LENGTH)
-        )
+        is_long_enough = is_name or len(word.text) >= _MIN_PREFIX_LENGTH
+        is_prefix = word.text in self._coverage.prefixes and word.is_open and is_long_enough
         if self._query.is_partial:  # a stray word of a question is not the start of a name
             is_prefix = is_prefix and not indexed_forms and len(word.text) > _MIN_PREFIX_LENGTH
+
         if mode is _MatchMode.WHOLE or not is_prefix:
             return _join_or(map(_quote, indexed_forms or [word.text]))
-        return _join_or(
-            (f'"{word.text}"*', *(_quote(form) for form in indexed_forms if not form.startswith(word.text)))
-        )
+        other_forms = [_quote(form) for form in indexed_forms if not form.startswith(word.text)]
+        return _join_or([f'"{word.text}"*', *other_forms])
 
     def _format_synonym(self, phrase: Phrase) -> str:
-        indexed_forms = sorted(self._indexed_words & generate_word_forms(phrase[0])) or [phrase[0]]
-        return _join_or(_quote(" ".join((first, *phrase[1:]))) for first in indexed_forms)
+        first_word, *other_words = phrase
+        indexed_forms = sorted(self._indexed_words & generate_word_forms(first_word)) or [first_word]
+        return _join_or(_quote(" ".join((form, *other_words))) for form in indexed_forms)
 
 
 def _quote(words: str) -> str:

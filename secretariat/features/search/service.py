@@ -17,7 +17,7 @@ from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import get_language
 from secretariat.core.progress import Progress
 from secretariat.core.routes import Route
-from secretariat.core.search_query import parse_search_query
+from secretariat.core.search_query import SearchQuery, parse_search_query
 from secretariat.db.attachments import load_attachment_content, store_attachment_text
 from secretariat.db.store import Store
 from secretariat.features.association.base_service import BaseService
@@ -34,6 +34,8 @@ RESULTS_PER_GROUP = 5
 
 _GROUPS = tuple(group for group in SearchGroup if group is not SearchGroup.ACTIONS)
 _DOCUMENT_BATCH_SIZE = 10
+_MAX_REMEMBERED_ROUTES = 4 * RESULTS_PER_GROUP
+_MAX_FOLLOW_UP_CANDIDATES = 10 * RESULTS_PER_GROUP
 logger = logging.getLogger(__name__)
 
 
@@ -44,10 +46,11 @@ class _IndexState:
     ``tables`` lists the tables of each up-to-date source.
     """
 
-    stamp: tuple[date, str]
+    today: date
+    language: str
     features: frozenset[str]
     index: SearchIndex
-    entries: frozenset[int] = frozenset()
+    journal_ids: frozenset[int] = frozenset()  # the recent journal entries already taken into account
     tables: dict[object, set[str]] = field(default_factory=dict)
     recent_routes: list[Route] = field(default_factory=list)
     # extracted texts, in case the database cannot store them
@@ -85,44 +88,31 @@ class SearchService(BaseService):
         If ``is_forgiving`` and no record is named by all the words, typos are corrected and each group gives its
         best match for some of the words. ``other_words`` are normalised words that the caller can answer.
         """
-        typed = query = parse_search_query(text)
-        if (state := self._state) is None or not query.terms:
-            return SearchResults(query=query)
-        index = state.index
-        groups = [search_group for search_group in _GROUPS if group in (None, search_group)]
-        sections = index.search(query, groups, limit)
-        if is_forgiving and not sections and (query := correct_typos(typed, index, other_words)) is not typed:
-            sections = index.search(query, groups, limit)
+        typed = parse_search_query(text)
+        state = self._state
+        if state is None or not typed.terms:
+            return SearchResults(query=typed)
 
-        def is_complete(section: SearchResultSection) -> bool:
-            return count_precise_terms(section.query.terms) == count_precise_terms(query.terms)
+        groups = [search_group for search_group in _GROUPS if group in (None, search_group)]
+        query = typed
+        sections = state.index.search(query, groups, limit)
+        if is_forgiving and not sections:
+            query = correct_typos(typed, state.index, other_words)
+            if query is not typed:
+                sections = state.index.search(query, groups, limit)
 
         scores: dict[SearchGroup, float] = {}
-        if is_forgiving and query.terms[1:] and not any(section.is_named for section in sections):
+        if is_forgiving and len(query.terms) > 1 and not any(section.is_named for section in sections):
             by_group = {section.group: section for section in sections}
-            for score, section in index.search_partly(query, groups, limit, needs_title=bool(sections)):
-                if section.group not in by_group or is_complete(section):
+            for score, section in state.index.search_partly(query, groups, limit, needs_title=bool(sections)):
+                if section.group not in by_group or _is_complete(section, query):
                     by_group[section.group] = section
                     scores[section.group] = score
             sections = list(by_group.values())
 
-        def compute_rank(section: SearchResultSection) -> tuple[object, ...]:
-            quality = section.results[0].quality
-            # « 0047 » is first a member number; typed in pairs, it is first a phone number.
-            is_member_number = (
-                query.phone_digits == text.strip()
-                and section.group is SearchGroup.PEOPLE
-                and quality is MatchQuality.IS
-            )
-            score = math.inf if is_complete(section) else scores[section.group]
-            # In a question, « AG » is a meeting before it is the start of a name.
-            is_occasion = query.asks_when or (query.is_question and query.terms[0].synonyms)
-            is_first = bool(is_occasion) and section.group is SearchGroup.OCCASIONS and section.is_named
-            return not is_member_number, -score, not is_first, compute_group_rank(section.group, quality)
-
         return SearchResults(
             query=query,
-            sections=tuple(sorted(sections, key=compute_rank)),
+            sections=tuple(sorted(sections, key=partial(_compute_section_rank, text, query, scores))),
             corrected_text="" if query is typed else query.text.strip(),
         )
 
@@ -135,21 +125,25 @@ class SearchService(BaseService):
         """Return the records last opened from the search, then the most recently changed ones."""
         if (state := self._state) is None:
             return ()
-        entries = filter(None, map(state.index.find_by_route, dict.fromkeys((*self._opened, *state.recent_routes))))
+
+        routes = dict.fromkeys((*self._opened, *state.recent_routes))
+        entries = (entry for route in routes if (entry := state.index.find_by_route(route)))
         return tuple(
-            SearchResult(entry, parse_search_query(""), entry.group, MatchQuality.IS)
+            SearchResult(entry, parse_search_query(""), entry.group, MatchQuality.EXACT)
             for entry in islice(entries, RESULTS_PER_GROUP)
         )
 
     def record_opened(self, route: Route) -> None:
         """Add an opened result to the recent records."""
-        self._opened = [route, *self._opened[: 4 * RESULTS_PER_GROUP]]
+        self._opened = [route, *self._opened[:_MAX_REMEMBERED_ROUTES]]
 
     def find_follow_up_decision(self, result: SearchResult) -> SearchResult | None:
         """Return the first decision on or after a minutes result that matches the same query, or None."""
-        if self._state is None or result.group is not SearchGroup.MINUTES or (day := result.entry.day) is None:
+        day = result.entry.day
+        if self._state is None or result.group is not SearchGroup.MINUTES or day is None:
             return None
-        sections = self._state.index.search(result.query, (SearchGroup.DECISIONS,), 10 * RESULTS_PER_GROUP)
+
+        sections = self._state.index.search(result.query, (SearchGroup.DECISIONS,), _MAX_FOLLOW_UP_CANDIDATES)
         later = [decision for section in sections for decision in section.results if (decision.entry.day or day) >= day]
         return min(later, key=lambda decision: decision.entry.day or day, default=None)
 
@@ -173,46 +167,45 @@ class SearchService(BaseService):
         ``progress`` is updated after each source. If it is cancelled, the next call resumes from there.
         """
         with self._update_lock:
-            self._current_progress = progress = progress or Progress()
+            progress = progress or Progress()
+            self._current_progress = progress
             state = self._invalidate_changed_sources()
             now = self._store.clock.now()
-            today = state.stamp[0]
-            for done, source in enumerate(SEARCH_SOURCES.enabled(state.features)):
+
+            for done, source in enumerate(SEARCH_SOURCES.enabled(state.features), start=1):
                 if source not in state.tables:
-                    self._index_source(state, source, lambda session: source(session, now, today), progress)  # noqa: B023
-                    progress.update(done + 1, done + 1)
+                    self._index_source(state, source, lambda session: source(session, now, state.today), progress)  # noqa: B023
+                    progress.update(done, done)
+
             if queries.iter_document_entries not in state.tables:
-                self._index_source(
-                    state,
-                    queries.iter_document_entries,
-                    partial(_iter_documents, state),
-                    progress,
-                )
+                self._index_documents(state, progress)
             return len(state.pending_digests)
 
     def _invalidate_changed_sources(self) -> _IndexState:
         """Mark sources as outdated if their tables changed since the last call, and return the state."""
         with self._store.read() as unit:
-            stamp = (self._today(unit), get_language())
+            today = self._today(unit)
+            language = get_language()
             state = self._state
             features = load_enabled_features(unit.session)
-            if state is None or (state.stamp, state.features) != (stamp, features):
-                state = self._state = _IndexState(stamp, features, SearchIndex(stamp[0]))
-            entries = queries.load_recent_journal_ids(unit.session, state.entries)
-            if new_entries := entries - state.entries:
-                changed = queries.load_changed_tables(unit.session, new_entries) if state.tables else set()
-                state.tables = {
-                    source: source_tables
-                    for source, source_tables in state.tables.items()
-                    if source_tables.isdisjoint(changed)
-                }
-                state.entries = entries
+            if state is None or (state.today, state.language, state.features) != (today, language, features):
+                state = self._state = _IndexState(today, language, features, SearchIndex(today))
+
+            journal_ids = queries.load_recent_journal_ids(unit.session, state.journal_ids)
+            if new_ids := journal_ids - state.journal_ids:
+                changed = queries.load_changed_tables(unit.session, new_ids) if state.tables else set()
+                state.tables = {source: tables for source, tables in state.tables.items() if tables.isdisjoint(changed)}
+                state.journal_ids = journal_ids
                 state.recent_routes = queries.load_recently_changed_routes(unit.session)
             return state
+
+    def _index_documents(self, state: _IndexState, progress: Progress) -> None:
+        self._index_source(state, queries.iter_document_entries, partial(_iter_documents, state), progress)
 
     def _index_source(
         self, state: _IndexState, source: object, read: Callable[[Session], Iterable[SearchEntry]], progress: Progress
     ) -> None:
+        """Replace a source's entries, and record which tables it read."""
         tables: set[str] = set()
         with self._store.readings.track(progress, tables), self._store.read() as unit:
             state.index.replace_source(source, read(unit.session), self._store.readings.check_cancelled)
@@ -227,20 +220,18 @@ class SearchService(BaseService):
         from secretariat.formats.text_extraction import extract_document_pages
 
         with self._update_lock:
-            self._current_progress = progress = progress or Progress()
-            if (state := self._state) is None or not state.pending_digests:
+            progress = progress or Progress()
+            self._current_progress = progress
+            state = self._state
+            if state is None or not state.pending_digests:
                 return 0
-            digests = state.pending_digests[: None if is_all else _DOCUMENT_BATCH_SIZE]
-            for digest, pages in zip(
-                digests, extract_document_pages(map(self._load_content_or_empty, digests), progress), strict=True
-            ):
+
+            digests = list(state.pending_digests) if is_all else state.pending_digests[:_DOCUMENT_BATCH_SIZE]
+            extracted_pages = extract_document_pages(map(self._load_content_or_empty, digests), progress)
+            for digest, pages in zip(digests, extracted_pages, strict=True):
                 self._save_text(state, digest, pages)
-            self._index_source(
-                state,
-                queries.iter_document_entries,
-                partial(_iter_documents, state),
-                progress,
-            )
+
+            self._index_documents(state, progress)
             return len(state.pending_digests)
 
     def _load_content_or_empty(self, digest: str) -> bytes:
@@ -255,8 +246,8 @@ class SearchService(BaseService):
             try:
                 with self._store.write_upkeep("") as unit:
                     store_attachment_text(unit.session, digest, pages)
-            # the next user action reports a full disk; a search should not
             except SecretariatError as error:
+                # The next user action reports a full disk; a search should not.
                 logger.warning("the text of a document was not kept", exc_info=error)
 
     def drop_outdated_index(self, features: frozenset[str]) -> None:
@@ -277,7 +268,31 @@ class SearchService(BaseService):
             pass
 
 
+def _is_complete(section: SearchResultSection, query: SearchQuery) -> bool:
+    """Return whether a section matches all the precise terms of a query."""
+    return count_precise_terms(section.query.terms) == count_precise_terms(query.terms)
+
+
+def _compute_section_rank(
+    text: str, query: SearchQuery, scores: dict[SearchGroup, float], section: SearchResultSection
+) -> tuple[object, ...]:
+    """Return the sort key of a section; ``scores`` ranks those that match only part of the query."""
+    quality = section.results[0].quality
+    score = math.inf if _is_complete(section, query) else scores[section.group]
+
+    # « 0047 » is first a member number; typed in pairs, it is first a phone number.
+    is_plain_number = query.phone_digits == text.strip()
+    is_member_number = is_plain_number and section.group is SearchGroup.PEOPLE and quality is MatchQuality.EXACT
+
+    # In a question, « AG » is a meeting before it is the start of a name.
+    asks_for_occasion = query.asks_when or (query.is_question and bool(query.terms[0].synonyms))
+    is_asked_occasion = asks_for_occasion and section.group is SearchGroup.OCCASIONS and section.is_named
+
+    return not is_member_number, -score, not is_asked_occasion, compute_group_rank(section.group, quality)
+
+
 def _iter_documents(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
+    """Yield the entries of the documents, then record those whose text is still to extract."""
     texts = state.unsaved_texts | queries.load_extracted_texts(session)
     pending: dict[str, None] = {}
     for passage in queries.iter_document_entries(session, state.features, texts):

@@ -19,12 +19,16 @@ def correct_typos(query: SearchQuery, index: SearchIndex, other_words: frozenset
     replacements = {}
     for word in query.words:
         is_correctable = word.is_open and word.text.isalpha() and len(word.text) >= MIN_TYPO_LENGTH
-        if is_correctable and not (index.knows(word) or lexicon.knows(word)):
-            candidates = list(lexicon.iter_corrections(word.text, index))
-            # People rarely get the first letter wrong, except in a word typed alone.
-            likely = [other for other in candidates if other[0] == word.text[0]]
-            if likely or (candidates and not query.typed[1:]):
-                replacements[word.text] = (likely or candidates)[0]
+        if not is_correctable or index.knows(word) or lexicon.knows(word):
+            continue
+
+        # People rarely get the first letter wrong, except in a word typed alone.
+        candidates = list(lexicon.iter_corrections(word.text, index))
+        likely = [other for other in candidates if other[0] == word.text[0]]
+        if likely:
+            replacements[word.text] = likely[0]
+        elif candidates and len(query.typed) <= 1:
+            replacements[word.text] = candidates[0]
     return query.replace_words(replacements) if replacements else query
 
 
@@ -34,20 +38,27 @@ class _Lexicon:
     def __init__(self, words: frozenset[str]) -> None:
         self._words = words
         longest_first = sorted(words, key=lambda word: (-len(word), word))
-        self._line = " " + " ".join(words)
+        self._joined_words = " " + " ".join(words)
         self._by_stem = {find_stem(word): word for word in longest_first}
         self._by_sound = {spell_by_sound(word): word for word in longest_first}
 
     def knows(self, word: QueryWord) -> bool:
-        return not self._words.isdisjoint(word.forms) or word.text in get_vague_words() or f" {word.text}" in self._line
+        """Return whether a form of a word, or a longer word that starts with it, is one of the program's."""
+        if not self._words.isdisjoint(word.forms) or word.text in get_vague_words():
+            return True
+        return f" {word.text}" in self._joined_words
 
     def iter_corrections(self, word: str, index: SearchIndex) -> Iterator[str]:
         """Yield the known words near a word, most likely first."""
         yield from index.suggest_corrections(word)
         yield from sorted(generate_typos(word) & self._words)
-        if len(sound := spell_by_sound(word)) >= MIN_TYPO_LENGTH - 1 and sound in self._by_sound:
+
+        sound = spell_by_sound(word)
+        if len(sound) >= MIN_TYPO_LENGTH - 1 and sound in self._by_sound:
             yield self._by_sound[sound]
-        if len(stem := find_stem(word)) > MIN_TYPO_LENGTH:
+
+        stem = find_stem(word)
+        if len(stem) > MIN_TYPO_LENGTH:
             yield from (self._by_stem[other] for other in sorted(generate_typos(stem) & self._by_stem.keys()))
 
 

@@ -292,7 +292,6 @@ class ReportChapterEditor(QWidget):
         else:
             note = _("Your text is saved automatically. An empty chapter is not printed.")
         self._note.setText(note)
-        self._show_photos(chapter, is_editable=is_draft)
 
     def _show_photos(self, chapter: ReportChapterRow, *, is_editable: bool) -> None:
         shown = [(photo_id, not line.caption.isReadOnly()) for photo_id, line in self.photo_lines.items()]

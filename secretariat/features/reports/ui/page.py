@@ -228,7 +228,7 @@ class ReportPage(Page):
         self.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
-        areas = [self.head, self.head.view_bar, self.cards if self.editor.isHidden() else self.editor]
+        areas: list[QWidget] = [self.head, self.head.view_bar, self.cards if self.editor.isHidden() else self.editor]
         if self.key:
             areas.append(self.panel)
         return areas

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QResizeEvent
-from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
+from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QSizePolicy, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -29,6 +29,19 @@ from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, di
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import Panel
 
+_MAX_WIDTH = 1_040
+_MIN_HEIGHT = 320
+_MAX_HEIGHT = 660
+_TOP = 36
+_EDGE = 24
+_MIN_WIDTH_WITH_PREVIEW = 1_100
+_TAB_HINT_WIDTH = 120
+_QUERY_LIFETIME_MS = 60_000
+_PREVIEW_DELAY_MS = 90  # the preview waits for a pause in typing
+_ALL = "all"
+_TEXT_KEYS = frozenset(range(0x100)) - {Qt.Key.Key_C, Qt.Key.Key_K}  # passed straight to the field
+_STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 8, Qt.Key.Key_PageUp: -8}
+
 
 def build_key_hint(key: str, description: str) -> QWidget:
     """Build a widget with a key cap and its description."""
@@ -44,15 +57,16 @@ class PaletteKeyHints(QWidget):
         self._hints = {
             "choose": build_key_hint("Up+Down", pgettext("key", "choose")),
             "read": build_key_hint("→", pgettext("key", "read the excerpt")),
-            "know": build_key_hint("→", pgettext("key", "show the summary")),
+            "summary": build_key_hint("→", pgettext("key", "show the summary")),
             "back": build_key_hint("←", pgettext("key", "back to the results")),
             "open": build_key_hint(enter, pgettext("key", "open")),
             "record": build_key_hint(enter, pgettext("key", "open the record")),
             "call": build_key_hint("Ctrl+Return", pgettext("key", "note the call")),
             "copy": build_key_hint("Ctrl+C", pgettext("key", "copy")),
-            "empty": build_key_hint("Esc", pgettext("key", "clear")),
-            "leave": build_key_hint("Esc", _("Close").lower()),
+            "clear": build_key_hint("Esc", pgettext("key", "clear")),
+            "close": build_key_hint("Esc", _("Close").lower()),
         }
+
         self.status = label("", "small")
         self.setLayout(row(*self._hints.values(), None, self.status, spacing=18, margins=(20, 10)))
         self.show_keys(())
@@ -64,17 +78,41 @@ class PaletteKeyHints(QWidget):
                 widget.setVisible(name in names)
 
 
-_MAX_WIDTH = 1_040
-_MIN_HEIGHT = 320
-_MAX_HEIGHT = 660
-_TOP = 36
-_EDGE = 24
-_NARROW = 1_100
-_QUERY_LIFETIME_MS = 60_000
-_PREVIEW_DELAY_MS = 90  # the preview waits for a pause in typing
-_ALL = "all"
-_TEXT_KEYS = frozenset(range(0x100)) - {Qt.Key.Key_C, Qt.Key.Key_K}  # passed straight to the field
-_STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 8, Qt.Key.Key_PageUp: -8}
+def _build_search_field() -> QLineEdit:
+    field = QLineEdit()  # its border is a separate widget, so typing does not repaint it
+    field.setPlaceholderText(_("Search for a name, a number, a document or an action"))
+    field.setAccessibleName(field.placeholderText())
+    field.setProperty("asking", True)
+    field.setMaxLength(200)
+    return field
+
+
+def _build_group_chips() -> ChipBar:
+    """Build the filter: a chip for all results, and a hidden one for each group."""
+    short_labels = {
+        SearchGroup.PHONES: _("Telephones"),
+        SearchGroup.PEOPLE: _("Members"),
+        SearchGroup.MINUTES: pgettext("step", "Minutes"),
+        SearchGroup.OCCASIONS: pgettext("events", "Gatherings"),
+        SearchGroup.WORKS: _("Activities"),
+    }
+
+    chips = ChipBar()
+    chips.add_state(_ALL, _("All"))
+    for group in SearchGroup:
+        chips.add_state(group, short_labels.get(group) or _(group.label)).hide()
+    for key in (_ALL, *SearchGroup):
+        chips.chip(key).setFocusPolicy(Qt.FocusPolicy.NoFocus)
+    return chips
+
+
+def _build_message_label() -> QLabel:
+    message = label("", "muted", wrap=True)
+    message.setContentsMargins(20, 12, 20, 4)
+    message.setSizePolicy(message.sizePolicy().horizontalPolicy(), QSizePolicy.Policy.Preferred)
+    message.setWordWrap(True)
+    message.hide()
+    return message
 
 
 class SearchPalette(QWidget):
@@ -89,56 +127,46 @@ class SearchPalette(QWidget):
         self._context = context
         self._previous_focus: QWidget | None = None
         self._results = PaletteResults(PaletteResultsLayout(()))
-        self._displayed_counts = dict[SearchGroup, int]()
+        self._displayed_counts: dict[SearchGroup, int] = {}
         self._group: SearchGroup | None = None  # the active filter
-        self._is_user_selection = self._is_preview_only = False
+        self._is_user_selection = False
+        self._is_preview_only = False
         self._pending_action: Callable[[], object] | None = None  # for a key pressed before any result arrived
         self._announced: tuple[str, ...] = ()
         self.controller = PaletteController(context, self, host.list_menu_commands)
-        self.field = QLineEdit()  # its border is a separate widget, so typing does not repaint it
-        self.field.setPlaceholderText(_("Search for a name, a number, a document or an action"))
-        self.field.setAccessibleName(self.field.placeholderText())
-        self.field.setProperty("asking", True)
-        self.field.setMaxLength(200)
-        self.chips = ChipBar()
-        self.chips.add_state(_ALL, _("All"))
-        short = {
-            SearchGroup.PHONES: _("Telephones"),
-            SearchGroup.PEOPLE: _("Members"),
-            SearchGroup.MINUTES: pgettext("step", "Minutes"),
-            SearchGroup.OCCASIONS: pgettext("events", "Gatherings"),
-            SearchGroup.WORKS: _("Activities"),
-        }
-        for group in SearchGroup:
-            self.chips.add_state(group, short.get(group) or _(group.label)).hide()
-        for key in (_ALL, *SearchGroup):
-            self.chips.chip(key).setFocusPolicy(Qt.FocusPolicy.NoFocus)
+
+        self.field = _build_search_field()
+        self.chips = _build_group_chips()
         self._tab = build_key_hint("Tab", pgettext("key", "filter"))
-        self.message = label("", "muted", wrap=True)
-        self.message.setContentsMargins(20, 12, 20, 4)
-        self.message.setSizePolicy(
-            self.message.sizePolicy().horizontalPolicy(), self.message.sizePolicy().Policy.Preferred
-        )
-        self.message.setWordWrap(True)
-        self.message.hide()
+        self.message = _build_message_label()
         self.results_view = PaletteResultsView(context.today)
         self.preview = SearchPreviewPanel(context)
         self.keys = PaletteKeyHints()
+        self._build_frame()
+
+        self._preview_timer = make_debounce_timer(self, _PREVIEW_DELAY_MS, self._update_preview)
+        self._clear_timer = make_debounce_timer(self, _QUERY_LIFETIME_MS, self.field.clear)
+        self._window = host.window
+        self._connect()
+
+    def _build_frame(self) -> None:
         self._list = wrap_layout(column(self.message, (self.results_view, 1), spacing=0))
         self._separator = divider_line(vertical=True)
+
         field_frame = Panel("asking", margins=(7, 0))
         field_frame.add(row(ThemedIcon("search"), (self.field, 1), spacing=12))
         self._head = wrap_layout(
             column(field_frame, row(self.chips, None, self._tab), spacing=10, margins=(16, 16, 16, 12))
         )
+
         self.frame = Panel("dialog", margins=(0,), spacing=0, parent=self)
         self.frame.setAccessibleName(_("Search everywhere"))
         middle = row((self._list, 1), self._separator, self.preview, spacing=0)
         self.frame.add(self._head, divider_line(), (middle, 1), divider_line(), self.keys)
-        self._preview_timer = make_debounce_timer(self, _PREVIEW_DELAY_MS, self._update_preview)
-        self._clear_timer = make_debounce_timer(self, _QUERY_LIFETIME_MS, self.field.clear)
-        self._window = host.window
-        self._connect()
+
+    def _is_narrow(self) -> bool:
+        """Return whether the window is too narrow to show the preview beside the results."""
+        return self.width() < _MIN_WIDTH_WITH_PREVIEW
 
     def _connect(self) -> None:
         self.field.textChanged.connect(self._on_text_changed)
@@ -166,12 +194,14 @@ class SearchPalette(QWidget):
             self.setGeometry(self._window.rect())
             self.show()
             self.raise_()
+
         # Avoid repainting the dimmed page at each key. A theme change resets this attribute.
         self.field.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
         self.field.setFocus(Qt.FocusReason.ShortcutFocusReason)
         self.field.selectAll()
-        # run before the filter that the window installs on the focused field
+        # Installing the filter again makes it run before the one that the window installs on the focused field.
         self.field.installEventFilter(self)
+
         if text and text != self.field.text():
             self.field.setText(text)
         else:
@@ -182,11 +212,13 @@ class SearchPalette(QWidget):
         """Hide the palette and restore the previous focus."""
         if self.isHidden():
             return
+
         self._pending_action = None
         self._announced = ()
         self.hide()
         self._preview_timer.stop()
         self._clear_timer.start()
+
         before = self._previous_focus
         self._previous_focus = None
         if before is not None and isValid(before) and before.isVisible() and before is not self._host.field:
@@ -222,9 +254,9 @@ class SearchPalette(QWidget):
         if self.isHidden():
             return
         self._show_results(self.results_view.current if self._is_user_selection else None)
-        if self._pending_action is not None and (
-            self.results_view.current is not None or not self.controller.is_indexing
-        ):
+
+        can_act = self.results_view.current is not None or not self.controller.is_indexing
+        if self._pending_action is not None and can_act:
             action = self._pending_action
             self._pending_action = None
             if not self._results.message:  # do not act on a correction that the user has not seen
@@ -233,29 +265,27 @@ class SearchPalette(QWidget):
     def _show_results(self, selected: PaletteItem | None) -> None:
         old_message = self._results.message
         old_height = self.results_view.content_height
-        results = self._results = self.controller.build_results(self.field.text(), self._group)
+        results = self.controller.build_results(self.field.text(), self._group)
+        self._results = results
         if self._group is not None and self._group not in results.counts:
             self._show_all()
         self._show_counts()
+
         if results.message != old_message:
             self.message.setText(results.message)
             self.message.setVisible(bool(results.message))
-        hits = results.listing.hits
-        same = None
-        if selected:
-            same = next((index for index, hit in enumerate(hits) if hit.identity == selected.identity), None)
-        if same is not None:
-            index = same
+
+        same_index = _find_item_index(results.listing.hits, selected)
+        if same_index is not None:
+            index = same_index
         elif results.has_no_match:
             index = -1
         else:
             index = 0
-        self.results_view.show_listing(results.listing, index=index, keeps_position=same is not None)
+        self.results_view.show_listing(results.listing, index=index, keeps_position=same_index is not None)
         self.keys.status.setText(self.controller.status_text)
-        if (
-            self.results_view.content_height > old_height
-            and self.results_view.content_height > self.results_view.height()
-        ):
+
+        if self.results_view.content_height > max(old_height, self.results_view.height()):
             self._update_layout()
         self._preview_timer.start()
 
@@ -277,24 +307,33 @@ class SearchPalette(QWidget):
         """Update the preview and the key hints for the selected row."""
         self._preview_timer.stop()
         hit = self.results_view.current
-        is_narrow = self.width() < _NARROW
         self.preview.show_hit(hit)
-        is_person = hit is not None and hit.member is not None
-        is_result = hit is not None and hit.result is not None
-        keys = {
-            "choose": bool(self.results_view.hits),
-            "back": self._is_preview_only,
-            "know" if is_person else "read": is_narrow and is_result and not self._is_preview_only,
-            "record" if is_person else "open": hit is not None,
-            "call": is_person and self.preview.note.isVisibleTo(self.preview),
-            "copy": is_result and not is_person,
-            "empty" if self.field.text() else "leave": True,
-        }
-        self.keys.show_keys([name for name, is_shown in keys.items() if is_shown])
+        self.keys.show_keys(self._list_key_hints(hit))
+
         description = ", ".join(filter(None, (hit.title.text, hit.detail.text))) if hit is not None else ""
         self.field.setAccessibleDescription(" ".join(filter(None, (self._results.message, description))))
         self._announce_results(description)
         self._update_layout()
+
+    def _list_key_hints(self, hit: PaletteItem | None) -> list[str]:
+        """Return the names of the hints that apply while this row is selected."""
+        names = ["clear" if self.field.text() else "close"]
+        if self.results_view.hits:
+            names.append("choose")
+        if self._is_preview_only:
+            names.append("back")
+        if hit is None:
+            return names
+
+        is_person = hit.member is not None
+        names.append("record" if is_person else "open")
+        if is_person and self.preview.note.isVisibleTo(self.preview):
+            names.append("call")
+        if hit.result is not None and not is_person:
+            names.append("copy")
+        if hit.result is not None and self._is_narrow() and not self._is_preview_only:
+            names.append("summary" if is_person else "read")
+        return names
 
     def _announce_results(self, description: str) -> None:
         """Say the number of results and the selected one, since the focus stays in the field."""
@@ -314,21 +353,24 @@ class SearchPalette(QWidget):
 
     def _update_layout(self) -> None:
         look = theme.current()
-        is_narrow = self.width() < _NARROW
+        is_narrow = self._is_narrow()
         is_preview_only = is_narrow and self._is_preview_only
         has_panel = is_preview_only or not (is_narrow or self._results.has_no_match)
         width = min(look.px(_MAX_WIDTH), self.width() - 2 * _EDGE)
+
         self._list.setVisible(not is_preview_only)
         self.results_view.opens_on_single_click = not has_panel
         self._separator.setVisible(has_panel and not is_preview_only)
         self.preview.setVisible(has_panel)
         self.preview.setFixedWidth(width - 2 if is_preview_only else look.px(WIDTH))
-        self._tab.setVisible(len(self._results.counts) > 0 and self.chips.sizeHint().width() + 120 < width)
-        message_height = (
-            self.message.heightForWidth(width - self.preview.width() * has_panel) if self._results.message else 0
-        )
-        inside = max(self.results_view.content_height + message_height, self.preview.needed_height * has_panel)
-        needed = self._head.sizeHint().height() + self.keys.sizeHint().height() + inside + 4
+        self._tab.setVisible(bool(self._results.counts) and self.chips.sizeHint().width() + _TAB_HINT_WIDTH < width)
+
+        list_width = width - self.preview.width() if has_panel else width
+        message_height = self.message.heightForWidth(list_width) if self._results.message else 0
+        preview_height = self.preview.needed_height if has_panel else 0
+        body_height = max(self.results_view.content_height + message_height, preview_height)
+        needed = self._head.sizeHint().height() + self.keys.sizeHint().height() + body_height + 4
+
         top = _EDGE if is_narrow else _TOP
         height = min(max(needed, _MIN_HEIGHT), look.px(_MAX_HEIGHT), self.height() - top - _EDGE)
         self.frame.setGeometry(QRect((self.width() - width) // 2, top, width, height))
@@ -342,6 +384,7 @@ class SearchPalette(QWidget):
             return
         self.controller.record_use(hit)
         self.dismiss()
+
         target = hit.target
         if isinstance(target, PaletteAction) and target.action is not None and target.menu is not None:
             target.menu.popup(self._window.mapToGlobal(self.frame.geometry().center()), target.action)
@@ -379,9 +422,9 @@ class SearchPalette(QWidget):
         self.dismiss()
         self._context.go_to(result.route)
 
-    def _next_chip(self, by: int) -> None:
+    def _next_chip(self, step: int) -> None:
         keys = [_ALL, *(group for group in SearchGroup if group in self._results.counts)]
-        self.chips.choose(keys[(keys.index(self.chips.current()) + by) % len(keys)])
+        self.chips.choose(keys[(keys.index(self.chips.current()) + step) % len(keys)])
 
     # Keys and clicks
 
@@ -390,10 +433,12 @@ class SearchPalette(QWidget):
         kind = event.type()
         if self._window is None or self.isHidden():
             return False
+
         if watched is self._window:
             if isinstance(event, QResizeEvent):
                 self.setGeometry(QRect(QPoint(), event.size()))
-                self._is_preview_only &= self.width() < _NARROW
+                if not self._is_narrow():
+                    self._is_preview_only = False
                 self._update_preview()
         elif kind == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
             # Block the page's shortcuts: Ctrl+Enter would save the form underneath.
@@ -404,7 +449,7 @@ class SearchPalette(QWidget):
                 self.field.keyPressEvent(event)
             return True
         elif kind in (QEvent.Type.FocusOut, QEvent.Type.FocusIn):
-            # a page that was still loading may take the focus
+            # A page that was still loading may take the focus.
             QTimer.singleShot(0, self, self._reclaim_focus)
         return False
 
@@ -418,22 +463,29 @@ class SearchPalette(QWidget):
         key = Qt.Key(event.key())
         field = self.field
         has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
+
         if key in _STEPS:
             field.deselect()
             self.results_view.step(_STEPS[key])
         elif key in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            if not event.isAutoRepeat():
-                self.note_call() if has_control else self.open_selected()
+            if event.isAutoRepeat():
+                return True
+            if has_control:
+                self.note_call()
+            else:
+                self.open_selected()
         elif key in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab):
             self._next_chip(1 if key == Qt.Key.Key_Tab else -1)
         elif key in (Qt.Key.Key_Left, Qt.Key.Key_Escape) and self._is_preview_only:
             self._set_preview_only(False)
-        elif key == Qt.Key.Key_Right and self.width() < _NARROW and self.results_view.current is not None:
+        elif key == Qt.Key.Key_Right and self._is_narrow() and self.results_view.current is not None:
             if field.cursorPosition() < len(field.text()) or field.hasSelectedText():
                 return False
             self._set_preview_only(True)
+        elif key == Qt.Key.Key_Escape and field.text():
+            field.clear()
         elif key == Qt.Key.Key_Escape:
-            field.clear() if field.text() else self.dismiss()
+            self.dismiss()
         elif event.matches(QKeySequence.StandardKey.Copy) and not field.hasSelectedText():
             self.copy()
         elif key == Qt.Key.Key_F1:
@@ -455,3 +507,9 @@ class SearchPalette(QWidget):
         painter = QPainter(self)
         painter.fillRect(event.rect(), theme.current().color("scrim"))
         painter.end()
+
+
+def _find_item_index(items: Sequence[PaletteItem], wanted: PaletteItem | None) -> int | None:
+    if wanted is None:
+        return None
+    return next((index for index, item in enumerate(items) if item.identity == wanted.identity), None)

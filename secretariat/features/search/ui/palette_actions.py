@@ -270,7 +270,7 @@ def match_palette_actions(actions: PaletteActionIndex, query: SearchQuery) -> li
         weight = 1 + 2 / math.log(len(shares) + 2) if term in needed else _VAGUE_WEIGHT
         for position, share in shares.items():
             scores[position] += weight * share
-            fit = MatchQuality.NAMED if share > _IN_KEYWORDS else MatchQuality.SAYS
+            fit = MatchQuality.NAMED if share > _IN_KEYWORDS else MatchQuality.IN_TEXT
             qualities[position][term] = fit if position in literal else MatchQuality.NEAR
             if term in needed and max(literal.get(position, 0), near.get(position, 0)) > _IN_ABOUT:
                 relevant.add(position)

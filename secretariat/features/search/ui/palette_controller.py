@@ -99,9 +99,9 @@ class PaletteController(QObject):
         query = parse_search_query(text)
         if not query.terms:
             uses = self._context.settings.ui.get(_USES_SETTING) or {}
-            recent = tuple(PaletteItem(result, query, MatchQuality.IS) for result in self._search.recent_results())
+            recent = tuple(PaletteItem(result, query, MatchQuality.EXACT) for result in self._search.recent_results())
             frequent = tuple(
-                PaletteItem(action, query, MatchQuality.IS) for action in list_frequent_actions(self._actions, uses)
+                PaletteItem(action, query, MatchQuality.EXACT) for action in list_frequent_actions(self._actions, uses)
             )
             return PaletteResults(
                 PaletteResultsLayout(
@@ -190,7 +190,7 @@ class PaletteController(QObject):
             actions.append(
                 PaletteAction(title=_("Write a note"), detail=_("My tasks"), icon="note", route=NewTaskRoute(typed))
             )
-        hits = tuple(PaletteItem(action, parse_search_query(""), MatchQuality.IS) for action in actions)
+        hits = tuple(PaletteItem(action, parse_search_query(""), MatchQuality.EXACT) for action in actions)
         return [PaletteSection(heading, hits)] if hits else []
 
     def record_use(self, hit: PaletteItem) -> None:

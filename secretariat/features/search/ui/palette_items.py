@@ -92,7 +92,7 @@ class PaletteItem:
         result = self.result
         near = _("similar result") if self.quality is MatchQuality.NEAR else ""
         if result is not None and result.group is SearchGroup.PHONES:
-            return result.matched_phone[1]
+            return result.matched_phone.kind
         day = result.entry.day if result is not None and result.group is not SearchGroup.OCCASIONS else None
         return join_details(near, format_short_day_month(day, today) if day else "")
 

@@ -148,7 +148,7 @@ class SearchPreviewPanel(Panel):
         self._show_status(source)
         self._avatar.set_name(source.title)
         self._avatar.setVisible(member is not None)
-        phone, email = (result.matched_phone[0], result.entry.email) if result is not None else ("", "")
+        phone, email = (result.matched_phone.number, result.entry.email) if result is not None else ("", "")
         self.phone.setText(phone)
         self.email.setText(email)
         for part, text in ((self._by_phone, phone), (self._by_email, email), (self._contact_row, phone + email)):

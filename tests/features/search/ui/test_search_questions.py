@@ -13,8 +13,8 @@ from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication
 
 from secretariat.core.search_query import SearchQuery
-from secretariat.features.search.index import SearchVocabulary
 from secretariat.features.search.rules import QueryCoverage
+from secretariat.features.search.vocabulary import SearchVocabulary
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.search_archive import write_archive
