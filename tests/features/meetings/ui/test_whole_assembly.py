@@ -1,4 +1,4 @@
-"""A whole assembly played in the real window with keys and clicks, from its making to the register."""
+"""Test a whole assembly run in the main window by keyboard and mouse, from its creation to the minute book."""
 
 from __future__ import annotations
 
@@ -57,8 +57,8 @@ BY_VIDEO = 10
 CONTROL = Qt.KeyboardModifier.ControlModifier
 
 
-def strike(widget: QWidget, text: str) -> None:
-    """Keys one by one; QTest itself knows no accents."""
+def type_text(widget: QWidget, text: str) -> None:
+    """Type text one key at a time, including the accented letters that QTest cannot send."""
     for letter in text:
         if letter.isascii():
             QTest.keyClicks(widget, letter)
@@ -78,7 +78,7 @@ FACTS = (
     "La réunion s’est tenue à l’amphi Cassin, Clermont-Ferrand.",
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
     "12. Questions diverses",
-    # attendance, pouvoirs and quorum
+    # attendance, proxies and quorum
     "110 membres présents en salle, 10 à distance, 8 représentés et 52 absents",
     "Le quorum est atteint : 128 présents ou représentés sur 180, pour 45 requis."
     " Il est fixé au quart au moins des membres (art. 12).",
@@ -129,17 +129,17 @@ FACTS = (
 
 
 class Secretary:
-    """Who plays the assembly in the window; what menus offer is asked of the part that they belong to."""
+    """Drive the assembly in the window. A menu entry is triggered through the signal of its widget."""
 
-    def __init__(self, window: MainWindow, clock: FixedClock, network: AssemblySample) -> None:
+    def __init__(self, window: MainWindow, clock: FixedClock, sample: AssemblySample) -> None:
         self.window = window
         self.clock = clock
-        self.network = network
+        self.sample = sample
         assert window.context.app is not None
         self.app: Application = window.context.app
         self.meeting = 0
 
-    def at(self, hour: int, minute: int, day: date = date(2027, 6, 17)) -> None:
+    def set_time(self, hour: int, minute: int, day: date = date(2027, 6, 17)) -> None:
         self.clock.instant = datetime(day.year, day.month, day.day, hour, minute, tzinfo=PARIS)
 
     def settle(self) -> None:
@@ -165,15 +165,15 @@ class Secretary:
         self.settle()
 
     def write(self, text: str) -> None:
-        """Keys to whatever has the focus."""
-        strike(self.focused(), text)
+        """Type into the widget that has the focus."""
+        type_text(self.focused(), text)
 
     def fill(self, control: QWidget, text: str) -> None:
-        """Go to a field, select what stands there and type."""
+        """Replace the content of a field by typing."""
         control.setFocus()
         if isinstance(control, (QLineEdit, QPlainTextEdit)):
             control.selectAll()
-        strike(control, text)
+        type_text(control, text)
 
     def click(self, widget: QWidget) -> None:
         assert widget.isEnabled()
@@ -187,12 +187,13 @@ class Secretary:
 
     # Before the day
 
-    def make_meeting(self) -> None:
-        """Ctrl+N: an ordinary assembly with the usual agenda; one item more."""
+    def create_meeting(self) -> None:
+        """Create an ordinary assembly with the typical agenda and one more item."""
         self.window.show_tab("meetings")
         self.settle()
         self.page.new_record()
         self.settle()
+
         form = self.page.editor.form
         for key, text in (
             ("held_on", "17/06/2027"),
@@ -203,10 +204,12 @@ class Secretary:
         ):
             self.fill(form.fields[key].control, text)
         self.click(self.page.editor.record)
+
         (row,) = self.app.meetings.meetings()
         self.meeting = row.id
         self.page.show_record(self.meeting)
         self.settle()
+
         self.page.view.agenda.add_requested.emit()
         self.fill(self.page.item_editor.form.fields["title"].control, "Adhésion à la fédération")
         self.click(self.page.item_editor.record)
@@ -226,6 +229,7 @@ class Secretary:
         item = next(row for row in self.app.meetings.detail(self.meeting).agenda if "lection" in row.title)
         self.page.view.agenda.items.election_requested.emit(item)
         self.settle()
+
         dialog = self.dialog(ElectionSetupDialog)
         assert isinstance(dialog, ElectionSetupDialog)
         self.fill(dialog.form.fields["seats"].control, "2")
@@ -233,28 +237,32 @@ class Secretary:
             self.fill(dialog.person, name)
             self.click(dialog.add)
         self.click(dialog.record)
+
         (election,) = self.app.voting.elections(self.meeting)
         assert (election.seats, len(election.candidates)) == (2, len(names))
 
     def convene(self, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        """« Convene »: one member left out with Space and ticked again, another one's channel changed with Enter."""
+        """Convene from the composer, changing one member's channel with Enter, and unticking and ticking another."""
         monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: folder)
         self.window.settings.ui["sender"] = "drafts"
         self.click(self.page.view.main)
         composer = self.window.current_page()
         assert isinstance(composer, MailComposerPage)
         table = composer.list.table
-        everybody = len(self.network.members)
+        everybody = len(self.sample.members)
         assert len(composer.recipients.selected()) == everybody
+
         for key in (Qt.Key.Key_Home, *[Qt.Key.Key_Return] * 3, Qt.Key.Key_Down, Qt.Key.Key_Space):
             QTest.keyClick(table, key)
             self.settle()
         assert len(composer.recipients.selected()) == everybody - 1
         QTest.keyClick(table, Qt.Key.Key_Space)
         self.settle()
+
         self.click(composer.foot.send)
         self.dialog(PrintPreview).close()
         assert self.page.view.pill.text == "À envoyer à 180 adhérents"
+
         self.click(self.page.view.main)
         assert self.app.meetings.detail(self.meeting).state is MeetingState.DRAFT
         outbox_page = self.window.current_page()
@@ -262,11 +270,12 @@ class Secretary:
         for control in (outbox_page.panel.sent_all, outbox_page.panel.posted_all):
             if control.isVisible():
                 self.click(control.all)
+
         self.window.go_to(MeetingRoute(self.meeting))
         self.settle()
         assert self.app.meetings.detail(self.meeting).state is MeetingState.CONVENED
 
-    def receive_pouvoirs(self, pairs: list[tuple[str, str]]) -> None:
+    def receive_proxies(self, pairs: list[tuple[str, str]]) -> None:
         """Enter proxies from (giver, holder) member numbers with the keyboard."""
         self.page.go_to_step("proxies")
         self.settle()
@@ -277,30 +286,31 @@ class Secretary:
                 self.write(text)
                 self.key(Qt.Key.Key_Return)
             self.key(Qt.Key.Key_Return)
+
         assert self.app.proxies.detail(self.meeting).counting + self.app.proxies.detail(self.meeting).open_count >= 0
         assert len(self.app.proxies.detail(self.meeting).rows) == len(pairs)
 
     # The day
 
     def arrive(self, numbers: list[str]) -> None:
-        """Each by number and Enter; the last ones by video."""
-        door = self.live_meeting.presence.check_in
-        door.begin_arrival()
+        """Check each member in by number and Enter, the last ``BY_VIDEO`` of them by video."""
+        panel = self.live_meeting.presence.check_in
+        panel.begin_arrival()
         for rank, number in enumerate(numbers):
             live = self.live_meeting.live
             assert live is not None
-            came = len(live.detail.movements)
-            QTest.keyClicks(door.arrival.field, number)
+            movement_count = len(live.detail.movements)
+            QTest.keyClicks(panel.arrival.field, number)
             QTest.keyClick(
-                door.arrival.field,
+                panel.arrival.field,
                 Qt.Key.Key_Return,
                 CONTROL if rank >= len(numbers) - BY_VIDEO else Qt.KeyboardModifier.NoModifier,
             )
-            self._until(self._more_than(came))
+            self._wait_until(self._has_more_movements_than(movement_count))
         self.settle()
 
     def leave(self, number: str, holder: str = "") -> None:
-        """F3, who, Enter; to whom or nobody, Enter."""
+        """Record a departure with F3, giving a proxy to ``holder`` if there is one."""
         self.key(Qt.Key.Key_F3)
         self.write(number)
         self.key(Qt.Key.Key_Return)
@@ -310,7 +320,7 @@ class Secretary:
         self.settle()
 
     def hold_votes(self, counts: tuple[tuple[int, int], ...], between: dict[int, Callable[[], None]]) -> None:
-        """Point by point to the end of the agenda; ``between`` happens before the resolution of that number."""
+        """Go through the agenda, running the action in ``between`` before the resolution of that number."""
         for _point in range(3 * len(counts)):
             point = self.live_meeting.current_point()
             if point is None:
@@ -331,7 +341,7 @@ class Secretary:
                 self.key(Qt.Key.Key_Return)
 
     def elect(self) -> None:
-        """Two rounds: Enter opens, numbers and Enter one after the other, Enter closes, and so on."""
+        """Hold two rounds. Enter opens a round, follows each figure, and closes the round."""
         for numbers in (("118", "3", "1", "50", "90", "40"), ("116", "2", "0", "70", "44")):
             self.key(Qt.Key.Key_Return)
             self.clock.instant += timedelta(minutes=6)
@@ -342,13 +352,13 @@ class Secretary:
         self.key(Qt.Key.Key_Return)
         self.key(Qt.Key.Key_Return)
 
-    def look_here(self) -> None:
+    def activate_window(self) -> None:
         """Activate the window so that it receives key events."""
         self.window.activateWindow()
         assert QTest.qWaitForWindowActive(self.window, 5_000)
 
     def note(self, text: str) -> None:
-        """Ctrl+N, the note, Ctrl+Enter."""
+        """Take a note with Ctrl+N and save it with Ctrl+Enter."""
         self.key(Qt.Key.Key_N, CONTROL)
         self.write(text)
         self.key(Qt.Key.Key_Return, CONTROL)
@@ -364,7 +374,7 @@ class Secretary:
         submit_fact_dialog(self.settle, text="L’association adhère à la fédération.")
 
     def vote(self, against: int, abstentions: int) -> None:
-        """P opens; C and its number, A and its number; P and R take the rest; Enter proclaims and goes on."""
+        """Open the vote, type the votes against and the abstentions, count the rest as for, and proclaim it."""
         self.key(Qt.Key.Key_P)
         for key, votes in ((Qt.Key.Key_C, against), (Qt.Key.Key_A, abstentions)):
             if votes:
@@ -374,18 +384,18 @@ class Secretary:
         self.key(Qt.Key.Key_R)
         self.key(Qt.Key.Key_Return)
 
-    def _more_than(self, count: int) -> Callable[[], bool]:
-        """Whether more arrivals and departures are shown than so many."""
+    def _has_more_movements_than(self, count: int) -> Callable[[], bool]:
+        """Return a predicate for the page showing more than ``count`` arrivals and departures."""
         page = self.live_meeting
         return lambda: page.live is not None and len(page.live.detail.movements) > count
 
-    def _until(self, is_true: Callable[[], bool]) -> None:
+    def _wait_until(self, is_true: Callable[[], bool]) -> None:
         for _round in range(100):
             QCoreApplication.processEvents()
             if is_true():
                 return
             self.window.context.runner.wait_idle()
-        raise AssertionError("nothing came of it")
+        raise AssertionError("the condition was never met")
 
 
 @pytest.fixture
@@ -393,8 +403,9 @@ def secretary(home: Path, qtbot: QtBot) -> Iterator[Secretary]:
     clock = FixedClock(datetime(2027, 5, 20, 10, 0, tzinfo=PARIS))
     file = home / "assembly.secretariat"
     app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
-    network = create_assembly_sample(app)
+    sample = create_assembly_sample(app)
     app.store.close()
+
     window = make_window(
         Settings(actor="Camille Morel", theme="light"),
         open_association=lambda target, settings, **more: bootstrap.open_association(
@@ -405,27 +416,30 @@ def secretary(home: Path, qtbot: QtBot) -> Iterator[Secretary]:
     window.resize(1366, 768)
     window.show()
     QCoreApplication.processEvents()
+
     window.open_target(str(file))
     settle(window)
-    yield Secretary(window, clock, network)
+    yield Secretary(window, clock, sample)
+
     window.close()
     qtbot.waitUntil(lambda: not window.isVisible())
     window.deleteLater()
 
 
-def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
+def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     secretary: Secretary, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    who = secretary
     app = secretary.app
-    who.make_meeting()
-    who.write_resolution()
-    who.enter_candidates(("Cobalt Conseil", "Cobalt Data", "Cobalt Études"))
-    who.convene(tmp_path, monkeypatch)
-    issued = list_convocations(app, who.meeting)
+    secretary.create_meeting()
+    secretary.write_resolution()
+    secretary.enter_candidates(("Cobalt Conseil", "Cobalt Data", "Cobalt Études"))
+
+    secretary.convene(tmp_path, monkeypatch)
+    issued = list_convocations(app, secretary.meeting)
     assert Counter(row.channel for row in issued) == {Channel.EMAIL: 120, Channel.PAPER: 59, Channel.HAND: 1}
     assert {row.issued_at.astimezone(PARIS).date() for row in issued} == {date(2027, 5, 20)}
     assert all(row.address or row.channel is Channel.HAND for row in issued)
+
     sent = [
         app.outbox.message_content(row.id)
         for mailing in app.outbox.mailings()
@@ -433,34 +447,39 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     ]
     fingerprints = {sha256(file.content).hexdigest() for message in sent for file in message.files}
     assert {row.digest for row in issued} <= fingerprints
-    numbers = {elector.party_id: elector.number for elector in app.live_meeting.detail(who.meeting).electors}
-    members = [numbers[party_id] for party_id in who.network.members]
-    who.at(9, 0, date(2027, 6, 10))
-    who.receive_pouvoirs([(members[130 + rank], members[rank // 2]) for rank in range(8)])
-    who.at(18, 15)
-    who.window.go_to(LiveMeetingRoute(who.meeting))
-    who.settle()
-    who.arrive(members[:ARRIVALS])
-    assert len(app.live_meeting.snapshot(who.meeting).present) == ARRIVALS
-    who.at(18, 35)
-    opening = who.live_meeting.opening
-    who.fill(opening.secretary, "Basile Bonneau-Aubert")
-    who.click(opening.open)
-    assert app.meetings.detail(who.meeting).state is MeetingState.OPEN
-    assert len(app.voting.resolutions(who.meeting)) == 10
-    who.at(18, 40)
-    who.look_here()
-    who.note("Trois clubs sont nés dans l'année.")
-    who.live_meeting.take_focus()
-    who.hold_votes(
+
+    numbers = {elector.party_id: elector.number for elector in app.live_meeting.detail(secretary.meeting).electors}
+    members = [numbers[party_id] for party_id in secretary.sample.members]
+    secretary.set_time(9, 0, date(2027, 6, 10))
+    secretary.receive_proxies([(members[130 + rank], members[rank // 2]) for rank in range(8)])
+
+    secretary.set_time(18, 15)
+    secretary.window.go_to(LiveMeetingRoute(secretary.meeting))
+    secretary.settle()
+    secretary.arrive(members[:ARRIVALS])
+    assert len(app.live_meeting.snapshot(secretary.meeting).present) == ARRIVALS
+
+    secretary.set_time(18, 35)
+    opening = secretary.live_meeting.opening
+    secretary.fill(opening.secretary, "Basile Bonneau-Aubert")
+    secretary.click(opening.open)
+    assert app.meetings.detail(secretary.meeting).state is MeetingState.OPEN
+    assert len(app.voting.resolutions(secretary.meeting)) == 10
+
+    secretary.set_time(18, 40)
+    secretary.activate_window()
+    secretary.note("Trois clubs sont nés dans l'année.")
+    secretary.live_meeting.take_focus()
+    secretary.hold_votes(
         COUNTS,
         {
-            4: lambda: who.leave(members[100]),
-            6: lambda: who.leave(members[101], members[20]),
-            7: lambda: who.leave(members[3]),
+            4: lambda: secretary.leave(members[100]),
+            6: lambda: secretary.leave(members[101], members[20]),
+            7: lambda: secretary.leave(members[3]),
         },
     )
-    resolutions = app.voting.resolutions(who.meeting)
+
+    resolutions = app.voting.resolutions(secretary.meeting)
     assert [row.state for row in resolutions].count(ResolutionState.ADOPTED) == 9
     assert [row.figures.votes_present for row in resolutions if row.figures is not None] == [
         128,
@@ -474,25 +493,29 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
         124,
         124,
     ]
-    (election,) = app.voting.elections(who.meeting)
+    (election,) = app.voting.elections(secretary.meeting)
     assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
-    left = [row for row in app.live_meeting.detail(who.meeting).movements if row.kind is MovementKind.LEFT]
-    assert len(left) == 3
-    who.clock.instant += timedelta(minutes=5)
-    who.click(who.live_meeting.header.end)
-    assert app.meetings.detail(who.meeting).state is MeetingState.CLOSED
-    who.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
-    assert "## " in read_rendered_minutes(app, who.meeting)
-    sign_minutes(who.page, who.settle)
+    departures = [row for row in app.live_meeting.detail(secretary.meeting).movements if row.kind is MovementKind.LEFT]
+    assert len(departures) == 3
+
+    secretary.clock.instant += timedelta(minutes=5)
+    secretary.click(secretary.live_meeting.header.end)
+    assert app.meetings.detail(secretary.meeting).state is MeetingState.CLOSED
+
+    secretary.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
+    assert "## " in read_rendered_minutes(app, secretary.meeting)
+    sign_minutes(secretary.page, secretary.settle)
+
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
-    who.at(19, 0, date(2028, 6, 15))
-    record_as_approved(who.page, who.settle)
-    assert app.meetings.detail(who.meeting).minutes_state is MinutesState.SEALED
+    secretary.set_time(19, 0, date(2028, 6, 15))
+    record_as_approved(secretary.page, secretary.settle)
+    assert app.meetings.detail(secretary.meeting).minutes_state is MinutesState.SEALED
     assert app.minute_book.verify() is None
-    (sealed,) = app.minute_book.approval(who.meeting).documents
-    pdf = sealed_pdf(app, who.meeting)
+
+    (sealed,) = app.minute_book.approval(secretary.meeting).documents
+    pdf = sealed_pdf(app, secretary.meeting)
     document = pypdfium2.PdfDocument(pdf)
     assert sealed.fingerprint in "".join(document[len(document) - 1].get_textpage().get_text_bounded().split())
     document.close()
