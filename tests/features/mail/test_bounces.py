@@ -1,4 +1,4 @@
-"""What came back is read in the mailbox itself, whatever its server does, and nothing there is changed."""
+"""Test reading bounces and unsubscribe requests from an IMAP mailbox, whatever its server does."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ Serve = Callable[..., FakeMailbox]
 
 
 @pytest.fixture(autouse=True)
-def _workstation(monkeypatch: pytest.MonkeyPatch) -> None:
+def _isolate_workstation(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
     monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
@@ -56,8 +56,8 @@ def serve(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
     add_association(app)
     with ExitStack() as running:
 
-        def start(**given: object) -> FakeMailbox:
-            box = FakeMailbox(**given)  # type: ignore[arg-type]
+        def start(**behaviour: object) -> FakeMailbox:
+            box = FakeMailbox(**behaviour)  # type: ignore[arg-type]
             server = running.enter_context(mailbox_server(box))
             monkeypatch.setattr(imap_mailbox_reader, "PORT", server.port)
             mail_account = replace(account_at(465), incoming="localhost")
@@ -68,7 +68,7 @@ def serve(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
         yield start
 
 
-def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
+def record_accepted_emails(app: Application, *names: str) -> tuple[int, dict[str, str]]:
     """Record an accepted e-mail to each company; return the mailing id and message numbers by name."""
     mailing = queue_messages(
         app,
@@ -77,6 +77,7 @@ def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
             for name in names
         ),
     )
+
     numbers = {}
     while (due := app.outbox.claim_next_email(USER)) is not None:
         app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
@@ -84,8 +85,8 @@ def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
     return mailing, numbers
 
 
-def test_refusals_end_at_their_messages_and_everything_else_stays_closed(app: Application, serve: Serve) -> None:
-    mailing, numbers = sent(app, "Abeille", "Bourdon", "Cigale", "Fourmi")
+def test_bounces_mark_their_messages_as_refused_and_other_mail_is_not_opened(app: Application, serve: Serve) -> None:
+    mailing, numbers = record_accepted_emails(app, "Abeille", "Bourdon", "Cigale", "Fourmi")
     box = serve(
         messages={
             3: LETTER,
@@ -96,6 +97,7 @@ def test_refusals_end_at_their_messages_and_everything_else_stays_closed(app: Ap
             11: build_raw_report(bounce_samples.QMAIL, numbers["Fourmi"]),
         }
     )
+
     result = app.mail_reader.read()
     assert {row.name: row.trouble for row in result.messages} == {
         "Abeille": BounceReason.FULL,
@@ -111,15 +113,17 @@ def test_refusals_end_at_their_messages_and_everything_else_stays_closed(app: Ap
     assert result.errors == {}
 
 
-def test_each_look_begins_where_the_last_one_ended_also_at_another_seat(app: Application, serve: Serve) -> None:
-    _mailing, numbers = sent(app, "Abeille", "Bourdon")
+def test_each_reading_resumes_where_the_last_one_ended_even_with_a_new_scanner(app: Application, serve: Serve) -> None:
+    _mailing, numbers = record_accepted_emails(app, "Abeille", "Bourdon")
     box = serve(messages={2: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])})
     assert len(app.mail_reader.read().messages) == 1
     assert app.mail_reader.read().messages == []
     assert BounceAndUnsubscribeScanner(app.outbox, app.accounts, app.clock).read().messages == []
+
     box.messages[5] = build_raw_report(bounce_samples.POSTFIX, numbers["Bourdon"])
     (row,) = app.mail_reader.read().messages
     assert (row.name, box.opened) == ("Bourdon", [2, 5])
+
     box.validity = 2  # the server numbered everything again
     assert app.mail_reader.read().messages[0].state is MessageState.REFUSED
     assert box.opened == [2, 5, 2, 5]
@@ -128,23 +132,25 @@ def test_each_look_begins_where_the_last_one_ended_also_at_another_seat(app: App
 def test_a_mailbox_of_5000_messages_is_read_from_the_last_month_on(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
-    _mailing, numbers = sent(app, "Abeille")
+    _mailing, numbers = record_accepted_emails(app, "Abeille")
     today = clock.today("Europe/Paris")
     messages = dict.fromkeys(range(1, 5001), LETTER) | {
         4000: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])
     }
     messages[10] = messages[4000]
     box = serve(messages=messages, arrived_on={number: today - timedelta(days=40) for number in range(1, 1000)})
+
     assert len(app.mail_reader.read().messages) == 1
     assert box.opened == [4000]
 
 
-def test_a_mailbox_that_cannot_be_read_says_why_and_loses_nothing(app: Application, serve: Serve) -> None:
-    _mailing, numbers = sent(app, "Abeille")
+def test_an_unreadable_mailbox_reports_the_reason_and_loses_no_bounce(app: Application, serve: Serve) -> None:
+    _mailing, numbers = record_accepted_emails(app, "Abeille")
     box = serve(messages={1: build_raw_report(bounce_samples.POSTFIX, numbers["Abeille"])})
+
     for behaviour, message in (
         ({"on_password": "NO [AUTHENTICATIONFAILED] IMAP is off"}, "n’autorise pas la lecture de cette boîte"),
-        ({"offers_plain": False}, "n’autorise pas la lecture de cette boîte"),  # cannot be told accents
+        ({"offers_plain": False}, "n’autorise pas la lecture de cette boîte"),  # accents need PLAIN
         ({"on_password": "NO [UNAVAILABLE] later"}, "refuse les envois pour l’instant"),
         ({"cuts_at": "AUTHENTICATE"}, "Vérifiez votre connexion Internet"),
         ({"cuts_at": "FETCH"}, "Vérifiez votre connexion Internet"),
@@ -153,11 +159,12 @@ def test_a_mailbox_that_cannot_be_read_says_why_and_loses_nothing(app: Applicati
         result = app.mail_reader.read()
         assert result.messages == []
         assert message in result.errors[USER]
+
     box.cuts_at = ""
     assert len(app.mail_reader.read().messages) == 1
 
 
-def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody_closes(
+def test_reading_a_silent_server_ends_without_error_on_timeout_or_when_stopped(
     app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     silence = threading.Event()
@@ -165,17 +172,18 @@ def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody
     with monkeypatch.context() as short:
         short.setattr(BounceAndUnsubscribeScanner, "timeout_s", 0.05)
         assert app.mail_reader.read().errors == {}
+
     progress = Progress()
-    with ThreadPoolExecutor(1) as other:
-        look = other.submit(app.mail_reader.read, progress)
+    with ThreadPoolExecutor(1) as executor:
+        reading = executor.submit(app.mail_reader.read, progress)
         assert box.search_received.wait(30)
         app.mail_reader.stop()
-        assert look.result(60).errors == {}
+        assert reading.result(60).errors == {}
     silence.set()
 
 
-def test_only_a_mailbox_whose_owner_allows_it_is_looked_at(app: Application, serve: Serve) -> None:
-    _mailing, numbers = sent(app, "Abeille")
+def test_a_mailbox_is_not_read_if_its_account_has_no_incoming_server(app: Application, serve: Serve) -> None:
+    _mailing, numbers = record_accepted_emails(app, "Abeille")
     box = serve(messages={1: build_raw_report(bounce_samples.POSTFIX, numbers["Abeille"])})
     (allowed,) = app.accounts()
     app.accounts = lambda: (replace(allowed, incoming=""),)
@@ -183,7 +191,7 @@ def test_only_a_mailbox_whose_owner_allows_it_is_looked_at(app: Application, ser
     assert box.opened == []
 
 
-def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Application, serve: Serve) -> None:
+def test_an_unsubscribe_email_is_recorded_and_cannot_be_undone(app: Application, serve: Serve) -> None:
     mailing = app.outbox.enqueue(
         QueueMailing(
             kind="newsletter",
@@ -196,6 +204,7 @@ def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Ap
             ],
         )
     )
+
     opt_out_mail = b"Subject: =?utf-8?Q?Re_:_Ne_plus_recevoir_la_lettre?=\r\n\r\n"
     box = serve(
         messages={
@@ -204,9 +213,11 @@ def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Ap
             3: b"From: ami@x.example\r\nSubject: =?utf-99?Q?Ne?=\r\n\r\n",
         }
     )
+
     result = app.mail_reader.read()
     assert result.opt_outs == [_(UNSUBSCRIBED_MESSAGES[Purpose.NEWSLETTER], name="Abeille")]
     assert (result.errors, box.opened) == ({}, [1, 2])
+
     with pytest.raises(UserError):
         app.undo(app.history(limit=1)[0].id)
     assert states(app.outbox.messages(mailing)) == {"Abeille": "waiting"}

@@ -1,4 +1,4 @@
-"""What has no name is called nothing."""
+"""Test translating an empty string."""
 
 from __future__ import annotations
 
@@ -9,6 +9,6 @@ from secretariat.core.i18n import _
 pytestmark = pytest.mark.quick
 
 
-def test_a_message_without_words_is_not_the_header_of_the_catalogue() -> None:
-    nameless = ""
-    assert _(nameless) == ""
+def test_translating_an_empty_string_does_not_return_the_catalogue_header() -> None:
+    empty_text = ""
+    assert _(empty_text) == ""

@@ -57,8 +57,10 @@ def test_couple_gets_one_email_that_counts_for_both(app: Application, families: 
     mail = build_outbox_mail(due)
     assert (mail.name, mail.email) == ("Jean-Pierre et Monique BARBIER", "barbier@example.org")
     assert mail.text.startswith("Bonjour Jean-Pierre et Monique,")
+
     app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
     assert app.outbox.claim_next_email(SENDER) is None
+
     mailing = app.outbox.mailing(mailing_id)
     assert (mailing.emails, mailing.reader_count) == ({MessageState.ACCEPTED: 1}, 2)
     assert [row.state for row in app.outbox.party_messages(families.monique)] == [MessageState.ACCEPTED]
@@ -108,8 +110,10 @@ def test_minor_without_guardian_is_reached_through_the_adults(app: Application, 
     tom = add_person(app, "Tom Barbier", born_on=date(2015, 1, 1), email="tom@example.org")
     (alone,) = send(app, [tom])
     assert (alone.addressed_to, alone.text.partition("\n")[0]) == ("Famille BARBIER", "Bonjour,")
+
     app.members.group_into_household([tom, families.monique])
     assert [email.address for email in send(app, [tom])] == ["tom@example.org"]
+
     edit(app, tom, email="")
     (email,) = send(app, [tom])
     assert (email.address, email.addressed_to) == ("barbier@example.org", "Jean-Pierre et Monique BARBIER")
@@ -126,6 +130,7 @@ def test_same_letter_is_printed_once_for_a_household(app: Application, families:
     assert "Bonjour Jean-Pierre et Monique," in page
     assert app.outbox.mailing(mailing_id).letters == {MessageState.PRINTED: 1}
     assert [row.present_address == row.address for row in app.outbox.messages(mailing_id)] == [True, True]
+
     assert print_letters(app, mailing_id, tmp_path / "b.pdf") == 1
     assert len(read_pages((tmp_path / "b.pdf").read_bytes())) == 1
 
@@ -136,6 +141,7 @@ def test_personal_letters_share_one_address_and_return_together(
     mailing_id, pages = print_pages(app, [families.hugo, families.lea], "welcome", tmp_path / "a.pdf")
     assert ["Sophie MARTIN" in page for page in pages] == [True, False]
     assert "Ce message concerne Léa Chevalier." in pages[1]
+
     app.outbox.mark_sent(mailing_id)
     app.outbox.record_return(app.outbox.messages(mailing_id)[0].id, "gone")
     assert {row.state for row in app.outbox.messages(mailing_id)} == {MessageState.RETURNED}
@@ -145,6 +151,7 @@ def test_household_and_guardian_get_one_label_each(app: Application, families: F
     patrick = add_person(app, "Patrick Lemoine")
     brigitte = add_person(app, "Brigitte Morel", street="", city="")
     app.members.group_into_household([patrick, brigitte])
+
     draft = load_address_labels(app, app.members.active_ids(), Progress())
     names = ["Jean-Pierre et Monique BARBIER", "Sophie MARTIN", "Patrick LEMOINE et Brigitte MOREL"]
     assert ([label.lines[0] for label in draft.labels], draft.missing) == (names, ())

@@ -1,4 +1,4 @@
-"""Letters to members and to the people of an event, read as each of them gets them."""
+"""Test the letters to members and to the participants of an event, as each recipient reads them."""
 
 from __future__ import annotations
 
@@ -9,37 +9,44 @@ from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
+from secretariat.features.mail.letters.member_templates import TEMPLATES as TO_MEMBERS
+from secretariat.features.mail.letters.template_engine import EmptyFieldError, TemplateType
 
 from secretariat.application import Application
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory
 from secretariat.features.events.commands.events import CreateEvent, PostponeEvent, RegisterParticipant
+from secretariat.features.events.documents.letters import EventLetters
 from secretariat.features.events.letter_templates import INVITATION
 from secretariat.features.events.letter_templates import TEMPLATES as ABOUT_EVENTS
 from secretariat.features.events.rules.events import EventMode
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.text.member_templates import TEMPLATES as TO_MEMBERS
-from secretariat.features.mail.text.template_engine import EmptyFieldError, TemplateType
+from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.commands import AddMember, EditMember, NewContact
 from secretariat.features.members.models import Category
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.setup_cache import cached_setup
 
-CALLS = ("Madame, chère adhérente,", "Monsieur, cher adhérent,", "Madame, chère adhérente,", "Madame, Monsieur, cher")
-WOMAN = "Abeille Data"
-MAN = "Écume & Fils"
-NOBODY = "Orme Conseil"
+FORMAL_GREETINGS = (
+    "Madame, chère adhérente,",
+    "Monsieur, cher adhérent,",
+    "Madame, chère adhérente,",
+    "Madame, Monsieur, cher",
+)
+FIRM_WITH_WOMAN = "Abeille Data"
+FIRM_WITH_MAN = "Écume & Fils"
+FIRM_WITHOUT_CONTACT = "Orme Conseil"
 PERSON = "Inès Hamon"
 
 
 @pytest.fixture(params=["EUR", "XPF"])
 def members(app: Application, request: pytest.FixtureRequest) -> dict[str, int]:
     """Create three companies (female, male and no contact) and an individual; return ids by name."""
-    return _members(app, request.param)
+    return _create_members(app, request.param)
 
 
 @cached_setup
-def _members(app: Application, currency: str) -> dict[str, int]:
+def _create_members(app: Application, currency: str) -> dict[str, int]:
     app.association.create_association(
         CreateAssociation(
             name="Association Arvenne Numérique",
@@ -54,6 +61,7 @@ def _members(app: Application, currency: str) -> dict[str, int]:
     app.association.save_signatory(SaveSignatory(name="Hélène Fournier", title="La présidente"))
     with app.store.write("Categories") as unit:
         unit.add(Category(id=1, name="Entreprises"))
+
     common_fields = {
         "category_id": 1,
         "street": "5 rue Haute",
@@ -61,23 +69,18 @@ def _members(app: Application, currency: str) -> dict[str, int]:
         "city": "Clairvent",
         "joined_on": date(2027, 3, 1),
     }
-    people = {WOMAN: ("Madame", "Claire", "Aubert"), MAN: ("Monsieur", "Hugo", "Odin")}
-    party_ids = {
-        name: app.members.add_member(
-            AddMember(
-                name=name,
-                email=f"{name.split()[0].lower().replace('é', 'e')}@example.org",
-                **common_fields,
-                contacts=tuple(
-                    NewContact(
-                        civility=civility, first_name=first, last_name=last, roles=(ContactRoleKind.REPRESENTATIVE,)
-                    )
-                    for civility, first, last in ([people[name]] if name in people else [])
-                ),
-            )
-        )
-        for name in (WOMAN, MAN, NOBODY)
-    }
+    roles = (ContactRoleKind.REPRESENTATIVE,)
+    claire = NewContact(civility="Madame", first_name="Claire", last_name="Aubert", roles=roles)
+    hugo = NewContact(civility="Monsieur", first_name="Hugo", last_name="Odin", roles=roles)
+
+    party_ids = {}
+    for name, email, contacts in (
+        (FIRM_WITH_WOMAN, "abeille@example.org", (claire,)),
+        (FIRM_WITH_MAN, "ecume@example.org", (hugo,)),
+        (FIRM_WITHOUT_CONTACT, "orme@example.org", ()),
+    ):
+        party_ids[name] = app.members.add_member(AddMember(name=name, email=email, contacts=contacts, **common_fields))
+
     party_ids[PERSON] = app.members.add_member(
         AddMember(
             kind=PartyKind.PERSON,
@@ -113,6 +116,7 @@ def event_id(app: Application, members: dict[str, int]) -> int:
             description="Une heure pour en finir avec les mots de passe.",
         )
     )
+
     for name in ("Claire Aubert", "Hugo Odin", "Inès Hamon"):
         (person,) = app.events.search_people(name)
         app.events.register(
@@ -125,44 +129,66 @@ def event_id(app: Application, members: dict[str, int]) -> int:
 
 
 @pytest.mark.parametrize("kind", TO_MEMBERS, ids=lambda kind: kind.name)
-def test_each_letter_to_members_reads_well_for_everybody(
+def test_each_letter_to_members_passes_proofreading_and_greets_its_recipient(
     app: Application, members: dict[str, int], kind: TemplateType
 ) -> None:
-    text = app.member_letters.build_letters(members.values(), kind.name)
-    assert [addressee.name for addressee in text.addressees] == [WOMAN, MAN, PERSON, NOBODY]
-    first_names = [text.readers[addressee.party_id].first_name for addressee in text.addressees]
-    greetings = [f"Bonjour {name}".strip() + "," for name in first_names]
-    for addressee, call in zip(text.addressees, greetings if kind.name == "letter" else CALLS, strict=True):
-        assert proofread_letter(text, addressee)[1].startswith(call)
+    letters = app.member_letters.build_letters(members.values(), kind.name)
+    assert [addressee.name for addressee in letters.addressees] == [
+        FIRM_WITH_WOMAN,
+        FIRM_WITH_MAN,
+        PERSON,
+        FIRM_WITHOUT_CONTACT,
+    ]
+
+    if kind.name == "letter":
+        first_names = [letters.readers[addressee.party_id].first_name for addressee in letters.addressees]
+        greetings = tuple(f"Bonjour {name}".strip() + "," for name in first_names)
+    else:
+        greetings = FORMAL_GREETINGS
+
+    for addressee, greeting in zip(letters.addressees, greetings, strict=True):
+        _subject, body = proofread_letter(letters, addressee)
+        assert body.startswith(greeting)
 
 
-def test_a_free_letter_does_not_leave_before_somebody_wrote_it(app: Application, members: dict[str, int]) -> None:
-    text = app.member_letters.build_letters(members.values())
-    assert text.obstacle.startswith("Votre message est vide")
-    assert text.with_body(text.body.replace("Écrivez", "Bonjour. Écrivez")).obstacle
-    assert not text.with_body(text.body.replace("Écrivez ici votre message.", "Le café est prêt.")).obstacle
+def test_a_free_letter_is_blocked_until_its_placeholder_text_is_replaced(
+    app: Application, members: dict[str, int]
+) -> None:
+    letters = app.member_letters.build_letters(members.values())
+    assert letters.obstacle.startswith("Votre message est vide")
+    assert letters.with_body(letters.body.replace("Écrivez", "Bonjour. Écrivez")).obstacle
+    assert not letters.with_body(letters.body.replace("Écrivez ici votre message.", "Le café est prêt.")).obstacle
 
 
-def test_who_would_read_a_gap_is_told_with_what_is_missing(app: Application, members: dict[str, int]) -> None:
-    text = app.member_letters.build_letters(members.values())
-    text = text.with_body("Bonjour {{ first_name }},")
-    first, *_others, nobody = text.addressees
-    assert proofread_letter(text, first)[1].startswith("Bonjour Claire,")
+def test_an_empty_placeholder_is_refused_and_names_the_missing_field(app: Application, members: dict[str, int]) -> None:
+    letters = app.member_letters.build_letters(members.values())
+    letters = letters.with_body("Bonjour {{ first_name }},")
+    first, *_others, without_contact = letters.addressees
+    assert proofread_letter(letters, first)[1].startswith("Bonjour Claire,")
+
     with pytest.raises(EmptyFieldError, match="il manque\u00a0: prénom"):
-        text.build_letter(nobody, by_email=True)
+        letters.build_letter(without_contact, by_email=True)
 
 
-def test_readers_of_the_same_passages_have_the_same_version(app: Application, members: dict[str, int]) -> None:
-    text = app.member_letters.build_letters(members.values(), "welcome")
-    versions = [text.format_variant_name(addressee) for addressee in text.addressees]
-    assert versions == ["L’adhérent est une personne morale"] * 2 + ["L’adhérent est une personne"] + versions[:1]
-    free = app.member_letters.build_letters(members.values())
-    assert {free.format_variant_name(addressee) for addressee in free.addressees} == {""}
+def test_recipients_who_get_the_same_passages_share_a_variant_name(app: Application, members: dict[str, int]) -> None:
+    letters = app.member_letters.build_letters(members.values(), "welcome")
+    variants = [letters.format_variant_name(addressee) for addressee in letters.addressees]
+
+    organisation = "L’adhérent est une personne morale"
+    assert variants == [organisation, organisation, "L’adhérent est une personne", organisation]
 
 
-def test_an_answer_about_data_brings_all_that_is_kept(app: Application, members: dict[str, int]) -> None:
-    text = app.member_letters.build_letters([members[WOMAN]], "data_answer")
-    (file,) = text.build_attachments(text.addressees[0], ["data"])
+def test_a_free_letter_has_no_variants(app: Application, members: dict[str, int]) -> None:
+    letters = app.member_letters.build_letters(members.values())
+    assert {letters.format_variant_name(addressee) for addressee in letters.addressees} == {""}
+
+
+def test_the_answer_to_a_data_request_attaches_the_members_stored_data(
+    app: Application, members: dict[str, int]
+) -> None:
+    letters = app.member_letters.build_letters([members[FIRM_WITH_WOMAN]], "data_answer")
+    (file,) = letters.build_attachments(letters.addressees[0], ["data"])
+
     pages = " ".join(extract_pdf_text(file.content).split())
     assert file.name == "Données conservées au sujet d’Abeille Data.pdf"
     for phrase in ("5 rue Haute", "Entreprises", "01/03/2027", "Claire Aubert", "abeille@example.org"):
@@ -170,53 +196,76 @@ def test_an_answer_about_data_brings_all_that_is_kept(app: Application, members:
 
 
 @pytest.mark.parametrize("kind", ABOUT_EVENTS, ids=lambda kind: kind.name)
-def test_each_letter_about_an_event_reads_well_for_everybody(
+def test_each_letter_about_an_event_passes_proofreading_and_greets_its_recipient(
     app: Application, event_id: int, kind: TemplateType
 ) -> None:
-    text = app.event_letters.prepare_mailing(event_id, kind.name)
-    reached = [addressee for addressee in text.addressees if addressee.may_be_included]
-    texts_by_name = {addressee.name: proofread_letter(text, addressee) for addressee in reached}
+    letters = app.event_letters.prepare_mailing(event_id, kind.name)
+    reached = [addressee for addressee in letters.addressees if addressee.may_be_included]
+    texts_by_name = {addressee.name: proofread_letter(letters, addressee) for addressee in reached}
+
     assert all("Les mots de passe" in subject and "(e)" not in body for subject, body in texts_by_name.values())
     if kind != INVITATION:
         assert texts_by_name["Claire Aubert"][1].startswith("Madame,")
         assert texts_by_name["Hugo Odin"][1].startswith("Monsieur,")
 
 
-def test_people_of_an_event_are_told_what_became_of_their_registration(app: Application, event_id: int) -> None:
-    text = app.event_letters.prepare_mailing(event_id, "registration")
-    addressees = {addressee.name: addressee for addressee in text.addressees}
-    subject, body = proofread_letter(text, addressees["Claire Aubert"])
+@pytest.fixture
+def registration_letters(app: Application, event_id: int) -> EventLetters:
+    return app.event_letters.prepare_mailing(event_id, "registration")
+
+
+def find_addressee(letters: EventLetters, name: str) -> Addressee:
+    return next(addressee for addressee in letters.addressees if addressee.name == name)
+
+
+def test_a_confirmation_gives_the_video_link(registration_letters: EventLetters) -> None:
+    subject, body = proofread_letter(registration_letters, find_addressee(registration_letters, "Claire Aubert"))
     assert subject == "Inscription confirmée\u00a0: Les mots de passe"
     assert "https://visio.example/mots-de-passe?salon=4f7k&cle=2q9d" in body
-    subject, body = proofread_letter(text, addressees["Inès Hamon"])
+
+
+def test_a_waiting_list_letter_has_no_video_link(registration_letters: EventLetters) -> None:
+    subject, body = proofread_letter(registration_letters, find_addressee(registration_letters, "Inès Hamon"))
     assert subject == "Liste d’attente\u00a0: Les mots de passe"
     assert "visio.example" not in body
-    assert proofread_letter(text, addressees["Paul Invité"])[1].startswith("Madame, Monsieur,")
-    (date_file,) = text.build_attachments(addressees["Hugo Odin"], ["date"])
+
+
+def test_a_guest_of_unknown_gender_gets_a_neutral_greeting(registration_letters: EventLetters) -> None:
+    _subject, body = proofread_letter(registration_letters, find_addressee(registration_letters, "Paul Invité"))
+    assert body.startswith("Madame, Monsieur,")
+
+
+def test_a_confirmation_can_attach_a_calendar_file(registration_letters: EventLetters) -> None:
+    (date_file,) = registration_letters.build_attachments(find_addressee(registration_letters, "Hugo Odin"), ["date"])
     assert date_file.content.startswith(b"BEGIN:VCALENDAR")
 
 
-def test_an_event_that_is_off_says_so_and_has_no_link(app: Application, event_id: int) -> None:
+def test_the_change_letter_announces_a_postponement_then_a_cancellation_without_the_link(
+    app: Application, event_id: int
+) -> None:
     app.events.postpone(PostponeEvent(event_id=event_id, version=app.events.detail(event_id).row.version))
-    text = app.event_letters.prepare_mailing(event_id, "event_change")
-    subject, body = proofread_letter(text, text.addressees[0])
+
+    letters = app.event_letters.prepare_mailing(event_id, "event_change")
+    subject, body = proofread_letter(letters, letters.addressees[0])
     assert subject.startswith("Report")
     assert "dès que la nouvelle date" in body
+
     app.events.cancel_event(event_id)
-    text = app.event_letters.prepare_mailing(event_id, "event_change")
-    subject, body = proofread_letter(text, text.addressees[0])
+    letters = app.event_letters.prepare_mailing(event_id, "event_change")
+    subject, body = proofread_letter(letters, letters.addressees[0])
     assert subject.startswith("Annulation")
     assert "visio" not in body
 
 
-def test_of_an_event_that_is_off_nothing_else_can_be_written(app: Application, event_id: int) -> None:
-    """Its people were told « Notre rendez-vous approche. Vous y êtes attendue »."""
+def test_a_cancelled_event_offers_only_the_change_letter_until_it_is_reopened(app: Application, event_id: int) -> None:
     assert app.event_letters.prepare_mailing(event_id, "").kind == "event_reminder"
+
     app.events.cancel_event(event_id)
     for kind in ("", "event_reminder", "invitation"):
-        text = app.event_letters.prepare_mailing(event_id, kind)
-        assert [template_type.name for template_type in text.kinds] == [text.kind] == ["event_change"]
-        assert len(text.addressees) == 4
+        letters = app.event_letters.prepare_mailing(event_id, kind)
+        assert [template_type.name for template_type in letters.kinds] == [letters.kind] == ["event_change"]
+        assert len(letters.addressees) == 4
+
     app.events.open_event(event_id)
     assert app.event_letters.prepare_mailing(event_id, "").kind == "event_reminder"
 
@@ -226,68 +275,88 @@ def test_an_event_without_participants_proposes_its_invitation(app: Application,
     event_id = app.events.create_event(
         CreateEvent(title="Loto", starts_on=on, starts=time(9), ends_on=on, ends=time(10))
     )
-    text = app.event_letters.prepare_mailing(event_id, "")
-    assert (text.kind, bool(text.addressees)) == ("invitation", True)
+    letters = app.event_letters.prepare_mailing(event_id, "")
+    assert (letters.kind, bool(letters.addressees)) == ("invitation", True)
 
 
-def test_people_of_an_event_that_was_moved_are_told_first(app: Application, event_id: int) -> None:
+def test_a_moved_event_proposes_the_change_letter_until_it_is_sent(app: Application, event_id: int) -> None:
     on = date(2027, 6, 18)
     version = app.events.detail(event_id).row.version
     app.events.postpone(
         PostponeEvent(event_id=event_id, version=version, starts_on=on, starts=time(9), ends_on=on, ends=time(10))
     )
-    text = app.event_letters.prepare_mailing(event_id, "")
-    assert text.kind == "event_change"
+
+    letters = app.event_letters.prepare_mailing(event_id, "")
+    assert letters.kind == "event_change"
     assert app.event_letters.prepare_mailing(event_id, "event_reminder").kind == "event_reminder"
-    queue_mailing(app, text, {text.addressees[0].party_id: (Channel.EMAIL,)}, enclosures=(), held_s=0)
+
+    queue_mailing(app, letters, {letters.addressees[0].party_id: (Channel.EMAIL,)}, enclosures=(), held_s=0)
     assert app.event_letters.prepare_mailing(event_id, "").kind == "event_reminder"
 
 
-def test_only_members_who_do_not_come_yet_are_invited(app: Application, event_id: int) -> None:
-    text = app.event_letters.prepare_mailing(event_id)
-    assert [addressee.name for addressee in text.addressees if addressee.exclusion_reason is None] == [NOBODY]
+def test_the_invitation_excludes_members_who_are_already_registered(app: Application, event_id: int) -> None:
+    letters = app.event_letters.prepare_mailing(event_id)
+    assert [addressee.name for addressee in letters.addressees if addressee.exclusion_reason is None] == [
+        FIRM_WITHOUT_CONTACT
+    ]
 
 
-def test_a_guest_whom_the_file_does_not_know_is_written_to_once(app: Application, event_id: int) -> None:
-    text = app.event_letters.prepare_mailing(event_id, "registration")
-    guest = next(addressee for addressee in text.addressees if addressee.name == "Paul Invité")
+def test_a_guest_without_a_record_gets_one_confirmation_and_is_excluded_from_the_next(
+    app: Application, event_id: int
+) -> None:
+    letters = app.event_letters.prepare_mailing(event_id, "registration")
+    guest = next(addressee for addressee in letters.addressees if addressee.name == "Paul Invité")
     mailing_id = queue_mailing(
-        app, text, {guest.party_id: (Channel.EMAIL,)}, enclosures=(), sender="", letters_to=None, held_s=0
+        app, letters, {guest.party_id: (Channel.EMAIL,)}, enclosures=(), sender="", letters_to=None, held_s=0
     )
+
     (message,) = app.outbox.messages(mailing_id)
     assert (message.name, message.address, message.party_id) == ("Paul Invité", "paul@example.org", 0)
     assert app.outbox.mailing(mailing_id).reader_count == 1
+
     again = app.event_letters.prepare_mailing(event_id, "registration")
     assert [addressee.name for addressee in again.addressees if addressee.exclusion_reason is not None] == [
         "Paul Invité"
     ]
 
 
-def test_those_who_share_an_address_get_one_message(app: Application, members: dict[str, int]) -> None:
-    """The same free letter came there once for each, since one was greeted « Madame » and another « Monsieur »."""
-    chosen = [members[name] for name in (WOMAN, MAN, NOBODY)]
+def test_members_who_share_an_address_get_one_message_with_a_neutral_greeting(
+    app: Application, members: dict[str, int]
+) -> None:
+    chosen = [members[name] for name in (FIRM_WITH_WOMAN, FIRM_WITH_MAN, FIRM_WITHOUT_CONTACT)]
     for party_id in chosen:
         version = app.members.member(party_id).version
         app.members.edit_member(EditMember(party_id=party_id, version=version, email="accueil@example.org"))
-    text = app.member_letters.build_letters(chosen)
-    text = text.with_body(text.body.replace("Écrivez ici votre message", "Nos bureaux déménagent"))
-    mailing = queue_mailing(app, text, dict.fromkeys(chosen, (Channel.EMAIL,)), enclosures=(), sender="a@example.org")
+
+    letters = app.member_letters.build_letters(chosen)
+    letters = letters.with_body(letters.body.replace("Écrivez ici votre message", "Nos bureaux déménagent"))
+    mailing = queue_mailing(
+        app, letters, dict.fromkeys(chosen, (Channel.EMAIL,)), enclosures=(), sender="a@example.org"
+    )
+
     first, *others = app.outbox.messages(mailing)
     assert len(others) == 2
     assert {message.subject for message in others} == {first.subject}
-    assert app.outbox.message_content(others[0].id).text.startswith("Bonjour,")
-    (alone,) = app.member_letters.build_letters([members[WOMAN]]).addressees
-    assert "Bonjour Claire," in proofread_letter(app.member_letters.build_letters([members[WOMAN]]), alone)[1]
+    assert app.outbox.message_content(others[0].id).letters.startswith("Bonjour,")
+
+    # Written to alone, the same member is still greeted by name.
+    single_letter = app.member_letters.build_letters([members[FIRM_WITH_WOMAN]])
+    (addressee,) = single_letter.addressees
+    _subject, body = proofread_letter(single_letter, addressee)
+    assert "Bonjour Claire," in body
 
 
-def test_a_registered_letter_says_so_on_the_paper_and_in_the_copy_that_is_kept(
+def test_a_registered_letter_is_marked_as_such_in_print_and_in_the_stored_copy(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
-    ways = {members[WOMAN]: (Channel.REGISTERED,), members[MAN]: (Channel.PAPER,)}
-    text = app.member_letters.build_letters(ways, "welcome")
-    mailing = queue_mailing(app, text, ways, enclosures=(), letters_to=tmp_path / "all.pdf")
-    letters = app.outbox.messages(mailing)
-    assert [message.channel for message in letters] == [Channel.REGISTERED, Channel.PAPER]
-    kept = [PdfReader(BytesIO(app.outbox.message_content(message.id).files[0].content)).pages[0] for message in letters]
-    for pages in (PdfReader(tmp_path / "all.pdf").pages, kept):
+    channels = {members[FIRM_WITH_WOMAN]: (Channel.REGISTERED,), members[FIRM_WITH_MAN]: (Channel.PAPER,)}
+    letters = app.member_letters.build_letters(channels, "welcome")
+    mailing = queue_mailing(app, letters, channels, enclosures=(), letters_to=tmp_path / "all.pdf")
+
+    messages = app.outbox.messages(mailing)
+    assert [message.channel for message in messages] == [Channel.REGISTERED, Channel.PAPER]
+
+    stored_files = [app.outbox.message_content(message.id).files[0] for message in messages]
+    stored_pages = [PdfReader(BytesIO(file.content)).pages[0] for file in stored_files]
+    for pages in (PdfReader(tmp_path / "all.pdf").pages, stored_pages):
         assert ["recommandée" in page.extract_text() for page in pages] == [True, False]

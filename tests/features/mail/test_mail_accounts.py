@@ -1,4 +1,4 @@
-"""An address and a password are enough to send; what is wrong is said where it can be mended."""
+"""Test verifying a sending account, and that each error names the field to correct."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.helpers.services.mail_sample import account
 
 
 @pytest.fixture(autouse=True)
-def _workstation(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def _isolate_workstation(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path))
     monkeypatch.setattr(credentials, "_session_passwords", {})
@@ -45,7 +45,7 @@ def run_account_check(mail_account: MailAccount, password: str = PASSWORD) -> li
     return steps
 
 
-def test_an_account_is_tried_step_by_step_to_a_real_message(server: MailServer) -> None:
+def test_verifying_an_account_checks_the_server_and_password_then_sends_a_test_message(server: MailServer) -> None:
     assert run_account_check(account(server)) == [
         AccountTestStep.SERVER,
         AccountTestStep.PASSWORD,
@@ -62,7 +62,7 @@ def test_an_account_is_tried_step_by_step_to_a_real_message(server: MailServer) 
         (SmtpBehaviour(rcpt_replies={USER: "550 5.1.1 unknown"}), PASSWORD, "address", "550 5.1.1 unknown"),
     ],
 )
-def test_what_is_wrong_is_said_beside_its_field(
+def test_a_failed_verification_names_the_field_to_correct(
     behaviour: SmtpBehaviour, password: str, field: str, message: str
 ) -> None:
     with mail_server(behaviour) as server, pytest.raises(MailAccountError) as refused:
@@ -72,7 +72,7 @@ def test_what_is_wrong_is_said_beside_its_field(
     assert server.accepted == []
 
 
-def test_there_is_no_way_round_a_server_that_proves_nothing(
+def test_verification_refuses_a_server_with_an_untrusted_certificate(
     server: MailServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", "")
@@ -92,18 +92,24 @@ def test_an_accented_domain_is_encoded_in_the_login_the_envelope_and_the_headers
     assert message["Message-ID"].endswith("@xn--caf-dma.fr>")
 
 
-def test_each_host_has_its_own_words() -> None:
-    ours = MailAccount(address="a@b.fr", server="smtp.gmail.com")
-    wrong = MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.8 no")
-    google = build_account_error(ours, wrong)
+def test_account_errors_give_advice_for_the_provider() -> None:
+    gmail_account = MailAccount(address="a@b.fr", server="smtp.gmail.com")
+    wrong_password = MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.8 no")
+
+    google = build_account_error(gmail_account, wrong_password)
     assert google.wants_app_password
     assert str(google).startswith("Google refuse ce mot de passe. Suivez")
-    microsoft = build_account_error(replace(ours, server="smtp.office365.com"), wrong)
+
+    microsoft = build_account_error(replace(gmail_account, server="smtp.office365.com"), wrong_password)
     assert microsoft.wants_sign_in
     assert build_account_error(
-        replace(ours, server="mx.asso.fr"), MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.139 off")
+        replace(gmail_account, server="mx.asso.fr"),
+        MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.139 off"),
     ).wants_sign_in
-    assert "le port 465" in str(build_account_error(ours, MailConnectionError(MailConnectionFault.UNREACHABLE)))
+
+    assert "le port 465" in str(
+        build_account_error(gmail_account, MailConnectionError(MailConnectionFault.UNREACHABLE))
+    )
 
 
 @pytest.mark.parametrize(
@@ -120,7 +126,7 @@ def test_each_host_has_its_own_words() -> None:
         ("bureau@asso.fr", "asso-fr.mail.protection.outlook.com.", "Microsoft 365", "bureau@asso.fr"),
     ],
 )
-def test_the_host_of_an_address_is_found_by_its_domain_or_by_who_takes_its_mail(
+def test_the_provider_is_detected_from_the_domain_or_its_mx_record(
     monkeypatch: pytest.MonkeyPatch, address: str, exchanger: str, name: str, username: str
 ) -> None:
     monkeypatch.setattr(accounts, "_resolve_mx_hosts", lambda _domain: [exchanger])
@@ -129,7 +135,7 @@ def test_the_host_of_an_address_is_found_by_its_domain_or_by_who_takes_its_mail(
     assert (provider.name, provider.derive_username(address)) == (name, username)
 
 
-def test_the_mailbox_is_tried_before_the_test_leaves_and_its_server_is_found_by_its_name(
+def test_verification_finds_and_checks_the_mailbox_before_sending_the_test_message(
     server: MailServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     box = FakeMailbox()
@@ -146,12 +152,15 @@ def test_the_mailbox_is_tried_before_the_test_leaves_and_its_server_is_found_by_
             AccountTestStep.TEST,
         ]
         assert checked_account.incoming == "localhost"
+
         box.on_password = "NO IMAP is off"
         with pytest.raises(MailAccountError, match="n’autorise pas la lecture") as refused:
             verify_mail_account(checked_account, PASSWORD, lambda *_step: None, reads_bounces=True)
         assert refused.value.field == "refusals"
+
     with pytest.raises(MailAccountError, match="serveur entrant") as refused:
         verify_mail_account(account(server), PASSWORD, lambda *_step: None, reads_bounces=True)
     assert refused.value.field == "incoming"
+
     assert server.readers == [USER]
     assert verify_mail_account(checked_account, PASSWORD, lambda *_step: None).incoming == ""

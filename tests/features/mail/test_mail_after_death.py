@@ -83,6 +83,7 @@ def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None
             row = unit.get(Mailing, mailing)
             row.kind = kind
             row.about_id = 0
+
     mark_deceased(app, marc)
     assert send_all(app) == []
     assert {row.reply for mailing in mailings for row in app.outbox.messages(mailing)} == {"deceased"}
@@ -96,6 +97,7 @@ def test_no_email_meant_for_members_leaves_for_one_who_resigned(app: Application
         row = unit.get(Mailing, mailing)
         row.kind = kind
         row.about_id = 0
+
     app.members.change_state(ChangeState(party_id=marc, state=State.RESIGNED, since=app.today))
     assert (send_all(app), [row.reply for row in app.outbox.messages(mailing)]) == ([], ["left"])
 
@@ -116,6 +118,7 @@ def test_no_email_leaves_for_a_deceased_contact(app: Application, is_new: bool) 
     queue_messages(app, build_email(person, "Board member", "marc@home.example"))
     queue_messages(app, build_email(0, "Guest", ADDRESS.upper()))
     queue_messages(app, build_email(firm, "Colleague", "lucas@abeille.example"))
+
     app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
     queue_messages(app, build_email(firm, "Successor", ADDRESS))
     assert send_all(app) == ["Colleague", "Successor"]
@@ -146,6 +149,7 @@ def test_an_email_to_the_general_address_is_held_if_it_greets_the_deceased(app: 
     contact = app.members.add_contact(AddContact(organisation_id=firm, contact=marc))
     for greeted in ("Marc", "Monsieur Roux", "Lucas", "Abeille"):
         queue_messages(app, replace(build_email(firm, greeted, general), name="Abeille"))
+
     app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
     sent = iter(lambda: app.outbox.claim_next_email(USER), None)
     assert [due.content.text.splitlines()[0] for due in sent] == ["Bonjour Lucas,", "Bonjour Abeille,"]

@@ -1,4 +1,4 @@
-"""``secretariat mail``: what was written, what leaves, what is said of it."""
+"""Test the ``mail`` commands: sending, listing and following up on e-mails."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ class Terminal(io.StringIO):
         return True
 
 
-def written(file: Path, days_ago: int = 1) -> int:
-    """Two e-mails wait for their turn in a new association."""
+def queue_two_emails(file: Path, days_ago: int = 1) -> int:
+    """Queue two e-mails in the file, dated ``days_ago`` days back, and return the id of their mailing."""
     clock = FixedClock(SystemClock().now() - timedelta(days=days_ago))
     app: Application = bootstrap.open_association(file, load_settings(), clock=clock)
     readers = [
@@ -55,19 +55,21 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
     file = tmp_path / "amis.secretariat"
     assert run("new", file, "--name", "Amis").code == 0
-    mailing = written(file)
+    mailing = queue_two_emails(file)
 
     def mail(*arguments: object) -> list[dict[str, object]]:
         rows: list[dict[str, object]] = json.loads(run("--db", file, "mail", *arguments, "--json").out)
         return rows
 
+    # Without an account, nothing can be sent or read.
     assert mail("send", "--dry-run") == [{"id": mailing, "waiting": 2}]
     refused = run("--db", file, "mail", "send")
     assert (refused.code, "Pas d’adresse d’envoi" in refused.err) == (1, True)
     assert "--refusals" in run("--db", file, "mail", "refusals").err
-    refuses = {"un@asso.example": "552 5.2.2 full"}
+
+    rcpt_replies = {"un@asso.example": "552 5.2.2 full"}
     box = FakeMailbox()
-    with mail_server(SmtpBehaviour(rcpt_replies=refuses)) as server, mailbox_server(box) as mailbox:
+    with mail_server(SmtpBehaviour(rcpt_replies=rcpt_replies)) as server, mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         mail_account = account(server)
         monkeypatch.setattr(
@@ -75,8 +77,11 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
             "detect_mail_provider",
             lambda _address: MailProvider(name="Amis", server=mail_account.server, port=mail_account.port),
         )
+
         monkeypatch.setattr("sys.stdin", io.StringIO(f"{PASSWORD}\n"))
         assert run("--db", file, "mail", "account", USER, "--name", "Amis").code == 0
+
+        # The password is asked for on a terminal only.
         monkeypatch.setattr(credentials, "_session_passwords", {})  # another day, without a keyring
         assert mail("send")["halt"] == "untyped"
         monkeypatch.setattr("sys.stdin", Terminal())
@@ -91,14 +96,19 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
             "undelivered": undelivered,
         }
         assert sending.code == 1
+
         (row,) = mail("list")
         assert row["emails"] == {"accepted": 1, "refused": 1}
         assert {row["name"]: row["trouble"] for row in mail("show", mailing)} == {"deux": None, "un": "full"}
+
+        # The refused e-mail is sent again.
         assert [row["name"] for row in mail("again", mailing, "--dry-run")] == ["un"]
         server.behaviour.rcpt_replies.clear()
         assert [row["name"] for row in mail("again", mailing)] == ["un"]
         assert "1 e-mail envoyé" in run("--db", file, "mail", "send").out
         assert run("--db", file, "mail", "post", mailing).code == 1  # nothing is left to post
+
+        # The other e-mail bounces afterwards.
         box.messages[1] = build_raw_report(POSTFIX, str(server.message("deux@asso.example")["Message-ID"]))
         assert [(row["name"], row["trouble"]) for row in mail("refusals")] == [("deux", "unknown")]
         assert "0 e-mail non distribué" in run("--db", file, "mail", "refusals").out
@@ -107,6 +117,7 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
         sending = run("--db", file, "mail", "send")
         assert (sending.code, "550 5.1.1 User unknown" in sending.out) == (1, True)
         assert "2 échecs d’envoi ignorés" in run("--db", file, "mail", "forget", mailing).out
+
     letter = tmp_path / "letter.eml"
     letter.write_bytes(b"From: ami@x.example\n\nMerci")
     assert "aucun e-mail envoyé" in run("--db", file, "mail", "report", letter).err
@@ -117,7 +128,7 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
 def test_held_mail_is_released_only_once_the_risk_is_accepted(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "amis.secretariat"
     run("new", file, "--name", "Amis")
-    mailing = written(file, days_ago=60)
+    mailing = queue_two_emails(file, days_ago=60)
     assert "--yes" in run("--db", file, "mail", "release", mailing).err
     assert f"mail release {mailing}" in run("--db", file, "mail", "send", "--dry-run").err
     assert run("--db", file, "mail", "release", mailing, "--yes").code == 0

@@ -1,4 +1,4 @@
-"""E-mails leave by a real server, once each, whatever it does."""
+"""Test that e-mails are sent exactly once through a real SMTP connection, whatever the server does."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ Serve = Callable[..., MailServer]
 
 
 @pytest.fixture(autouse=True)
-def _workstation(monkeypatch: pytest.MonkeyPatch) -> None:
+def _isolate_workstation(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
     monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
@@ -70,16 +70,16 @@ def serve(app: Application) -> Iterator[Serve]:
         yield start
 
 
-def write_to(app: Application, *names: str, **given: object) -> int:
-    """One e-mail to each company, which is made for it."""
+def write_to(app: Application, *names: str, **options: object) -> int:
+    """Create a company for each name, queue an e-mail to each, and return the id of the mailing."""
     readers = [
         build_email(add_recipient(app, name, f"{name}@asso.example"), name, f"{name}@asso.example") for name in names
     ]
-    return queue_messages(app, *readers, **given)  # type: ignore[arg-type]
+    return queue_messages(app, *readers, **options)  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("is_wrapped", [True, False])
-def test_each_reader_gets_his_own_message_with_its_files(
+def test_an_email_arrives_with_its_headers_text_and_attachment_and_is_recorded(
     app: Application, serve: Serve, clock: FixedClock, is_wrapped: bool
 ) -> None:
     server = serve(is_wrapped=is_wrapped)
@@ -88,12 +88,14 @@ def test_each_reader_gets_his_own_message_with_its_files(
     mailing = queue_messages(
         app, build_email(abeille, "Abeille & Fils, SARL", "abeille@asso.example", files=[attachment])
     )
+
     assert app.deliver().sent == 1
     message = server.message("abeille@asso.example")
     assert [address.addr_spec for address in message["To"].addresses] == ["abeille@asso.example"]
     assert message["From"].addresses[0].display_name == "Arvenne, « Numérique »"
     assert message["Message-ID"].endswith("@asso.example>")
     assert message["X-Unsent"] is None
+
     text = message.get_body(("plain",))
     page = message.get_body(("html",))
     assert text is not None
@@ -101,16 +103,18 @@ def test_each_reader_gets_his_own_message_with_its_files(
     assert text.get_content().replace("\r\n", "\n") == "Bonjour Abeille & Fils, SARL,\n.\nÀ bientôt\n"
     (attached,) = message.iter_attachments()
     assert (attached.get_filename(), attached.get_content()) == (attachment.name, attachment.content)
+
     (row,) = app.outbox.messages(mailing)
     assert (str(row.state), row.sent_on, row.reply) == ("accepted", clock.today(), "250 taken")
     assert app.outbox.message_content(row.id).files == (attachment,)
 
 
-def test_a_message_that_is_held_waits_and_may_be_taken_back(app: Application, serve: Serve, clock: FixedClock) -> None:
+def test_a_held_email_is_not_sent_yet_and_can_be_undone(app: Application, serve: Serve, clock: FixedClock) -> None:
     server = serve()
     write_to(app, "abeille", "balise", held_s=20)
     result = app.deliver()
     assert (result.sent, result.until) == (0, clock.now() + timedelta(seconds=20))
+
     app.undo()
     clock.instant += timedelta(minutes=1)
     assert app.deliver() == DeliveryResult()
@@ -118,17 +122,19 @@ def test_a_message_that_is_held_waits_and_may_be_taken_back(app: Application, se
     assert app.outbox.mailings() == ()
 
 
-def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
+def test_a_refused_recipient_blocks_nobody_and_alone_is_resent_once_corrected(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
     refused = "550 5.1.1 unknown user"
     server = serve(rcpt_replies={"cinq@asso.example": refused})
     mailing = write_to(app, "un", "deux", "trois", "quatre", "cinq", "six")
+
     assert app.deliver().sent == 5
     row = next(row for row in app.outbox.messages(mailing) if row.name == "cinq")
     assert (str(row.state), row.reply, row.trouble, row.is_ready) == ("refused", refused, BounceReason.UNKNOWN, False)
     with pytest.raises(UserError):
         app.undo()  # five have left
+
     member = app.members.member(row.party_id)
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, email="nouveau@asso.example"))
     rows = app.outbox.messages(mailing)
@@ -136,6 +142,7 @@ def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
     assert app.outbox.resend([row.id for row in rows]) == 1
     with pytest.raises(UserError):
         app.outbox.resend([row.id for row in rows])
+
     clock.instant += timedelta(seconds=20)
     assert app.deliver().sent == 1
     assert sorted(server.readers) == sorted(
@@ -153,48 +160,53 @@ def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
 
 
 @pytest.mark.parametrize("pipelines", [False, True])
-@pytest.mark.parametrize("habit", [{}, {"takes_any_text": True}, {"hangs_up_on_refusal": True}], ids=str)
-def test_a_refused_reader_shifts_no_answer_to_the_next_one_however_the_server_is_spoken_to(
-    app: Application, serve: Serve, pipelines: bool, habit: dict[str, bool]
+@pytest.mark.parametrize("quirk", [{}, {"takes_any_text": True}, {"hangs_up_on_refusal": True}], ids=str)
+def test_a_refusal_is_attributed_to_the_right_recipient_with_or_without_pipelining(
+    app: Application, serve: Serve, pipelines: bool, quirk: dict[str, bool]
 ) -> None:
-    server = serve(rcpt_replies={"deux@asso.example": "550 5.1.1 no"}, pipelines=pipelines, **habit)
+    server = serve(rcpt_replies={"deux@asso.example": "550 5.1.1 no"}, pipelines=pipelines, **quirk)
     mailing = write_to(app, "un", "deux", "trois")
     app.deliver()
     assert states(app.outbox.messages(mailing)) == {"un": "accepted", "deux": "refused", "trois": "accepted"}
     assert server.readers == ["un@asso.example", "trois@asso.example"]
 
 
-def test_what_is_sent_again_is_taken_back_only_while_it_is_held(
-    app: Application, serve: Serve, clock: FixedClock
-) -> None:
+def test_a_resend_can_be_undone_only_while_it_is_held(app: Application, serve: Serve, clock: FixedClock) -> None:
     server = serve(rcpt_replies={"un@asso.example": "552 5.2.2 mailbox full"})
     mailing = write_to(app, "un")
     app.deliver()
     (refused,) = app.outbox.messages(mailing)
+
     server.behaviour.rcpt_replies = {}
     app.outbox.resend([refused.id])
     result = app.deliver()
     assert (result.sent, result.until) == (0, clock.now() + timedelta(seconds=20))
+
     app.undo()
     with pytest.raises(UserError):
         app.redo()
     clock.instant += timedelta(minutes=1)
     assert app.deliver() == DeliveryResult()
+
     app.outbox.resend([refused.id])
     clock.instant += timedelta(seconds=20)
     assert app.deliver().sent == 1
+
     with pytest.raises(UserError, match="déjà été envoyé à un"):
         app.undo()
     assert states(app.outbox.messages(mailing)) == {"un": "accepted"}
     assert server.readers == ["un@asso.example"]
 
 
-def test_the_address_that_an_email_left_for_is_not_undone(app: Application, serve: Serve, clock: FixedClock) -> None:
+def test_an_address_change_cannot_be_undone_once_an_email_was_sent_to_it(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
     serve()
     mailing = write_to(app, "un", held_s=20)
     (row,) = app.outbox.messages(mailing)
     member = app.members.member(row.party_id)
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, email="nouveau@asso.example"))
+
     clock.instant += timedelta(seconds=20)
     assert app.deliver().sent == 1
     with pytest.raises(UserError):
@@ -202,23 +214,25 @@ def test_the_address_that_an_email_left_for_is_not_undone(app: Application, serv
     assert [message.address for message in app.outbox.messages(mailing)] == ["nouveau@asso.example"]
 
 
-def test_what_is_cut_before_the_answer_is_uncertain_and_never_sent_again_by_itself(
+def test_an_email_disconnected_before_the_reply_is_uncertain_and_not_retried(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
     server = serve(cuts_before_answer={1})
     mailing = write_to(app, "un", "deux", "trois")
     assert app.deliver().sent == 2
     assert states(app.outbox.messages(mailing)) == {"un": "accepted", "deux": "uncertain", "trois": "accepted"}
+
     clock.instant += timedelta(days=8)
     assert app.deliver().sent == 0
     assert len(server.accepted) == 3  # only the server knows that it had the second one
+
     (row,) = [row for row in app.outbox.messages(mailing) if row.name == "deux"]
     assert not row.is_ready
     app.outbox.mark_sent(mailing, message_ids=[row.id])
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_a_text_that_is_cut_is_in_doubt_or_sent_again_but_never_twice(app: Application, serve: Serve) -> None:
+def test_an_email_disconnected_during_its_text_is_deferred_or_uncertain(app: Application, serve: Serve) -> None:
     server = serve(cuts_in_text={0, 2})
     heavy = MailAttachment(name="Comptes.pdf", content=bytes(range(256)) * 40_000)
     readers = [
@@ -226,6 +240,7 @@ def test_a_text_that_is_cut_is_in_doubt_or_sent_again_but_never_twice(app: Appli
         for name in ("un", "deux", "trois")
     ]
     mailing = queue_messages(app, *readers)
+
     assert app.deliver().sent == 1
     assert server.readers == ["deux@asso.example"]
     states_by_name = states(app.outbox.messages(mailing))
@@ -233,43 +248,49 @@ def test_a_text_that_is_cut_is_in_doubt_or_sent_again_but_never_twice(app: Appli
     assert {states_by_name["un"], states_by_name["trois"]} <= {"later", "uncertain"}
 
 
-def test_a_server_that_asks_for_patience_is_asked_again_for_five_days(
+def test_a_deferred_email_is_retried_for_five_days_then_refused(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
     server = serve(rcpt_replies={"un@asso.example": "452 4.2.2 mailbox full"})
     mailing = write_to(app, "un", "deux")
     assert app.deliver().sent == 1
+
     waits = []
     while (row := app.outbox.messages(mailing)[1]).next_at is not None:
         waits.append(row.next_at - clock.now())
         clock.instant = row.next_at
         assert app.deliver().sent == 0
+
     assert waits == [timedelta(minutes=15), timedelta(hours=1), timedelta(hours=4), *[timedelta(days=1)] * 5]
     assert (str(row.state), row.trouble, row.attempts, row.is_ready) == ("refused", BounceReason.FULL, 9, True)
     assert server.readers == ["deux@asso.example"]
 
 
-def test_too_many_messages_is_no_failure_of_anybody(app: Application, serve: Serve, clock: FixedClock) -> None:
+def test_a_rate_limit_slows_then_pauses_sending_without_counting_an_attempt(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
     too_many = "451 4.7.1 too many messages, slow down"
     server = serve(rcpt_replies={"deux@asso.example": too_many})
     mailing = write_to(app, "un", "deux", "trois")
-    assert app.deliver(Hurried()).sent == 2
+    assert app.deliver(RecordingProgress()).sent == 2
     deux = next(row for row in app.outbox.messages(mailing) if row.name == "deux")
     assert (str(deux.state), deux.attempts, deux.next_at) == ("later", 0, clock.now() + timedelta(minutes=15))
+
     server.behaviour.on_sender = too_many
     clock.instant += timedelta(minutes=15)
     write_to(app, *(f"lecteur-{rank}" for rank in range(9)))
-    progress = Hurried()
+    progress = RecordingProgress()
     result = app.deliver(progress)
     assert (result.sent, result.halt, result.until) == (0, SendingHaltReason.LIMIT, clock.now() + timedelta(minutes=15))
-    assert progress.rests == [1, 2, 4, 8, 16, 32]  # twice as slow each time, then not at all for a while
+    assert progress.pauses == [1, 2, 4, 8, 16, 32]  # twice as slow each time, then not at all for a while
+
     server.behaviour.on_sender = "250 ok"
     server.behaviour.rcpt_replies = {}
     clock.instant += timedelta(minutes=15)
     assert app.deliver().sent == 10
 
 
-SIX = ("a", "b", "c", "d", "e", "f")
+SIX_NAMES = ("a", "b", "c", "d", "e", "f")
 
 
 def refuse(names: Iterable[str], reply: str) -> dict[str, str]:
@@ -290,22 +311,24 @@ def refuse(names: Iterable[str], reply: str) -> dict[str, str]:
         ("rcpt", "451 4.3.0 {queue_id} Local problem", SendingHaltReason.SERVER),
     ],
 )
-def test_three_identical_refusals_stop_the_mailing_which_leaves_once_the_server_relents(
+def test_three_identical_refusals_halt_the_mailing_until_the_server_accepts_again(
     app: Application, serve: Serve, step: str, reply: str, halt: SendingHaltReason
 ) -> None:
-    replies = refuse(SIX[1:], reply)
+    replies = refuse(SIX_NAMES[1:], reply)
     server = serve(**{f"{step}_replies": replies})
-    mailing = write_to(app, *SIX)
+    mailing = write_to(app, *SIX_NAMES)
+
     result = app.deliver()
     assert (result.sent, result.halt, [email.name for email in result.undelivered]) == (1, halt, ["b", "c", "d"])
     assert replies["d@asso.example"] in result.halt_detail
     assert list(states(app.outbox.messages(mailing)).values()) == ["accepted", *["later"] * 3, "waiting", "waiting"]
     assert app.outbox.bounced_addresses() == {}
+
     replies.clear()
     assert (app.deliver().sent, len(set(server.readers)), len(server.readers)) == (5, 6, 6)
 
 
-def test_a_server_that_denies_everybody_strikes_nobody_out_in_later_runs(
+def test_a_server_that_refuses_everybody_marks_no_address_as_bounced(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
     serve(rcpt_replies=refuse("abcd", "550 5.1.1 <{address}>: User unknown"))
@@ -316,19 +339,19 @@ def test_a_server_that_denies_everybody_strikes_nobody_out_in_later_runs(
     assert (set(states(app.outbox.messages(mailing)).values()), app.outbox.bounced_addresses()) == ({"later"}, {})
 
 
-def test_three_dead_addresses_in_a_row_are_believed_once_another_email_is_accepted(
+def test_three_unknown_addresses_in_a_row_count_as_bounced_once_another_email_is_accepted(
     app: Application, serve: Serve
 ) -> None:
     dead = refuse("abc", "550 5.1.1 <{address}>: User unknown")
     serve(rcpt_replies=dead)
-    mailing = write_to(app, *SIX)
+    mailing = write_to(app, *SIX_NAMES)
     assert app.deliver().sent == 0
     result = app.deliver()
     assert (result.sent, result.halt, set(app.outbox.bounced_addresses())) == (3, None, set(dead))
     assert list(states(app.outbox.messages(mailing)).values()) == ["refused"] * 3 + ["accepted"] * 3
 
 
-def test_a_mailing_to_three_dead_addresses_only_comes_to_an_end(
+def test_a_mailing_to_three_unknown_addresses_only_ends_as_refused(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
     serve(rcpt_replies=refuse("abc", "550 5.1.1 User unknown"))
@@ -345,6 +368,7 @@ def test_a_refusal_that_blames_the_sender_for_one_recipient_holds_nobody_back(
     serve(rcpt_replies=refuse("a", "554 5.7.1 Relay access denied"))
     mailing = write_to(app, *"ab")
     assert (app.deliver().halt, states(app.outbox.messages(mailing))) == (None, {"a": "later", "b": "accepted"})
+
     clock.instant += timedelta(minutes=15)
     write_to(app, "c")
     app.deliver()
@@ -352,7 +376,7 @@ def test_a_refusal_that_blames_the_sender_for_one_recipient_holds_nobody_back(
     assert (str(row.state), row.trouble, row.is_ready) == ("refused", BounceReason.SENDER, True)
 
 
-def test_a_refused_sender_is_told_the_servers_sentence_at_once(app: Application, serve: Serve) -> None:
+def test_a_refused_sender_halts_sending_and_shows_the_servers_reply(app: Application, serve: Serve) -> None:
     server = serve(on_sender="501 5.1.0 Emetteur invalide. Invalid Sender. OFR004_405 [405]")
     mailing = write_to(app, *"ab")
     assert server.behaviour.on_sender in app.deliver().halt_detail
@@ -374,30 +398,34 @@ def test_forgetting_the_refusals_of_a_mailing_brings_its_addresses_back_in_one_u
     serve(rcpt_replies=refuse("ab", "550 5.1.1 User unknown"))
     mailing = write_to(app, *"abc")
     app.deliver()
+
     assert app.outbox.forget_refusals(mailing) == 2
     assert (app.outbox.bounced_addresses(), sum(row.is_ready for row in app.outbox.messages(mailing))) == ({}, 2)
     with pytest.raises(UserError):
         app.outbox.forget_refusals(mailing)
+
     app.undo()
     assert len(app.outbox.bounced_addresses()) == 2
 
 
-class Hurried(Progress):
-    """Does not wait between two messages, but notes how long."""
+class RecordingProgress(Progress):
+    """A progress that records the pauses between messages instead of waiting."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.rests: list[int] = []
+        self.pauses: list[int] = []
 
     def sleep(self, seconds: float) -> bool:
-        self.rests.append(round(seconds))
+        self.pauses.append(round(seconds))
         return False
 
 
-def test_who_asks_to_stop_is_obeyed_after_the_message_under_way(app: Application, serve: Serve) -> None:
+def test_sending_stops_after_the_current_email_when_cancelled_and_a_paused_mailing_waits(
+    app: Application, serve: Serve
+) -> None:
     server = serve()
     mailing = write_to(app, "un", "deux", "trois")
-    assert app.deliver(Stopping(after=2)).sent == 2
+    assert app.deliver(CancellingProgress(after=2)).sent == 2
     app.outbox.pause(mailing)
     assert app.deliver().sent == 0
     app.outbox.resume(mailing)
@@ -405,8 +433,8 @@ def test_who_asks_to_stop_is_obeyed_after_the_message_under_way(app: Application
     assert server.readers == ["un@asso.example", "deux@asso.example", "trois@asso.example"]
 
 
-class Stopping(Progress):
-    """Is asked to stop while the postman rests after so many messages."""
+class CancellingProgress(Progress):
+    """A progress that cancels itself during the pause that follows ``after`` messages."""
 
     def __init__(self, after: int) -> None:
         super().__init__()
@@ -419,7 +447,7 @@ class Stopping(Progress):
         return self.is_cancelled
 
 
-def test_nothing_leaves_without_a_proof_of_who_the_server_is(
+def test_nothing_is_sent_to_a_server_with_an_untrusted_certificate(
     app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", "")
@@ -431,14 +459,16 @@ def test_nothing_leaves_without_a_proof_of_who_the_server_is(
     assert (server.texts, states(app.outbox.messages(mailing))) == (0, {"un": "waiting"})
 
 
-def test_nothing_leaves_in_clear(app: Application, serve: Serve) -> None:
+def test_nothing_is_sent_to_a_server_without_tls(app: Application, serve: Serve) -> None:
     server = serve(is_wrapped=False, offers_tls=False)
     write_to(app, "un")
     assert app.deliver().halt is SendingHaltReason.SERVER
     assert server.texts == 0
 
 
-def test_a_wrong_password_costs_no_message_its_turn(app: Application, serve: Serve) -> None:
+def test_an_email_halted_by_a_wrong_password_is_sent_once_the_password_is_corrected(
+    app: Application, serve: Serve
+) -> None:
     server = serve()
     write_to(app, "un")
     (mail_account,) = app.accounts()
@@ -449,7 +479,7 @@ def test_a_wrong_password_costs_no_message_its_turn(app: Application, serve: Ser
     assert server.readers == ["un@asso.example"]
 
 
-def test_a_password_that_nothing_kept_is_asked_for_and_no_server_is_blamed(
+def test_a_missing_password_halts_sending_without_connecting(
     app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve()
@@ -462,7 +492,7 @@ def test_a_password_that_nothing_kept_is_asked_for_and_no_server_is_blamed(
     assert app.deliver().sent == 1
 
 
-def test_a_server_that_is_away_or_silent_is_asked_again_a_minute_later(
+def test_a_silent_server_leaves_the_email_uncertain_and_an_unreachable_one_is_retried_in_a_minute(
     app: Application, serve: Serve, clock: FixedClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve(wait=threading.Event())
@@ -470,68 +500,73 @@ def test_a_server_that_is_away_or_silent_is_asked_again_a_minute_later(
     mailing = write_to(app, "un")
     assert app.deliver().sent == 0
     assert states(app.outbox.messages(mailing)) == {"un": "uncertain"}  # the text had left
+
     server.server_close()
     write_to(app, "deux")
     result = app.deliver()
     assert (result.halt, result.until) == (SendingHaltReason.NETWORK, clock.now() + timedelta(minutes=1))
 
 
-def test_a_server_that_hangs_up_now_and_then_is_called_again(app: Application, serve: Serve) -> None:
+def test_sending_reconnects_when_the_server_limits_messages_per_connection(app: Application, serve: Serve) -> None:
     server = serve(max_per_connection=2)
     write_to(app, "un", "deux", "trois", "quatre", "cinq")
     assert app.deliver().sent == 5
     assert server.connection_count == 3
 
 
-def test_two_seats_that_send_at_once_send_once(app: Application, serve: Serve) -> None:
+def test_two_workstations_sending_at_once_send_each_email_once(app: Application, serve: Serve) -> None:
     server = serve()
     names = [f"lecteur-{rank}" for rank in range(30)]
     mailing = write_to(app, *names)
     with other_workstation(app) as other, ThreadPoolExecutor() as pool:
         other.accounts = app.accounts
         results = list(pool.map(lambda workstation: workstation.deliver(), (app, other)))
+
     assert sum(result.sent for result in results) == 30
     assert sorted(server.readers) == sorted(f"{name}@asso.example" for name in names)
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_delivering_is_in_nobodys_history_but_other_seats_see_it(app: Application, serve: Serve) -> None:
+def test_delivery_adds_no_history_entry_but_other_workstations_see_it(app: Application, serve: Serve) -> None:
     serve()
     mailing = write_to(app, "un", "deux")
-    heard: list[Changes] = []
+    published_changes: list[Changes] = []
     with other_workstation(app) as other:
-        other.changes.subscribe(heard.append)
+        other.changes.subscribe(published_changes.append)
         before = len(app.history())
         app.deliver()
         other.store.poll()
         assert len(app.history()) == before
-        assert [set(changes.tables) for changes in heard if "message" in changes.tables] != []
-        assert not any(changes.is_undoable for changes in heard)
+        assert [set(changes.tables) for changes in published_changes if "message" in changes.tables] != []
+        assert not any(changes.is_undoable for changes in published_changes)
         assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-STILL_ITS_OWN = ("only closed", "renamed", "its copy was worked in", "opened by a colleague")
+STILL_THE_ORIGINAL = ("only closed", "renamed", "its copy was worked in", "opened by a colleague")
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 @pytest.mark.parametrize(
-    "way", ["restored", "repaired", "worked in", "copied by hand", "put back", "other computer", *STILL_ITS_OWN]
+    "way", ["restored", "repaired", "worked in", "copied by hand", "put back", "other computer", *STILL_THE_ORIGINAL]
 )
-def test_what_waited_in_a_copy_does_not_leave_a_second_time(
+def test_an_email_waiting_in_a_copy_of_the_file_is_not_sent_a_second_time(
     app: Application, serve: Serve, clock: FixedClock, way: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve()
     file = Path(app.store.target)
     mailing = write_to(app, "abeille")
+
     backup = app.backup_now()
     assert backup is not None
     by_hand = file.with_stem("asso - Copie")
-    with raw_connection(file) as open_one, closing(sqlite3.connect(by_hand)) as copy:
-        open_one.backup(copy)
+    with raw_connection(file) as original, closing(sqlite3.connect(by_hand)) as copy:
+        original.backup(copy)
         copy.execute("PRAGMA journal_mode=WAL")  # as the file manager leaves it
-    if way not in STILL_ITS_OWN:
+
+    if way not in STILL_THE_ORIGINAL:
         app.deliver()
     app.close_without_backup()
+
     if way == "restored":
         restore_backup(backup.path, file, now=clock.now())
     elif way == "repaired":
@@ -557,20 +592,24 @@ def test_what_waited_in_a_copy_does_not_leave_a_second_time(
         trial = open_association(by_hand, Settings(), clock=clock)
         trial.backup_now()
         trial.close_without_backup()
-    again = open_association(
+
+    reopened = open_association(
         file, Settings(seat="other" if way == "other computer" else app.store.workstation), clock=clock
     )
-    again.accounts = app.accounts
-    again.deliver()
-    assert states(again.outbox.messages(mailing)) == {"abeille": "accepted" if way in STILL_ITS_OWN else "uncertain"}
+    reopened.accounts = app.accounts
+    reopened.deliver()
+    assert states(reopened.outbox.messages(mailing)) == {
+        "abeille": "accepted" if way in STILL_THE_ORIGINAL else "uncertain"
+    }
     assert len(server.readers) == 1
-    again.close_without_backup()
+    reopened.close_without_backup()
 
 
 def test_a_reply_that_only_quotes_the_sender_marks_no_address(app: Application, serve: Serve) -> None:
     serve(rcpt_replies=refuse("ab", f"550 5.1.1 <{USER.upper()}> User unknown"))
     mailing = write_to(app, *"ab")
     assert (app.deliver().halt, app.outbox.bounced_addresses()) == (SendingHaltReason.SERVER, {})
+
     write_to(app, "c")
     app.deliver()
     assert {(str(row.state), row.trouble) for row in app.outbox.messages(mailing)} == {("refused", BounceReason.SENDER)}
@@ -587,6 +626,6 @@ def test_one_email_refused_among_accepted_ones_halts_nothing_and_is_given_up(
     serve(rcpt_replies=refuse(refused, reply))
     mailing = write_to(app, *"abc")
     for _day in range(11):
-        assert app.deliver(Hurried()).halt is None
+        assert app.deliver(RecordingProgress()).halt is None
         clock.instant += timedelta(days=1)
     assert (states(app.outbox.messages(mailing))[refused], app.outbox.bounced_addresses()) == ("refused", {})

@@ -1,4 +1,4 @@
-"""The temporary file that holds a mailing until it is queued."""
+"""Test the temporary file that holds a mailing until it is queued."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ class FullDisk(io.BytesIO):
         raise OSError(errno.ENOSPC, "No space left on device")
 
 
-def test_a_full_disk_is_told_in_a_sentence_and_nothing_is_kept_half(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.features.mail.message_spool.TemporaryFile", lambda **_how: FullDisk())
+def test_a_full_disk_raises_a_readable_error_and_leaves_the_spool_empty(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("secretariat.features.mail.message_spool.TemporaryFile", lambda **_options: FullDisk())
     spool = MessageSpool()
     with pytest.raises(InfrastructureError, match="Libérez de la place"):
         spool.append("Aubert")

@@ -343,7 +343,7 @@ def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(sitting: Held, t
     assert (ruling_bar.isVisible(), load_stored_totals(sitting)) == (False, [])
 
 
-def test_a_small_window_shows_long_addresses_without_scrolling_and_three_prompts_at_a_time(
+def test_a_small_window_shows_long_addresses_without_scrolling_and_one_row_of_prompts(
     sitting: Held, tmp_path: Path
 ) -> None:
     sitting.page.resize(910, 485)
