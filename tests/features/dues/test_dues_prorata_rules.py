@@ -1,4 +1,4 @@
-"""The dues of who joins during the year, against a table of worked examples."""
+"""Test the prorated dues of members who join during the year, against worked examples."""
 
 from __future__ import annotations
 
@@ -17,7 +17,8 @@ pytestmark = pytest.mark.quick
 
 START = date(2027, 1, 1)
 END = date(2027, 12, 31)
-TABLE = {
+# For each month of joining: 480 €, 250 € and 50 000 francs prorated by month, then 480 € by quarter.
+EXPECTED_BY_MONTH = {
     1: ("480.00", "250.00", "50000", "480.00"),
     2: ("440.00", "229.17", "45833", "480.00"),
     3: ("400.00", "208.33", "41667", "480.00"),
@@ -35,10 +36,10 @@ def prorate_dues(
     return formula.compute(amount, [Enrollee(party_id=1, membership_id=1, category_id=1, joined_on=joined_on)])
 
 
-@pytest.mark.parametrize("month", TABLE)
+@pytest.mark.parametrize("month", EXPECTED_BY_MONTH)
 def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
     joined = date(2027, month, 15)
-    by_month, small, francs, by_quarter = (Decimal(text) for text in TABLE[month])
+    by_month, small, francs, by_quarter = (Decimal(text) for text in EXPECTED_BY_MONTH[month])
     assert prorate_dues(Decimal(480), Prorata.MONTH, joined, START, END, EUR) == by_month
     assert prorate_dues(Decimal(250), Prorata.MONTH, joined, START, END, EUR) == small
     assert prorate_dues(Decimal(50000), Prorata.MONTH, joined, START, END, XPF) == francs
@@ -49,7 +50,7 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
     ("joined", "expected"),
     [(date(2027, 9, 15), "142.03"), (date(2028, 2, 29), "402.62"), (date(2027, 12, 31), "1.32")],
 )
-def test_days_count_both_ends(joined: date, expected: str) -> None:
+def test_prorata_by_day_counts_the_first_and_the_last_day(joined: date, expected: str) -> None:
     start = date(joined.year, 1, 1)
     end = date(joined.year, 12, 31)
     assert prorate_dues(Decimal(480), Prorata.DAY, joined, start, end, EUR) == Decimal(expected)
@@ -74,7 +75,7 @@ def test_without_prorata_and_for_older_members_the_amount_is_whole() -> None:
     first=st.integers(0, 364),
     later=st.integers(0, 364),
 )
-def test_who_joins_later_never_pays_more_and_nobody_more_than_the_year(
+def test_joining_later_never_costs_more_and_never_more_than_the_full_year(
     cents: int, method: Prorata, first: int, later: int
 ) -> None:
     amount = Decimal(cents).scaleb(-2)
@@ -85,6 +86,6 @@ def test_who_joins_later_never_pays_more_and_nobody_more_than_the_year(
 
 
 @given(francs=st.integers(0, 10_000_000), offset=st.integers(0, 364), method=st.sampled_from(Prorata))
-def test_francs_stay_whole(francs: int, offset: int, method: Prorata) -> None:
+def test_prorated_francs_stay_whole(francs: int, offset: int, method: Prorata) -> None:
     due = prorate_dues(Decimal(francs), method, START + timedelta(days=offset), START, END, XPF)
     assert due == due.to_integral_value()

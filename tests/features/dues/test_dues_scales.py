@@ -1,4 +1,4 @@
-"""Scales: kept whole, refused when they leave anybody without an amount, untouched once they served."""
+"""Test saving and deleting scales, and that a scale in use cannot change."""
 
 from __future__ import annotations
 
@@ -41,14 +41,16 @@ def test_a_scale_is_added_changed_and_deleted_with_undo(app: Application) -> Non
     assert_undoable(app, change)
     (row,) = app.dues.scale_detail().scales
     assert (row.name, len(row.lines), row.lines[0].is_flat) == ("Barème voté", 1, True)
+
     assert_undoable(app, lambda: app.dues.delete_scale(DeleteScale(id=scale, version=row.version)))
     assert app.dues.scale_detail().scales == ()
 
 
-def test_a_scale_that_served_keeps_its_amounts(app: Application) -> None:
+def test_a_scale_in_use_cannot_be_changed_or_deleted(app: Application) -> None:
     prepare_with_dues(app)
     (row,) = app.dues.scale_detail().scales
     assert row.years == (2027,)
+
     with pytest.raises(ScaleInUseError):
         app.dues.save_scale(
             SaveScale(
@@ -56,14 +58,14 @@ def test_a_scale_that_served_keeps_its_amounts(app: Application) -> None:
                 version=row.version,
                 name=row.name,
                 effective_on=row.effective_on,
-                lines=build_brackets()[:0] or build_brackets(),
+                lines=build_brackets(),
             )
         )
     with pytest.raises(ScaleInUseError):
         app.dues.delete_scale(DeleteScale(id=row.id, version=row.version))
 
 
-def test_the_sheet_tells_how_many_members_each_category_has(app: Application) -> None:
+def test_the_scale_detail_counts_the_members_of_each_category(app: Application) -> None:
     prepare(app)
     categories = [
         (choice.name, choice.member_count, choice.is_honorary) for choice in app.dues.scale_detail().categories
@@ -71,7 +73,7 @@ def test_the_sheet_tells_how_many_members_each_category_has(app: Application) ->
     assert categories == [("Entreprises", 3, False), ("Honneur", 1, True), ("Écoles", 0, False)]
 
 
-def test_a_part_of_a_franc_is_refused_on_its_line(app: Application) -> None:
+def test_a_fraction_of_a_franc_is_refused_on_its_line(app: Application) -> None:
     prepare(app, currency="XPF")
     with pytest.raises(ValidationError) as refused:
         save_scale(app, (ScaleLineRow(category_id=1, category="Entreprises", amount=Decimal("100.50")),))

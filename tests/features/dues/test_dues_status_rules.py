@@ -1,4 +1,4 @@
-"""Where a member stands with dues on a day, and the reason that is given."""
+"""Test a member's dues status on a given day, and the reason that is shown for it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ OLDER = replace(
 )
 
 
-def paid(amount: str, on: date, due: Charge = DUE) -> Receipt:
+def build_receipt(amount: str, on: date, due: Charge = DUE) -> Receipt:
     return Receipt(due_id=due.id, paid_on=on, amount=Decimal(amount))
 
 
@@ -58,13 +58,13 @@ def test_the_day_after_the_due_date_the_member_is_late() -> None:
 
 
 def test_the_day_of_the_payment_counts_and_the_day_before_does_not() -> None:
-    payments = [paid("600.00", date(2027, 6, 16))]
+    payments = [build_receipt("600.00", date(2027, 6, 16))]
     assert compute_status_on([DUE], payments, date(2027, 6, 16)).standing is DuesStatus.UP_TO_DATE
     assert compute_status_on([DUE], payments, date(2027, 6, 15)).standing is DuesStatus.LATE
 
 
-def test_a_part_paid_in_time_is_partly_and_past_the_due_date_late() -> None:
-    payments = [paid("300.00", date(2027, 2, 1))]
+def test_a_partial_payment_is_partly_paid_until_the_due_date_and_late_after_it() -> None:
+    payments = [build_receipt("300.00", date(2027, 2, 1))]
     on_time = status_and_reason([DUE], payments, date(2027, 2, 2))
     assert on_time == (DuesStatus.PARTLY, "partiellement payée\u00a0: reste 300,00\u00a0€")
     assert status_and_reason([DUE], payments, date(2027, 3, 1)) == (
@@ -73,39 +73,41 @@ def test_a_part_paid_in_time_is_partly_and_past_the_due_date_late() -> None:
     )
 
 
-def test_an_unpaid_older_year_makes_late_although_this_year_is_paid() -> None:
-    payments = [paid("600.00", date(2027, 1, 10))]
+def test_an_unpaid_older_year_makes_the_member_late_although_this_year_is_paid() -> None:
+    payments = [build_receipt("600.00", date(2027, 1, 10))]
     assert status_and_reason([DUE, OLDER], payments, date(2027, 2, 1)) == (DuesStatus.LATE, "cotisation 2026 impayée")
 
 
-def test_several_unpaid_years_are_told_from_the_oldest() -> None:
+def test_the_reason_for_several_unpaid_years_names_the_oldest() -> None:
     result = compute_status_on([DUE, OLDER], [], date(2027, 6, 1))
     assert reason_text(result.reason) == "cotisations impayées depuis 2026"
     assert (result.year, result.balance) == (2026, Decimal("1200.00"))
 
 
 def test_next_year_called_in_advance_changes_nothing_before_it_begins() -> None:
-    """Lists said 2026 above the amounts of 2027, and « À régler » of those who had paid."""
-    older_paid = [paid("600.00", date(2026, 2, 1), OLDER)]
+    older_paid = [build_receipt("600.00", date(2026, 2, 1), OLDER)]
     early = replace(DUE, called_on=date(2026, 12, 1), amount=Decimal("650.00"))
+
     result = compute_status_on([early, OLDER], older_paid, date(2026, 12, 31))
     assert (result.standing, result.year, result.called) == (DuesStatus.UP_TO_DATE, 2026, Decimal("600.00"))
     assert compute_status_on([early, OLDER], [], date(2026, 12, 31)).balance == Decimal("600.00")
+
     result = compute_status_on([early, OLDER], older_paid, date(2027, 1, 1))
     assert (result.standing, result.year, result.is_up_to_date) == (DuesStatus.DUE, 2027, True)
-    assert compute_status_on([early], [], date(2026, 12, 15)).standing is DuesStatus.DUE, "who joins for next year"
+    assert compute_status_on([early], [], date(2026, 12, 15)).standing is DuesStatus.DUE, "a newcomer for next year"
 
 
-def test_who_owes_nothing_is_never_late() -> None:
+def test_an_exempt_member_or_a_free_due_is_never_late() -> None:
     for day in (date(2027, 1, 1), date(2027, 12, 31), date(2030, 1, 1)):
         result = compute_status_on([], [], day, is_exempt=True)
         assert (result.standing, result.is_up_to_date) == (DuesStatus.EXEMPT, True)
+
     free = replace(DUE, amount=Decimal("0.00"))
     assert compute_status_on([free], [], date(2027, 6, 1)).standing is DuesStatus.EXEMPT
 
 
-def test_a_year_that_was_paid_but_is_over_is_not_up_to_date_for_a_later_one() -> None:
-    payments = [paid("600.00", date(2026, 2, 1), OLDER)]
+def test_a_paid_past_year_does_not_make_a_member_up_to_date_in_a_later_one() -> None:
+    payments = [build_receipt("600.00", date(2026, 2, 1), OLDER)]
     assert status_and_reason([OLDER], payments, date(2028, 1, 2)) == (
         DuesStatus.NOT_CALLED,
         "cotisation 2026 payée, aucune demandée depuis",

@@ -42,7 +42,7 @@ from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.departures import record_departure
 from tests.helpers.families import add_person
 
-PAID = DuesStatus.UP_TO_DATE
+UP_TO_DATE = DuesStatus.UP_TO_DATE
 LATE = DuesStatus.LATE
 pytestmark = pytest.mark.both_databases
 
@@ -85,7 +85,7 @@ def piano(app: Application, rates: dict[str, int]) -> int:
     return app.dues.activities()[0].activity_id
 
 
-def amounts(app: Application, party_id: int) -> dict[int, Decimal]:
+def get_amounts_by_year(app: Application, party_id: int) -> dict[int, Decimal]:
     return {due.year: due.called for due in app.dues.member_dues(party_id) if not due.is_cancelled}
 
 
@@ -95,11 +95,11 @@ def add_couple(app: Application, rates: dict[str, int]) -> tuple[int, int]:
     return michel, annie
 
 
-def debts(app: Application) -> dict[str, Decimal]:
+def get_debts_by_name(app: Application) -> dict[str, Decimal]:
     return {due.names: due.balance for due in app.dues.debts()}
 
 
-def statuses(app: Application, *party_ids: int, on: date | None = None) -> list[DuesStatus]:
+def list_statuses(app: Application, *party_ids: int, on: date | None = None) -> list[DuesStatus]:
     return [app.dues.dues_status(party_id, on).standing for party_id in party_ids]
 
 
@@ -112,14 +112,15 @@ def change_rate(app: Application, party_id: int, category_id: int) -> None:
 
 
 def change_amount(app: Application, name: str, amount: int) -> None:
-    app.dues.save_rates([replace(r, amount=Decimal(amount)) if r.name == name else r for r in app.dues.rates()])
+    rates = [replace(rate, amount=Decimal(amount)) if rate.name == name else rate for rate in app.dues.rates()]
+    app.dues.save_rates(rates)
 
 
 def leave(app: Application, party_id: int, state: State = State.RESIGNED) -> None:
     app.members.change_state(ChangeState(party_id=party_id, state=state, since=app.today))
 
 
-def turn_year(app: Application, clock: FixedClock) -> None:
+def go_to_next_season(app: Application, clock: FixedClock) -> None:
     clock.instant = datetime(2027, 9, 2, 10, tzinfo=UTC)
     app.members.apply_scheduled_states()
 
@@ -127,8 +128,8 @@ def turn_year(app: Application, clock: FixedClock) -> None:
 def test_a_member_is_late_from_joining_and_a_free_rate_owes_nothing(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy", joined_on=app.today)
     guest = add_person(app, "Paul Fabre", category_id=rates["Gratuit"])
-    assert debts(app) == {"Anne Roy": 40}
-    assert statuses(app, anne, guest) == [LATE, DuesStatus.EXEMPT]
+    assert get_debts_by_name(app) == {"Anne Roy": 40}
+    assert list_statuses(app, anne, guest) == [LATE, DuesStatus.EXEMPT]
     assert app.dues.dues_status(anne).reason[1] == {"year": "2026-2027"}
     assert app.dues.debts(date(2027, 5, 31)) == ()
 
@@ -139,14 +140,19 @@ def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
 ) -> None:
     anne = add_person(app, "Anne Roy")
     mark_paid(app, anne)
+
     change_rate(app, anne, rates["Réduit"])
-    assert (debts(app), app.dues.payment_draft(anne).credit) == ({}, 15)
+    assert (get_debts_by_name(app), app.dues.payment_draft(anne).credit) == ({}, 15)
+
     change_amount(app, "Réduit", 45)
-    assert (debts(app), app.dues.payment_draft(anne).credit) == ({"Anne Roy": 5}, 0)
+    assert (get_debts_by_name(app), app.dues.payment_draft(anne).credit) == ({"Anne Roy": 5}, 0)
+
     change_rate(app, anne, rates["Gratuit"])
-    assert (debts(app), app.dues.payment_draft(anne).credit) == ({}, 40)
+    assert (get_debts_by_name(app), app.dues.payment_draft(anne).credit) == ({}, 40)
+
     change_rate(app, anne, rates["Normal"])
-    assert (statuses(app, anne), app.dues.payment_draft(anne).credit) == ([PAID], 0)
+    assert (list_statuses(app, anne), app.dues.payment_draft(anne).credit) == ([UP_TO_DATE], 0)
+
     app.undo()
     assert app.dues.payment_draft(anne).credit == 40
 
@@ -156,7 +162,7 @@ def test_changes_made_by_hand_survive_a_change_of_rates(app: Application, rates:
     app.dues.adjust_due(AdjustDue(id=reduced.id, version=reduced.version, amount=Decimal(10), reason="Bureau"))
     app.dues.cancel_dues([CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade")])
     change_amount(app, "Normal", 45)
-    assert debts(app) == {"Anne Roy": 10}
+    assert get_debts_by_name(app) == {"Anne Roy": 10}
 
 
 def test_a_member_added_by_mistake_is_deleted_or_merged_without_owing_twice(
@@ -166,19 +172,22 @@ def test_a_member_added_by_mistake_is_deleted_or_merged_without_owing_twice(
     app.members.delete_members([mistake])
     merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=duplicate))
     assert [(due.party_id, due.balance) for due in app.dues.debts()] == [(anne, 40)]
+
     app.merge.unmerge(merge_id)
-    assert debts(app) == {"Anne Roy": 40, "Anne Roi": 40}
+    assert get_debts_by_name(app) == {"Anne Roy": 40, "Anne Roi": 40}
 
 
-def test_who_leaves_owes_the_rest_unless_it_is_written_off(app: Application, rates: dict[str, int]) -> None:
+def test_a_member_who_leaves_owes_the_rest_unless_it_is_written_off(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy")
     paul = add_person(app, "Paul Fabre")
     app.dues.record_payment(RecordPayment(party_id=paul, paid_on=app.today, amount=Decimal(30)))
+
     leave(app, paul)
     record_departure(app, anne, writes_off=True)
-    assert debts(app) == {"Paul Fabre": 10}
+    assert get_debts_by_name(app) == {"Paul Fabre": 10}
+
     app.undo()
-    assert debts(app) == {"Anne Roy": 40, "Paul Fabre": 10}
+    assert get_debts_by_name(app) == {"Anne Roy": 40, "Paul Fabre": 10}
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -186,12 +195,14 @@ def test_a_household_owes_its_rate_once_and_either_spouse_settles_it(app: Applic
     michel, annie = add_couple(app, rates)
     son = add_person(app, "Luc Duval", category_id=rates["Étudiant"])
     app.members.group_into_household([michel, son])
-    assert debts(app) == {"Michel Duval et Annie Duval": 65, "Luc Duval": 25}
-    assert statuses(app, michel, annie) == [LATE, LATE]
+    assert get_debts_by_name(app) == {"Michel Duval et Annie Duval": 65, "Luc Duval": 25}
+    assert list_statuses(app, michel, annie) == [LATE, LATE]
+
     app.dues.record_payment(RecordPayment(party_id=annie, paid_on=app.today, amount=Decimal(65)))
-    assert statuses(app, michel, annie, son) == [PAID, PAID, LATE]
+    assert list_statuses(app, michel, annie, son) == [UP_TO_DATE, UP_TO_DATE, LATE]
+
     app.members.remove_from_household(michel)
-    assert debts(app) == {"Michel Duval": 65, "Luc Duval": 25}
+    assert get_debts_by_name(app) == {"Michel Duval": 65, "Luc Duval": 25}
 
 
 def test_marking_a_selection_paid_counts_a_household_once_and_is_one_undo_step(
@@ -199,22 +210,27 @@ def test_marking_a_selection_paid_counts_a_household_once_and_is_one_undo_step(
 ) -> None:
     everybody = (*add_couple(app, rates), add_person(app, "Anne Roy"))
     assert mark_paid(app, *everybody) == 2
-    assert debts(app) == {}
+    assert get_debts_by_name(app) == {}
+
     with pytest.raises(NothingOwedError):
         mark_paid(app, *everybody)
+
     app.undo()
-    assert sum(debts(app).values()) == 105
+    assert sum(get_debts_by_name(app).values()) == 105
 
 
 @pytest.mark.usefixtures("_changes_accepted")
-def test_two_who_paid_alone_get_credit_when_they_share_a_rate(app: Application, rates: dict[str, int]) -> None:
+def test_two_members_who_paid_separately_get_credit_when_they_share_a_household_rate(
+    app: Application, rates: dict[str, int]
+) -> None:
     michel = add_person(app, "Michel Duval")
     annie = add_person(app, "Annie Duval")
     mark_paid(app, michel, annie)
+
     app.members.group_into_household([michel, annie])
     change_rate(app, michel, rates["Couple"])
     change_rate(app, annie, rates["Couple"])
-    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
     assert sum(payment.credit for payment in app.dues.payments()) == 15
 
 
@@ -224,8 +240,8 @@ def test_the_survivor_keeps_the_household_due(app: Application, rates: dict[str,
     if has_paid:
         mark_paid(app, michel)
     leave(app, michel, State.DECEASED)
-    assert debts(app) == ({} if has_paid else {"Annie Duval": 65})
-    assert statuses(app, annie) == [PAID if has_paid else LATE]
+    assert get_debts_by_name(app) == ({} if has_paid else {"Annie Duval": 65})
+    assert list_statuses(app, annie) == [UP_TO_DATE if has_paid else LATE]
 
 
 def test_erasing_the_payer_leaves_the_spouse_paid_up(app: Application, rates: dict[str, int]) -> None:
@@ -233,7 +249,7 @@ def test_erasing_the_payer_leaves_the_spouse_paid_up(app: Application, rates: di
     mark_paid(app, michel)
     leave(app, michel)
     app.anonymise([michel])
-    assert (debts(app), statuses(app, annie)) == ({}, [PAID])
+    assert (get_debts_by_name(app), list_statuses(app, annie)) == ({}, [UP_TO_DATE])
     assert [due.names for due in app.dues.member_dues(annie)] == ["Annie Duval"]
 
 
@@ -241,26 +257,31 @@ def test_deleting_or_merging_a_spouse_leaves_one_due(app: Application, rates: di
     michel, annie = add_couple(app, rates)
     duplicate = add_person(app, "Anie Duval", category_id=rates["Couple"])
     mark_paid(app, duplicate)
+
     app.merge.merge(MergeRecords(kept_id=annie, absorbed_id=duplicate))
-    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
+
     app.members.delete_members([michel])
-    assert (debts(app), statuses(app, annie)) == ({}, [PAID])
+    assert (get_debts_by_name(app), list_statuses(app, annie)) == ({}, [UP_TO_DATE])
 
 
-def test_a_new_year_carries_the_rates_over_and_leaves_undo_and_the_past_alone(
+def test_a_new_season_carries_the_rates_over_without_an_undo_step_or_a_change_to_the_past(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
     michel, annie = add_couple(app, rates)
     mark_paid(app, annie)
     add_person(app, "Anne Roy")
-    turn_year(app, clock)
+
+    go_to_next_season(app, clock)
     assert [due.label for due in app.dues.debts()] == ["2026-2027"]
     assert app.dues.dues_status(michel).renewal == 65
+
     app.undo()
-    assert debts(app) == {}
+    assert get_debts_by_name(app) == {}
+
     app.members.remove_from_household(annie)
     change_amount(app, "Couple", 70)
-    assert statuses(app, michel, annie, on=date(2027, 8, 31)) == [PAID, PAID]
+    assert list_statuses(app, michel, annie, on=date(2027, 8, 31)) == [UP_TO_DATE, UP_TO_DATE]
     assert [rate.amount for rate in app.dues.rates(date(2027, 8, 31)) if rate.name == "Couple"] == [65]
     assert (app.dues.dues_status(michel).renewal, app.dues.unrenewed_ids()) == (70, {michel, annie})
 
@@ -268,11 +289,13 @@ def test_a_new_year_carries_the_rates_over_and_leaves_undo_and_the_past_alone(
 def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dict[str, int]) -> None:
     anne, paul = (add_person(app, name, joined_on=date(2020, 1, 1)) for name in ("Anne Roy", "Paul Fabre"))
     app.closing.lock(date(2026, 12, 31))
+
     change_rate(app, anne, rates["Réduit"])
     change_amount(app, "Réduit", 30)
     record_departure(app, paul, writes_off=True)
     add_person(app, "Léa Petit", joined_on=date(2020, 1, 1))
-    assert debts(app) == {"Anne Roy": 30, "Léa Petit": 40}
+
+    assert get_debts_by_name(app) == {"Anne Roy": 30, "Léa Petit": 40}
     assert [due.balance for due in app.dues.debts(date(2026, 12, 31))] == [40, 40]
 
 
@@ -282,18 +305,22 @@ def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others
     anne = add_person(app, "Anne Roy")
     paul = add_person(app, "Paul Fabre")
     michel, annie = add_couple(app, mixed_rates)
+
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(40)))
-    assert (statuses(app, anne, paul), debts(app)) == ([PAID, DuesStatus.TO_RENEW], {})
+    assert (list_statuses(app, anne, paul), get_debts_by_name(app)) == ([UP_TO_DATE, DuesStatus.TO_RENEW], {})
     assert app.dues.campaign_detail().campaign is None
+
     call = copy_fields(CallDues, app.dues.campaign_draft())
     assert app.dues.preview_campaign(call).total == 105
     app.dues.call_dues(call)
-    assert debts(app) == {"Paul Fabre": 40, "Michel Duval et Annie Duval": 65}
+    assert get_debts_by_name(app) == {"Paul Fabre": 40, "Michel Duval et Annie Duval": 65}
     assert app.dues.campaign_detail().uncalled_count == 0
+
     mark_paid(app, annie)
-    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
+
     app.members.remove_from_household(michel)
-    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
 
 
 def test_undoing_a_payment_made_before_the_call_leaves_no_debt(app: Application, mixed_rates: dict[str, int]) -> None:
@@ -303,21 +330,26 @@ def test_undoing_a_payment_made_before_the_call_leaves_no_debt(app: Application,
     app.dues.record_payment(
         RecordPayment(party_id=annie, paid_on=app.today, amount=draft.expected, allocation=parts, owed=draft.owed)
     )
-    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
+
     app.undo()
-    assert (statuses(app, annie), debts(app)) == ([DuesStatus.TO_RENEW], {})
+    assert (list_statuses(app, annie), get_debts_by_name(app)) == ([DuesStatus.TO_RENEW], {})
+
     app.redo()
-    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
 
 
 def test_rates_are_added_renamed_and_removed_unless_a_member_has_them(app: Application, rates: dict[str, int]) -> None:
     add_person(app, "Anne Roy")
     normal, reduced, *_others = app.dues.rates()
+
     with pytest.raises(UserError, match="Normal"):
         app.dues.save_rates([reduced])
+
     with pytest.raises(ValidationError) as error:
         app.dues.save_rates([normal, Rate(name="normal", amount=Decimal(1)), Rate(name=" ", amount=Decimal(1))])
     assert set(error.value.errors) == {"rates.1", "rates.2"}
+
     app.dues.save_rates(
         [replace(normal, name="Réduit"), replace(reduced, name="Normal"), Rate(name="Enfant", amount=Decimal(10))]
     )
@@ -329,12 +361,14 @@ def test_a_season_that_began_with_the_former_rates_can_still_be_changed(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
     mark_paid(app, add_person(app, "Anne Roy"))
-    turn_year(app, clock)
+    go_to_next_season(app, clock)
     app.dues.enrol()
     draft = app.dues.season_draft()
     assert (draft.period.label, draft.has_begun) == ("2027-2028", True)
-    app.dues.start_season(StartSeason(year=2027, rates=tuple(replace(r, amount=r.amount + 2) for r in draft.rates)))
-    assert debts(app) == {"Anne Roy": 42}
+
+    raised = tuple(replace(rate, amount=rate.amount + 2) for rate in draft.rates)
+    app.dues.start_season(StartSeason(year=2027, rates=raised))
+    assert get_debts_by_name(app) == {"Anne Roy": 42}
     assert app.dues.season_draft().period.label == "2028-2029"
 
 
@@ -346,31 +380,35 @@ def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict
     assert detail.total.amount == 105
 
 
-def test_credit_waits_for_the_enrolment_whatever_the_clock_said(
+def test_a_credit_is_used_by_the_enrolment_and_not_by_the_start_of_the_season(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
     anne = add_person(app, "Anne Roy", joined_on=date(2015, 1, 1))
     app.dues.record_payment(RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, keep_credit=True))
-    turn_year(app, clock)
-    assert (debts(app), app.dues.payments()[0].credit) == ({}, 10)
+    go_to_next_season(app, clock)
+    assert (get_debts_by_name(app), app.dues.payments()[0].credit) == ({}, 10)
+
     app.dues.enrol([anne])
-    assert (debts(app), app.dues.payments()[0].credit) == ({"Anne Roy": 30}, 0)
+    assert (get_debts_by_name(app), app.dues.payments()[0].credit) == ({"Anne Roy": 30}, 0)
 
 
-def test_a_new_rate_after_paying_is_asked_with_its_amount_and_waits_for_the_next_season(
+def test_a_rate_change_after_payment_asks_first_and_by_default_waits_for_the_next_season(
     app: Application, rates: dict[str, int], piano: int, questions: list[ActionQuestion]
 ) -> None:
     anne = add_person(app, "Anne Roy", category_id=rates["Réduit"])
     mark_paid(app, anne)
+
     change_rate(app, anne, rates["Normal"])
     (question,) = questions
     assert "40,00" in question.text
     assert question.proposed == "Garder le montant"
+
     app.dues.enrol([anne], 2027)
-    assert (amounts(app, anne), debts(app)) == ({2026: 25, 2027: 40}, {})
+    assert (get_amounts_by_year(app, anne), get_debts_by_name(app)) == ({2026: 25, 2027: 40}, {})
+
     with answering(lambda _question: True):
         app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(piano,)))
-    assert amounts(app, anne) == {2026: 175, 2027: 190}
+    assert get_amounts_by_year(app, anne) == {2026: 175, 2027: 190}
 
 
 def test_leaving_a_paid_household_costs_nothing_until_the_next_season(
@@ -379,19 +417,21 @@ def test_leaving_a_paid_household_costs_nothing_until_the_next_season(
     michel, annie = add_couple(app, rates)
     mark_paid(app, annie)
     app.members.remove_from_household(michel)
-    assert (len(questions), statuses(app, michel, annie)) == (1, [PAID, PAID])
+    assert (len(questions), list_statuses(app, michel, annie)) == (1, [UP_TO_DATE, UP_TO_DATE])
     assert [due.owed for due in app.dues.enrol(year=2027).dues] == [65, 65]
 
 
-def test_joining_a_paid_household_adds_her_activities_without_a_question(
+def test_a_newcomer_to_a_paid_household_adds_only_her_activities_without_a_question(
     app: Application, rates: dict[str, int], piano: int, questions: list[ActionQuestion]
 ) -> None:
     michel, _annie = add_couple(app, rates)
     mark_paid(app, michel)
+
     luc = add_person(app, "Luc Duval", category_id=rates["Couple"], housemate_id=michel)
-    assert (questions, statuses(app, luc)) == ([], [PAID])
+    assert (questions, list_statuses(app, luc)) == ([], [UP_TO_DATE])
+
     add_person(app, "Léa Duval", category_id=rates["Couple"], housemate_id=michel, activity_ids=(piano,))
-    assert (len(questions), amounts(app, michel)) == (0, {2026: 215})
+    assert (len(questions), get_amounts_by_year(app, michel)) == (0, {2026: 215})
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -400,21 +440,27 @@ def test_a_widow_who_takes_a_personal_rate_keeps_what_the_couple_paid(app: Appli
     mark_paid(app, michel)
     leave(app, michel, State.DECEASED)
     change_rate(app, annie, rates["Normal"])
-    assert (amounts(app, annie), debts(app), app.dues.payments()[0].credit) == ({2026: 40}, {}, 25)
+    assert (get_amounts_by_year(app, annie), get_debts_by_name(app), app.dues.payments()[0].credit) == (
+        {2026: 40},
+        {},
+        25,
+    )
 
 
-def test_the_holders_discount_takes_the_rate_and_each_discount_its_own_activities(
+def test_the_holders_discount_reduces_the_household_rate_and_each_members_discount_her_own_activities(
     app: Application, rates: dict[str, int], piano: int
 ) -> None:
     michel, annie = add_couple(app, rates)
     give_discount(app, michel, Discount(percent=20))
     give_discount(app, annie, Discount(amount=Decimal(30), year=2026))
-    assert amounts(app, annie) == {2026: 52}
+    assert get_amounts_by_year(app, annie) == {2026: 52}
+
     app.members.bulk_change(BulkChange(party_ids=(annie,), add_activity_ids=(piano,)))
     app.dues.enrol([michel], 2027, with_household=False)
-    assert amounts(app, michel) == {2026: 172, 2027: 52}
+    assert get_amounts_by_year(app, michel) == {2026: 172, 2027: 52}
+
     app.dues.enrol([annie], 2027)
-    assert amounts(app, annie) == {2026: 172, 2027: 202}
+    assert get_amounts_by_year(app, annie) == {2026: 172, 2027: 202}
 
 
 @pytest.mark.parametrize(("percent", "expected"), [(10, "76.00"), (33, "63.65")])
@@ -426,23 +472,25 @@ def test_the_better_reduction_applies_before_late_joining(
     half = LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))
     app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=half))
     add_person(app, "Anne Roy", joined_on=date(2027, 3, 1), activity_ids=(piano,), discount=Discount(percent=percent))
-    assert debts(app) == {"Anne Roy": Decimal(expected)}
+    assert get_debts_by_name(app) == {"Anne Roy": Decimal(expected)}
 
 
-def test_late_joining_reaches_unpaid_newcomers_only_and_comes_back_each_season(
+def test_a_late_joining_reduction_applies_only_to_unpaid_newcomers_and_in_every_season(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
     add_person(app, "Anne Roy", joined_on=date(2027, 3, 1))
     add_person(app, "Luc Morel", joined_on=date(2027, 2, 28))
     paul = add_person(app, "Paul Fabre", joined_on=date(2027, 4, 1))
     mark_paid(app, paul)
+
     half = LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))
     app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=half))
-    assert debts(app) == {"Anne Roy": 20, "Luc Morel": 40}
+    assert get_debts_by_name(app) == {"Anne Roy": 20, "Luc Morel": 40}
+
     clock.instant = datetime(2028, 3, 5, 10, tzinfo=UTC)
     app.dues.enrol([paul])
-    assert amounts(app, paul) == {2026: 40, 2027: 40}
-    assert amounts(app, add_person(app, "Léa Petit", joined_on=app.today)) == {2027: 20}
+    assert get_amounts_by_year(app, paul) == {2026: 40, 2027: 40}
+    assert get_amounts_by_year(app, add_person(app, "Léa Petit", joined_on=app.today)) == {2027: 20}
 
 
 def test_a_member_to_renew_is_up_to_date_until_the_first_day_is_over_or_if_she_pays_nothing(
@@ -451,19 +499,26 @@ def test_a_member_to_renew_is_up_to_date_until_the_first_day_is_over_or_if_she_p
     anne = add_person(app, "Anne Roy")
     paul = add_person(app, "Paul Fabre", discount=Discount(percent=100))
     mark_paid(app, anne)
+
     clock.instant = datetime(2027, 9, 25, 10, tzinfo=UTC)
-    assert statuses(app, anne, paul) == [DuesStatus.TO_RENEW] * 2
+    assert list_statuses(app, anne, paul) == [DuesStatus.TO_RENEW] * 2
     assert app.dues.dues_status(paul).is_up_to_date
+
     mark_paid(app, anne)
     assert [app.dues.dues_status(anne, date(2027, 9, day)).is_up_to_date for day in (1, 2, 25)] == [True, False, True]
 
 
-def test_a_newcomer_for_the_open_next_season_has_nothing_to_do_with_this_one(
+def test_a_newcomer_for_the_next_season_is_not_enrolled_in_the_current_one(
     app: Application, rates: dict[str, int]
 ) -> None:
     app.dues.start_season(StartSeason(year=2027, rates=app.dues.rates()))
     anne = add_person(app, "Anne Roy", joined_on=app.today, season_year=2027)
-    assert (amounts(app, anne), debts(app), statuses(app, anne)) == ({2027: 40}, {}, [DuesStatus.NEXT_SEASON])
+    assert (get_amounts_by_year(app, anne), get_debts_by_name(app), list_statuses(app, anne)) == (
+        {2027: 40},
+        {},
+        [DuesStatus.NEXT_SEASON],
+    )
+
     with pytest.raises(NobodyToEnrolError):
         app.dues.enrol()
     with pytest.raises(UserError, match="2028-2029"):
@@ -474,21 +529,24 @@ def test_a_candidate_is_enrolled_only_once_admitted(app: Application, rates: dic
     anne = add_person(app, "Anne Roy", state=State.CANDIDATE)
     with pytest.raises(NobodyToEnrolError):
         app.dues.enrol([anne])
+
     app.members.change_state(ChangeState(party_id=anne, state=State.ACTIVE, since=app.today))
-    assert debts(app) == {"Anne Roy": 40}
+    assert get_debts_by_name(app) == {"Anne Roy": 40}
 
 
-def test_a_cancelled_due_refuses_a_complement_and_is_asked_again_by_name_only(
+def test_a_cancelled_due_cannot_be_adjusted_and_returns_only_if_its_member_is_enrolled_by_name(
     app: Application, rates: dict[str, int]
 ) -> None:
     anne = add_person(app, "Anne Roy")
     app.dues.cancel_dues([copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade")])
+
     with pytest.raises(UserError, match="annulée"):
         app.dues.adjust_due(copy_fields(AdjustDue, app.dues.member_dues(anne)[0], amount=Decimal(50)))
     with pytest.raises(NobodyToEnrolError):
         app.dues.enrol()
+
     app.dues.enrol([anne])
-    assert debts(app) == {"Anne Roy": 40}
+    assert get_debts_by_name(app) == {"Anne Roy": 40}
 
 
 def test_a_called_due_is_protected_and_a_later_member_is_enrolled_at_once(
@@ -498,7 +556,7 @@ def test_a_called_due_is_protected_and_a_later_member_is_enrolled_at_once(
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
     paul = add_person(app, "Paul Fabre")
     app.members.bulk_change(BulkChange(party_ids=(anne, paul), category_id=mixed_rates["Réduit"]))
-    assert (len(questions), debts(app)) == (1, {"Anne Roy": 40, "Paul Fabre": 25})
+    assert (len(questions), get_debts_by_name(app)) == (1, {"Anne Roy": 40, "Paul Fabre": 25})
 
 
 def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock: FixedClock) -> None:
@@ -510,6 +568,7 @@ def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock
     mark_paid(app, anne)
     days = (date(2028, 5, 9), date(2028, 5, 10), date(2029, 2, 1))
     assert [app.dues.dues_status(anne, day).renewal for day in days] == [None, 40, 40]
+
     clock.instant = datetime(2029, 2, 1, 10, tzinfo=UTC)
     app.dues.enrol([anne])
     assert [(due.starts_on, due.ends_on) for due in app.dues.debts()] == [(date(2028, 5, 10), date(2029, 5, 9))]
@@ -518,17 +577,24 @@ def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock
 def test_correcting_the_first_month_moves_the_season_with_its_enrolments(app: Application, piano: int) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(piano,))
     app.association.update_association(copy_fields(UpdateAssociation, app.association.detail(), year_start_month=2))
-    assert (amounts(app, anne), app.dues.unrenewed_ids()) == ({2027: 190}, set())
+    assert (get_amounts_by_year(app, anne), app.dues.unrenewed_ids()) == ({2027: 190}, set())
 
 
-def test_an_activity_ends_with_a_season_unless_somebody_is_enrolled_for_it(app: Application, piano: int) -> None:
+def test_an_activity_can_be_dropped_for_the_next_season_but_not_while_somebody_is_enrolled_for_it(
+    app: Application, piano: int
+) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(piano,))
     with pytest.raises(UserError, match="Piano"):
         app.dues.save_activities([])
+
     app.dues.save_activities([PricedActivity(name="piano", amount=Decimal(160))])
     app.dues.save_activities([], 2027)
     app.dues.enrol(year=2027)
-    assert amounts(app, anne) == {2026: 200, 2027: 40}
+    assert get_amounts_by_year(app, anne) == {2026: 200, 2027: 40}
+
+
+@pytest.mark.usefixtures("piano")
+def test_activities_with_a_negative_price_a_duplicate_name_or_no_name_are_refused(app: Application) -> None:
     wrong = [PricedActivity(name=name, amount=Decimal(price)) for name, price in (("A", -1), ("a", 1), (" ", 1))]
     with pytest.raises(ValidationError) as error:
         app.dues.save_activities(wrong)
@@ -539,6 +605,6 @@ def test_a_discount_that_only_the_enrolment_has_can_be_removed(app: Application,
     anne = add_person(app, "Anne Roy")
     half = Discount(percent=50)
     app.dues.change_enrolment(ChangeEnrolment(party_id=anne, year=2026, category_id=rates["Normal"], discount=half))
-    assert debts(app) == {"Anne Roy": 20}
+    assert get_debts_by_name(app) == {"Anne Roy": 20}
     app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=None, year=2026))
-    assert debts(app) == {"Anne Roy": 40}
+    assert get_debts_by_name(app) == {"Anne Roy": 40}

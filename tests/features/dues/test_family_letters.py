@@ -51,13 +51,13 @@ def test_a_joint_reminder_is_withdrawn_when_either_child_pays(app: Application) 
     assert not send_emails(app)
 
 
-def test_a_text_that_quotes_a_members_record_stays_one_letter_each(app: Application) -> None:
+def test_a_text_with_a_members_own_fields_gives_one_letter_per_child(app: Application) -> None:
     LicenceClub(app, is_per_household=False).add_sisters()
     letters = app.dues_letters.prepare_reminders().with_body("{{ member }} doit {{ owed }}.")
     assert len(letters.address_envelope(letters.addressees)) == 2
 
 
-def test_a_renewal_letter_asks_what_its_payment_records_when_a_sister_is_enrolled(app: Application) -> None:
+def test_a_renewal_letters_total_includes_what_an_enrolled_sister_still_owes(app: Application) -> None:
     lou, mia = LicenceClub(app).add_sisters()
     app.dues.enrol([lou], 2027, with_household=False)
 

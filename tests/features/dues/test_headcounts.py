@@ -1,4 +1,4 @@
-"""Headcounts that are declared after the call: noted, imported, asked for again, and the calls corrected for them."""
+"""Test headcounts declared after the call: recording, importing and requesting them, and correcting the dues."""
 
 from __future__ import annotations
 
@@ -43,31 +43,31 @@ pytestmark = pytest.mark.both_databases
 
 @pytest.fixture
 def members(app: Application) -> dict[str, int]:
-    """Brume has 12 employees (600 €), Caillou 9 (300 €), Nacelle 51 (1 200 €)."""
+    """Create the sample: Brume has 12 employees (600 €), Caillou 9 (300 €), Nacelle 51 (1 200 €)."""
     return prepare_with_dues(app)
 
 
-def note(app: Application, party_id: int, count: int) -> DueHeadcountRow:
+def declare_headcount(app: Application, party_id: int, count: int) -> DueHeadcountRow:
     app.dues.record_headcounts(RecordHeadcounts(counts={party_id: count}))
-    return row_of(app, party_id)
+    return get_headcount_row(app, party_id)
 
 
-def row_of(app: Application, party_id: int) -> DueHeadcountRow:
+def get_headcount_row(app: Application, party_id: int) -> DueHeadcountRow:
     return next(row for row in app.dues.headcount_detail().rows if row.id == party_id)
 
 
-def correction(app: Application, *rows: DueHeadcountRow) -> AdjustDuesToHeadcounts:
-    return AdjustDuesToHeadcounts(
-        changes={row.due_id: row.change for row in rows or app.dues.headcount_detail().to_correct}
-    )
+def build_correction(app: Application, *rows: DueHeadcountRow) -> AdjustDuesToHeadcounts:
+    """Build the command that corrects the given rows, or by default every row to correct."""
+    rows = rows or app.dues.headcount_detail().to_correct
+    return AdjustDuesToHeadcounts(changes={row.due_id: row.change for row in rows})
 
 
 def pay(app: Application, party_id: int, amount: int) -> None:
     app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=date(2027, 2, 1), amount=Decimal(amount)))
 
 
-def test_no_answer_is_not_the_same_headcount(app: Application, members: dict[str, int]) -> None:
-    assert_undoable(app, lambda: note(app, members["Brume"], 12))
+def test_an_unchanged_headcount_is_distinguished_from_no_answer(app: Application, members: dict[str, int]) -> None:
+    assert_undoable(app, lambda: declare_headcount(app, members["Brume"], 12))
     assert [row.outcome for row in app.dues.headcount_detail().rows] == [
         HeadcountOutcome.SAME,
         HeadcountOutcome.SILENT,
@@ -78,52 +78,58 @@ def test_no_answer_is_not_the_same_headcount(app: Application, members: dict[str
     assert (tally.asked_count, tally.silent_count, tally.to_correct.count) == (3, 2, 0)
 
 
-def test_an_answer_counts_also_where_a_later_headcount_was_known(app: Application, members: dict[str, int]) -> None:
+def test_a_declared_headcount_counts_even_if_a_later_one_was_known(app: Application, members: dict[str, int]) -> None:
     app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=13, counted_on=date(2027, 4, 1)))
-    assert note(app, members["Brume"], 30).declared == 30
+    assert declare_headcount(app, members["Brume"], 30).declared == 30
 
 
-def test_a_headcount_below_nothing_is_refused() -> None:
+def test_a_negative_headcount_is_refused() -> None:
     with pytest.raises(ValidationError):
         RecordHeadcounts(counts={1: -1})
 
 
-def test_a_headcount_typed_on_the_record_says_that_the_bracket_changes(
+def test_a_headcount_typed_on_the_record_gives_a_notice_when_the_bracket_changes(
     app: Application, members: dict[str, int]
 ) -> None:
-    """The due stayed as it was, and nothing said so."""
-    heard: list[Changes] = []
-    app.changes.subscribe(heard.append)
+    changes_seen: list[Changes] = []
+    app.changes.subscribe(changes_seen.append)
+
     app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=60, counted_on=app.today))
-    assert "2027 change de tranche : 1 200,00 € au lieu de 600,00 €." in flat(" ".join(heard[-1].notices))
+    assert "2027 change de tranche : 1 200,00 € au lieu de 600,00 €." in flat(" ".join(changes_seen[-1].notices))
     assert app.dues.headcount_tally().to_correct.amount == 600
-    note(app, members["Caillou"], 30)
-    assert not heard[-1].notices
+
+    declare_headcount(app, members["Caillou"], 30)
+    assert not changes_seen[-1].notices
 
 
-def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application, members: dict[str, int]) -> None:
+def test_all_dues_are_corrected_in_one_step_without_changing_past_figures(
+    app: Application, members: dict[str, int]
+) -> None:
     pay(app, members["Caillou"], 300)
     pay(app, members["Nacelle"], 1200)
     counts = {members["Brume"]: 60, members["Caillou"]: 10, members["Nacelle"]: 50}
     app.dues.record_headcounts(RecordHeadcounts(counts=counts))
+
     detail = app.dues.headcount_detail()
-    eve = app.today - timedelta(days=1)
+    yesterday = app.today - timedelta(days=1)
     assert [(row.outcome, row.change) for row in detail.rows] == [
         (HeadcountOutcome.AMEND, 600),
         (HeadcountOutcome.COMPLEMENT, 300),
         (HeadcountOutcome.CREDIT, -300),
     ]
-    before = app.dues.campaign_detail(on=eve).figures
-    assert_undoable(app, lambda: app.dues.correct_calls(correction(app)))
+
+    before = app.dues.campaign_detail(on=yesterday).figures
+    assert_undoable(app, lambda: app.dues.correct_calls(build_correction(app)))
     after = app.dues.campaign_detail()
     assert [(row.reference[-1], row.bracket, row.headcount, row.called, row.balance) for row in after.rows] == [
         ("1", "51+", 60, 1200, 1200),
         ("2", "10-25", 10, 600, 300),
         ("3", "26-50", 50, 900, 0),
     ]
+
     assert after.figures.called.amount == detail.called + 600
     assert app.dues.payment_draft(members["Nacelle"]).credit == 300
-    assert app.dues.campaign_detail(on=eve).figures == before
+    assert app.dues.campaign_detail(on=yesterday).figures == before
     assert [(row.outcome, row.known) for row in app.dues.headcount_detail().rows] == [
         (HeadcountOutcome.CORRECTED, 12),
         (HeadcountOutcome.CORRECTED, 9),
@@ -131,52 +137,65 @@ def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application
     ]
 
 
-def test_who_had_paid_is_not_late_for_a_complement_before_thirty_days(
-    app: Application, members: dict[str, int]
-) -> None:
+def test_a_member_who_had_paid_has_thirty_days_to_pay_a_complement(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Caillou"], 300)
     pay(app, members["Brume"], 100)
-    app.dues.correct_calls(correction(app, note(app, members["Caillou"], 10), note(app, members["Brume"], 30)))
+    app.dues.correct_calls(
+        build_correction(
+            app, declare_headcount(app, members["Caillou"], 10), declare_headcount(app, members["Brume"], 30)
+        )
+    )
+
     term = app.today + timedelta(days=30)
     assert app.dues.dues_status(members["Caillou"], term).is_up_to_date
     assert app.dues.dues_status(members["Caillou"], term + timedelta(days=1)).standing is DuesStatus.LATE
     assert app.dues.member_dues(members["Brume"])[0].overdue == 500
 
 
-def test_a_call_is_corrected_by_what_was_shown_or_not_at_all(app: Application, members: dict[str, int]) -> None:
-    shown = correction(app, note(app, members["Brume"], 30), note(app, members["Caillou"], 10))
-    note(app, members["Brume"], 60)
+def test_a_correction_is_refused_if_the_amounts_changed_since_they_were_shown(
+    app: Application, members: dict[str, int]
+) -> None:
+    shown = build_correction(
+        app, declare_headcount(app, members["Brume"], 30), declare_headcount(app, members["Caillou"], 10)
+    )
+    declare_headcount(app, members["Brume"], 60)
     with pytest.raises(CallsChangedError):
         app.dues.correct_calls(shown)
     assert app.dues.campaign_detail().figures.called.amount == 2100
-    app.dues.correct_calls(shown := correction(app))
+
+    shown = build_correction(app)
+    app.dues.correct_calls(shown)
     with pytest.raises(CallsChangedError):
         app.dues.correct_calls(shown)
 
 
-def test_a_correction_is_undone_until_one_of_its_calls_is_paid(app: Application, members: dict[str, int]) -> None:
-    app.dues.correct_calls(correction(app, note(app, members["Brume"], 30)))
+def test_a_correction_cannot_be_undone_once_one_of_its_dues_is_paid(app: Application, members: dict[str, int]) -> None:
+    app.dues.correct_calls(build_correction(app, declare_headcount(app, members["Brume"], 30)))
     entry = app.history(limit=1)[0]
     assert flat(entry.label) == "Cotisation d’Atelier Brume corrigée (différence : +300,00 €)"
+
     pay(app, members["Brume"], 900)
     with pytest.raises(UserError):
         app.undo(entry.id)
 
 
-def test_a_wrong_answer_is_corrected_back_with_its_tax(app: Application, members: dict[str, int]) -> None:
+def test_correcting_a_due_up_and_back_down_recomputes_its_vat(app: Application, members: dict[str, int]) -> None:
     (due,) = app.dues.member_dues(members["Brume"])
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
     for count, amount in ((60, 1440), (12, 720)):
-        app.dues.correct_calls(correction(app, note(app, members["Brume"], count)))
+        app.dues.correct_calls(build_correction(app, declare_headcount(app, members["Brume"], count)))
         assert app.dues.member_dues(members["Brume"])[0].called == amount
 
 
-def test_a_due_that_was_changed_by_hand_is_corrected_only_by_itself(app: Application, members: dict[str, int]) -> None:
+def test_a_due_changed_by_hand_is_corrected_only_when_chosen_individually(
+    app: Application, members: dict[str, int]
+) -> None:
     (due,) = app.dues.member_dues(members["Brume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="Geste"))
-    row = note(app, members["Brume"], 30)
+    row = declare_headcount(app, members["Brume"], 30)
     assert (row.outcome, app.dues.headcount_detail().to_correct) == (HeadcountOutcome.BY_HAND, ())
-    app.dues.correct_calls(correction(app, row))
+
+    app.dues.correct_calls(build_correction(app, row))
     assert app.dues.member_dues(members["Brume"])[0].called == 800
 
 
@@ -185,33 +204,36 @@ def test_an_invoiced_due_is_shown_and_not_corrected(app: Application) -> None:
     app.service(InvoicesService).issue_invoices(
         IssueInvoices(due_ids=(app.dues.member_dues(party_id)[0].id,), taxation=Taxation.OUTSIDE)
     )
-    row = note(app, party_id, 30)
+    row = declare_headcount(app, party_id, 30)
     assert row.outcome is HeadcountOutcome.INVOICED
     with pytest.raises(CallsChangedError):
-        app.dues.correct_calls(correction(app, row))
+        app.dues.correct_calls(build_correction(app, row))
 
 
 def test_in_a_closed_year_a_headcount_serves_for_the_next_call(app: Application, members: dict[str, int]) -> None:
     campaign = app.dues.campaign_detail().campaigns[0]
     app.dues.close_campaign(CloseCampaign(id=campaign.id, version=campaign.version))
-    row = note(app, members["Brume"], 30)
+    row = declare_headcount(app, members["Brume"], 30)
     assert row.outcome is HeadcountOutcome.NEXT_CALL
     with pytest.raises(YearClosedError):
-        app.dues.correct_calls(correction(app, row))
+        app.dues.correct_calls(build_correction(app, row))
+
     app.dues.call_dues(build_dues_call(campaign.scale_id, year=2028, called_on=app.today))
     assert app.dues.member_dues(members["Brume"])[0].called == 900
 
 
-def test_a_sheet_gives_who_is_certain_and_lists_the_others(
+def test_a_headcount_file_gives_the_certain_answers_and_reports_the_other_lines(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
     for _twice in range(2):
         add_member(app, "Jumelle")
-    (file := tmp_path / "a.csv").write_text(
+    file = tmp_path / "a.csv"
+    file.write_text(
         "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Jumelle;4\n;Inconnue;5\n0001;Nacelle;6\n"
         ";Nacelle;beaucoup\n;Doyenne;1\n;Doyenne;2\n;Nacelle;\n",
         encoding="utf-8",
     )
+
     answers = app.dues.read_headcount_file(file)
     assert answers.counts == {members["Brume"]: 30, members["Caillou"]: 10}
     assert answers.format_report().replace("\u00a0", " ") == (
@@ -229,8 +251,15 @@ def test_a_sheet_gives_who_is_certain_and_lists_the_others(
         ("Doyenne", 1),
         ("Doyenne", 2),
     ]
+
+
+def test_a_headcount_file_is_read_without_headers_or_with_a_forms_questions_as_headers(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    file = tmp_path / "a.csv"
     file.write_text("Nacelle;40\n0001;14\n", encoding="utf-8")
     assert app.dues.read_headcount_file(file).counts == {members["Nacelle"]: 40, members["Brume"]: 14}
+
     file.write_text("Horodateur;Votre entreprise;Combien de salariés ?\n01/02/2027;Nacelle;41\n", encoding="utf-8")
     assert app.dues.read_headcount_file(file).counts == {members["Nacelle"]: 41}
 
@@ -238,21 +267,23 @@ def test_a_sheet_gives_who_is_certain_and_lists_the_others(
 @pytest.mark.parametrize(
     "content", ["Nom;Ville\nNacelle;Niort\n", "Ville;Code postal;Effectif\nNiort;79000;3\n", "Nom;Effectif\nNacelle;\n"]
 )
-def test_a_sheet_that_gives_no_answer_says_what_it_lacks(app: Application, tmp_path: Path, content: str) -> None:
-    (file := tmp_path / "a.csv").write_text(content, encoding="utf-8")
+def test_a_file_without_headcounts_or_clear_columns_is_refused(app: Application, tmp_path: Path, content: str) -> None:
+    file = tmp_path / "a.csv"
+    file.write_text(content, encoding="utf-8")
     with pytest.raises(NoHeadcountsError if content.endswith(";\n") else UnclearColumnsError):
         app.dues.read_headcount_file(file)
 
 
-def test_headcounts_are_read_from_the_columns_that_the_user_points_at(
+def test_headcounts_are_read_from_the_columns_that_the_user_chooses(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
-    (file := tmp_path / "a.csv").write_text("Boîte;Ville;Têtes;Effectif\nNacelle;Niort;7;3\n", encoding="utf-8")
+    file = tmp_path / "a.csv"
+    file.write_text("Boîte;Ville;Têtes;Effectif\nNacelle;Niort;7;3\n", encoding="utf-8")
     answers = app.dues.read_headcount_file(file, pointed={"boite": "name", "3": "Effectif"})
     assert answers.counts == {members["Nacelle"]: 7}
 
 
-def test_who_did_not_answer_is_asked_again_unless_he_just_was(app: Application) -> None:
+def test_a_member_who_did_not_answer_is_asked_again_unless_asked_recently(app: Application) -> None:
     members = create_debtors(app)
     with app.store.write("Sample") as unit:
         for headcount in unit.session.query(Headcount).all():
@@ -261,61 +292,65 @@ def test_who_did_not_answer_is_asked_again_unless_he_just_was(app: Application) 
     record_sent_letter(
         app, members["Nuage"], date(2027, 5, 30), kind=REQUEST, about_table="campaign", about_id=campaign_id
     )
+
     letters = app.dues_letters.prepare_headcount_requests()
     assert members["Awa"] not in {addressee.party_id for addressee in letters.addressees}
     assert addressee(letters, members["Nuage"]).exclusion_reason is not None
     for text in read_letter_texts(letters, members["Horizon"]):
         assert "votre effectif au 1er janvier 2027, même s’il n’a pas changé" in text
         assert "salariés au 1er janvier 2027" in text
-    note(app, members["Horizon"], 12)
+
+    declare_headcount(app, members["Horizon"], 12)
     assert members["Horizon"] not in {
         addressee.party_id for addressee in app.dues_letters.prepare_headcount_requests().addressees
     }
 
 
-def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Application) -> None:
+def test_the_correction_letter_states_both_amounts_and_what_happens_to_the_difference(app: Application) -> None:
     members = create_debtors(app)
-    more = members["Horizon"]
-    fewer = members["Écume"]
-    pay(app, more, 1200)
-    pay(app, fewer, 600)
-    app.dues.correct_calls(correction(app, note(app, more, 30), note(app, fewer, 3)))
+    grown = members["Horizon"]
+    shrunk = members["Écume"]
+    pay(app, grown, 1200)
+    pay(app, shrunk, 600)
+    app.dues.correct_calls(build_correction(app, declare_headcount(app, grown, 30), declare_headcount(app, shrunk, 3)))
+
     letters = app.dues_letters.prepare_corrections()
-    for text in read_letter_texts(letters, more):
+    for text in read_letter_texts(letters, grown):
         assert "est donc de 900,00 €, au lieu de 600,00 €" in text
         assert "Il reste 300,00 € à régler, au plus tard le 1er juillet 2027." in text
-    for text in read_letter_texts(letters, fewer):
+    for text in read_letter_texts(letters, shrunk):
         assert "Il ne reste rien à régler. Vous avez versé 300,00 € de trop" in text
         assert "IBAN" not in text
-    record_sent_letter(app, more, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
+
+    record_sent_letter(app, grown, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
     assert [
         addressee.party_id
         for addressee in app.dues_letters.prepare_corrections().addressees
         if addressee.exclusion_reason is None
-    ] == [fewer]
+    ] == [shrunk]
 
 
 @pytest.mark.parametrize("way", ["headcount", "amount", "line"])
-def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, int], way: str) -> None:
+def test_a_credit_pays_any_increase_of_a_due(app: Application, members: dict[str, int], way: str) -> None:
     paid = RecordPayment(party_id=members["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(610), keep_credit=True)
     app.dues.record_payment(paid)
-    row = note(app, members["Caillou"], 12)
+    row = declare_headcount(app, members["Caillou"], 12)
     (due,) = (due for due in app.dues.campaign_detail().rows if due.id == row.due_id)
-    which: dict[str, Any] = {"id": due.id, "version": due.version, "reason": "Effectif"}
-    assert_undoable(
-        app,
-        {
-            "headcount": lambda: app.dues.correct_calls(correction(app)),
-            "amount": lambda: app.dues.adjust_due(AdjustDue(**which, amount=Decimal(600))),
-            "line": lambda: app.dues.add_due_lines(
-                AddDueLines(**which, amounts={AdjustmentKind.COMPLEMENT: Decimal(300)})
-            ),
-        }[way],
-    )
+    fields: dict[str, Any] = {"id": due.id, "version": due.version, "reason": "Effectif"}
+
+    def raise_due() -> None:
+        if way == "headcount":
+            app.dues.correct_calls(build_correction(app))
+        elif way == "amount":
+            app.dues.adjust_due(AdjustDue(**fields, amount=Decimal(600)))
+        else:
+            app.dues.add_due_lines(AddDueLines(**fields, amounts={AdjustmentKind.COMPLEMENT: Decimal(300)}))
+
+    assert_undoable(app, raise_due)
     assert (due.id in [debt.id for debt in app.dues.debts()], app.dues.payments()[0].credit) == (False, 10)
 
 
-def test_reminders_say_that_no_call_was_written(app: Application, members: dict[str, int]) -> None:
+def test_reminders_warn_that_no_call_was_sent(app: Application, members: dict[str, int]) -> None:
     assert app.dues_letters.prepare_reminders().subtitle.startswith("Aucun appel de cotisation 2027")
 
 
@@ -325,9 +360,11 @@ def test_a_name_is_recognised_despite_legal_form_and_punctuation_if_one_member_f
     steel, wood, exact, _other = (
         add_member(app, name) for name in ("Acier Loire SAS", "Bois & Cie", "Delta SA", "Delta SARL")
     )
-    (file := tmp_path / "a.csv").write_text(
+    file = tmp_path / "a.csv"
+    file.write_text(
         "Nom;Effectif\nAcier Loire;45\nBois et Cie;12\nAtelier/Brume;3\nDelta SA;7\nDelta;8\n", encoding="utf-8"
     )
+
     answers = app.dues.read_headcount_file(file)
     assert answers.counts == {steel: 45, wood: 12, members["Brume"]: 3, exact: 7}
     assert [row.name for row in answers.unknown] == ["Delta"]

@@ -1,4 +1,4 @@
-"""An imported sheet asks what its cells say, and proposes only the prices that they prove."""
+"""Test which amounts an imported sheet asks of its members, and which prices the import proposes."""
 
 from decimal import Decimal
 from pathlib import Path
@@ -47,7 +47,7 @@ def get_asked(report: ImportReport) -> Decimal:
     return report.totals.asked
 
 
-def test_total_is_found_by_its_sum_whatever_the_titles(app: Application) -> None:
+def test_the_total_column_is_found_by_its_sum_whatever_the_headers(app: Application) -> None:
     source = app.imports.read_source(MUSIC)
     assert source.mapping.roles[source.table.headers.index("Dû année")] is ColumnRole.AMOUNT_DUE
     asked = [source.table.headers[position] for position in sorted(source.mapping.asked)]
@@ -71,7 +71,7 @@ def test_unexplained_amounts_are_asked_about(app: Application, tmp_path: Path, t
     assert [(question.position, question.is_open) for question in report.column_questions] == [(2, True)]
 
 
-def test_amounts_that_are_no_class_are_asked_about(app: Application, tmp_path: Path) -> None:
+def test_an_amount_column_declined_as_an_activity_raises_a_question(app: Application, tmp_path: Path) -> None:
     source = app.imports.read_source(write_sheet(tmp_path, "Cotisation|Stage|Payé", "60|35|95 60|| 40|35|"))
     (candidate,) = app.imports.preview(source).activity_candidates
 
@@ -89,12 +89,14 @@ def test_section_titles_that_explain_the_prices_become_rates(app: Application) -
     assert not import_sheet(app, JUDO).to_change
 
 
-def test_column_of_vouchers_gives_their_means(app: Application, tmp_path: Path) -> None:
+def test_a_column_of_vouchers_gives_voucher_payments(app: Application, tmp_path: Path) -> None:
     import_sheet(app, write_sheet(tmp_path, "Dû|Bon CAF / coupons|Réglé|Mode", "169|50|119|chq"))
     assert {payment.amount: str(payment.method) for payment in app.dues.payments()} == {50: "voucher", 119: "cheque"}
 
 
-def test_column_that_explains_the_prices_is_preferred_to_belts(app: Application, tmp_path: Path) -> None:
+def test_the_column_that_explains_the_prices_is_preferred_to_another_such_as_belt_colours(
+    app: Application, tmp_path: Path
+) -> None:
     lines = "blanche|Éveil|169| blanche|Éveil|169| blanche|Judo|185| jaune|Judo|185| jaune|Judo|185|9 jaune|Judo|185|"
     report = app.imports.import_file(write_sheet(tmp_path, "Ceinture|Section|Dû|Payé", lines), dry_run=True)
     questions = (*report.rate_questions, *report.activity_questions)
@@ -104,7 +106,7 @@ def test_column_that_explains_the_prices_is_preferred_to_belts(app: Application,
     }
 
 
-def test_price_that_varies_with_the_rate_is_left_to_type(app: Application) -> None:
+def test_no_price_is_proposed_for_an_activity_whose_price_varies_with_the_rate(app: Application) -> None:
     preview = app.imports.import_file(DANCE, dry_run=True)
     assert {question.proposed_amount for question in preview.rate_questions} == {15}
     assert {question.proposed_amount for question in preview.activity_questions} == {None, 180}

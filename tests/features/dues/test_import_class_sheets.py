@@ -1,4 +1,4 @@
-"""A workbook with one sheet per class can be read as one list."""
+"""Test reading a workbook with one sheet per class as one list."""
 
 from pathlib import Path
 
@@ -12,7 +12,8 @@ from tests.helpers.dues_sheets import create_school, format_dues
 TUESDAY = "Roy;Anne;60;60;01/02/1980;chq|Blin;Luc;60;20;03/04/1975"
 
 
-def write_book(folder: Path, second: str, name: str = "Jeudi", first: str = TUESDAY) -> Path:
+def write_class_workbook(folder: Path, second: str, name: str = "Jeudi", first: str = TUESDAY) -> Path:
+    """Write the sheet « Mardi » and a second sheet; ``|`` separates the rows and ``;`` the cells."""
     path = folder / "club.xlsx"
     with Workbook(str(path)) as book:
         for title, text in (("Mardi", first), (name, second)):
@@ -22,7 +23,7 @@ def write_book(folder: Path, second: str, name: str = "Jeudi", first: str = TUES
     return path
 
 
-def import_together(app: Application, path: Path) -> ImportReport:
+def import_joined_sheets(app: Application, path: Path) -> ImportReport:
     source = app.imports.read_source(path, sheet="Mardi", joins_sheets=True)
     return app.imports.run(ImportMembers(source=source, mapping=source.mapping))
 
@@ -30,44 +31,51 @@ def import_together(app: Application, path: Path) -> ImportReport:
 def test_amounts_of_two_sheets_are_added_once_as_the_workbook_grows(app: Application, tmp_path: Path) -> None:
     create_school(app)
     for paid in (0, 20, 20, 60):
-        report = import_together(
-            app, write_book(tmp_path, f"Sol;Eve;40;40|ROY;Anne;60;{paid};;{'chèque' if paid else ''}")
+        method = "chèque" if paid else ""
+        report = import_joined_sheets(
+            app, write_class_workbook(tmp_path, f"Sol;Eve;40;40|ROY;Anne;60;{paid};;{method}")
         )
         assert format_dues(app) == f"120/{60 + paid} 60/20 40/40"
         assert "Roy Anne" in report.total_warning
 
 
-def test_record_names_its_sheets(app: Application, tmp_path: Path) -> None:
+def test_a_members_record_names_the_sheets_that_list_her(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    report = import_together(app, write_book(tmp_path, "Sol;Eve;40;40|Roy;Anne;60"))
+    report = import_joined_sheets(app, write_class_workbook(tmp_path, "Sol;Eve;40;40|Roy;Anne;60"))
     assert ("Feuille", "Mardi, Jeudi") in [(field.label, field.after) for field in report.lines[0].differences]
 
 
 def test_namesakes_keep_their_own_amounts(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    import_together(app, write_book(tmp_path, "Sol;Eve;40;40|Roy;Anne;40;10;05/06/1999"))
+    import_joined_sheets(app, write_class_workbook(tmp_path, "Sol;Eve;40;40|Roy;Anne;40;10;05/06/1999"))
     assert sorted(row.asked for row in app.dues.season_list(2026).rows) == [40, 40, 60, 60]
 
 
 @pytest.mark.parametrize("paid", ["oui", "chèque", "40 rejeté", "40;;virement"])
-def test_lines_that_cannot_be_added_are_named(app: Application, tmp_path: Path, paid: str) -> None:
+def test_payments_that_cannot_be_added_across_sheets_are_reported(app: Application, tmp_path: Path, paid: str) -> None:
     create_school(app)
-    report = import_together(app, write_book(tmp_path, f"Sol;Eve;40;40|Roy;Anne;40;{paid}"))
+    report = import_joined_sheets(app, write_class_workbook(tmp_path, f"Sol;Eve;40;40|Roy;Anne;40;{paid}"))
     assert "non additionnés" in report.total_warning
 
 
-def test_section_ends_with_its_sheet(app: Application, tmp_path: Path) -> None:
+def test_a_section_of_former_members_ends_with_its_sheet(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    report = import_together(app, write_book(tmp_path, "Sol;Eve;40;40", first=f"{TUESDAY}|Anciens membres|Faure;Léa;0"))
+    report = import_joined_sheets(
+        app, write_class_workbook(tmp_path, "Sol;Eve;40;40", first=f"{TUESDAY}|Anciens membres|Faure;Léa;0")
+    )
     assert not report.lines[-1].warnings
 
 
 @pytest.mark.parametrize("name", ["2025-2026", "25-26", "Anciens", "Liste d’attente", "Saison dernière"])
-def test_other_seasons_and_non_members_are_not_offered(app: Application, tmp_path: Path, name: str) -> None:
+def test_sheets_of_other_seasons_or_of_non_members_are_not_offered_as_classes(
+    app: Application, tmp_path: Path, name: str
+) -> None:
     create_school(app)
-    assert not app.imports.read_source(write_book(tmp_path, "Sol;Eve;40;40", name), sheet="Mardi").class_sheets
+    assert not app.imports.read_source(
+        write_class_workbook(tmp_path, "Sol;Eve;40;40", name), sheet="Mardi"
+    ).class_sheets
 
 
-def test_copy_of_the_list_is_not_offered(app: Application, tmp_path: Path) -> None:
+def test_a_copy_of_the_list_is_not_offered_as_a_class(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    assert not app.imports.read_source(write_book(tmp_path, TUESDAY)).class_sheets
+    assert not app.imports.read_source(write_class_workbook(tmp_path, TUESDAY)).class_sheets
