@@ -121,7 +121,7 @@ def test_missing_content_follows_the_saved_minutes(app: Application, clock: Fixe
     meeting = held(app, clock)
     lacking = {message for message, _values in app.minutes.missing_content(meeting)}
     assert {"who kept the minutes", "how the convocation was sent"} <= lacking
-    assert lacking.isdisjoint({"the hour of the closing", "the text of the minutes"})  # the sitting wrote them
+    assert lacking.isdisjoint({"the hour of the closing", "the text of the minutes"})  # from the live meeting
 
     body = generate_minutes(app, meeting)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=body, secretary="Inès Carlier"))

@@ -1,4 +1,4 @@
-"""Finish and correct the minutes of a file written by version 1.0.0.
+"""Test finishing and correcting the minutes of a file written by version 1.0.0.
 
 Its assembly of 2025 is in the minute book. That of 2026 is only signed, and an erratum says that its treasurer is
 Étienne, not Bruno.

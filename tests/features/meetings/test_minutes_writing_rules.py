@@ -570,7 +570,7 @@ def test_item_voted_out_of_turn_moves_no_other_item_ahead(voted: str, expected: 
     assert "".join(sorted("12345", key=lambda n: keys.index(f"item {n}"))) == expected
 
 
-def test_a_sitting_closed_in_its_opening_minute_ends_the_same_day() -> None:
+def test_meeting_closed_in_its_opening_minute_ends_the_same_day() -> None:
     text = minutes_text(meeting(opened_at=time(9, 5), closed_at=time(9, 5))).replace(NBSP, " ")
     assert "La séance est levée à 9 h 05." in text
 

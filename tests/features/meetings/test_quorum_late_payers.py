@@ -181,7 +181,7 @@ def test_each_part_of_a_mixed_assembly_counts_its_own_base(
     assert (quorum.counted, quorum.base) == (4, 5)
 
 
-def test_attendance_typed_without_a_sitting_counts_a_late_payer(app: Application, sample: MeetingSample) -> None:
+def test_typed_up_attendance_counts_a_late_payer(app: Application, sample: MeetingSample) -> None:
     present = [sample.members[name] for name in (*VOTERS, "Brume", "Amie")]
     app.meetings.record_presences(
         present, RecordPresence(meeting_id=sample.meeting_id, party_id=present[0], presence=AttendanceStatus.PRESENT)
