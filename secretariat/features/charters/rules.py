@@ -18,14 +18,14 @@ LOBBYING_WARNING_COUNT = 8
 
 
 class CharterKind(TextChoices):
-    """Kind of text: a charter binds its signatories; a manifesto makes demands of others."""
+    """List the kinds of text: a charter binds its signatories, and a manifesto makes demands of others."""
 
     CHARTER = "charter", N_("Charter")
     MANIFESTO = "manifesto", N_("Manifesto")
 
 
 class SigningMethod(TextChoices):
-    """Method by which a signature was given."""
+    """List the ways in which a signature is given."""
 
     PAPER = "paper", N_("Signed on paper")
     FORM = "form", N_("Online form")
@@ -34,7 +34,7 @@ class SigningMethod(TextChoices):
 
 
 class SignatureStatus(TextChoices):
-    """Status of a party's signature for the edition in force (NET-41)."""
+    """List the statuses of a party's signature for the edition in force (NET-41)."""
 
     OUTDATED = "outdated", N_("Outdated version")
     UNSIGNED = "unsigned", N_("Not signed yet")
@@ -84,7 +84,8 @@ def organisation_name_key(name: str) -> str:
 
 def get_lobbying_limit(on: date) -> int:
     """Return how many approaches one person may make in 12 months without HATVP registration."""
-    return max((entry for entry in LOBBYING_LIMITS if entry[0] <= on), default=LOBBYING_LIMITS[0])[1]
+    _since, limit = max(((since, limit) for since, limit in LOBBYING_LIMITS if since <= on), default=LOBBYING_LIMITS[0])
+    return limit
 
 
 def find_most_active_lobbyist(approaches: Iterable[tuple[str, date]], on: date) -> tuple[str, int]:
@@ -92,12 +93,17 @@ def find_most_active_lobbyist(approaches: Iterable[tuple[str, date]], on: date) 
 
     Without approaches, returns an empty name and 0.
     """
+    # Tuples are compared because the same day a year earlier may not exist.
+    year_ago = (on.year - 1, on.month, on.day)
     by_person = NamesakeGroups[str]()
     for name, day in approaches:
-        if (on.year - 1, on.month, on.day) < (day.year, day.month, day.day) and day <= on:
+        if year_ago < (day.year, day.month, day.day) and day <= on:
             by_person[name].append(name)
+
     names = max(by_person, key=len, default=[])
-    return (names[0] if names else ""), len(names)
+    if not names:
+        return "", 0
+    return names[0], len(names)
 
 
 def compute_lobbying_deadline(closing: date) -> date:

@@ -92,12 +92,14 @@ class ChartersService(BaseService):
         with self._store.write() as unit:
             if command.dated_on > self._today(unit):
                 raise _build_field_error("dated_on", _FUTURE_DATE_MESSAGE)
+
             editions = () if command.id is None else queries.load_charter(unit.session, command.id).editions
             _check_kind_change(unit, command)
             is_correction = command.is_correction and bool(editions)
             earlier_editions = editions[:-1] if is_correction else editions
             if earlier_editions:
                 _check_follows_edition(earlier_editions[-1], command)
+
             charter = unit.save(
                 Charter, command.id, command, is_open=command.is_open or command.kind is CharterKind.MANIFESTO
             )
@@ -106,6 +108,7 @@ class ChartersService(BaseService):
                 _check_adopted_before_signed(unit, edition, command)
             else:
                 edition = CharterEdition(pledge_id=charter.id)
+
             edition.number = len(earlier_editions) + 1
             edition.text = command.text.strip()
             edition.dated_on = command.dated_on
@@ -113,6 +116,7 @@ class ChartersService(BaseService):
             unit.add(edition)
             if editions:
                 unit.touch(charter)
+
             if is_correction:
                 message = N_("“{title}” corrected, signatures kept")
             else:
@@ -128,6 +132,7 @@ class ChartersService(BaseService):
         with self._store.write() as unit:
             charter = queries.load_charter(unit.session, pledge_id)
             unit.label(N_("“{title}”: version {number} removed"), title=charter.title, number=charter.edition.number)
+
             sent = select(Mailing.id).where(
                 Mailing.about_table == CharterEdition.__tablename__, Mailing.about_id == charter.edition.id
             )
@@ -137,6 +142,7 @@ class ChartersService(BaseService):
             )
             if unit.session.scalar(sent.limit(1)):
                 raise in_use_error
+
             unit.delete(unit.get(CharterEdition, charter.edition.id), while_used=in_use_error)
             if len(charter.editions) == 1:
                 unit.delete(unit.get(Charter, pledge_id))
@@ -153,12 +159,14 @@ class ChartersService(BaseService):
             charter = detail.charter
             edition = _get_edition(charter, command.number or charter.edition.number)
             signatory = _identify_signatory(unit, detail, command)
+
             if command.id is None:
                 _check_may_sign(charter, signatory)
             _check_no_overlap(signatory, edition, command)
             _check_signature_date(detail, edition, command.signed_on)
             if signatory.is_person:
                 _check_opinion_consent(charter, [signatory.name], command.has_consented)
+
             values: dict[str, Any] = {"party_id": signatory.party_id, "is_person": signatory.is_person}
             if signatory.party_id is not None:
                 _check_publication_consent(unit, {signatory.party_id: signatory.name}, command)
@@ -176,6 +184,7 @@ class ChartersService(BaseService):
             selected_ids = set(command.line_ids)
             if selected_ids - {line.id for line in detail.lines if line.is_counted}:
                 raise UserError(N_("One of the selected lines is not a current member. Untick it."))
+
             lines = [
                 line
                 for line in detail.lines
@@ -183,6 +192,7 @@ class ChartersService(BaseService):
             ]
             if not lines:
                 raise UserError(N_("All the selected members have already signed this version."))
+
             _check_signature_date(detail, detail.charter.edition, command.signed_on)
             _check_opinion_consent(
                 detail.charter, [line.name for line in lines if line.is_person], command.has_consented
@@ -190,6 +200,7 @@ class ChartersService(BaseService):
             _check_publication_consent(unit, {line.id: line.name for line in lines}, command)
             for line in lines:
                 _check_not_before_withdrawal(line, command.signed_on)
+
             rows = [_build_signature_values(line, detail.charter.edition, command) for line in lines]
             unit.insert_rows(CharterSignature, rows)
             message = N_("Signature of {name} recorded") if len(lines) == 1 else N_("{count} signatures recorded")
@@ -219,11 +230,17 @@ class ChartersService(BaseService):
             unit.delete(unit.get(CharterSignature, signature_id))
 
     def attach_proof(self, signature_id: int, path: Path) -> None:
-        """Attach the signed form to a signature; fails if the file is too large or unreadable."""
+        """Attach the signed form to a signature.
+
+        Raises ``UserError`` for an empty or oversized file, and ``InfrastructureError`` if it is unreadable.
+        """
         self._attach_file(CharterSignature, signature_id, path)
 
     def attach_document(self, edition_id: int, path: Path) -> None:
-        """Attach the laid-out text to an edition; it is enclosed with requests to sign."""
+        """Attach the laid-out text to an edition; it is enclosed with requests to sign.
+
+        Raises ``UserError`` for an empty or oversized file, and ``InfrastructureError`` if it is unreadable.
+        """
         self._attach_file(CharterEdition, edition_id, path)
 
     def _attach_file(self, kind: type[CharterSignature | CharterEdition], row_id: int, path: Path) -> None:
@@ -231,17 +248,15 @@ class ChartersService(BaseService):
         media_type = guess_media_type(path.name)
         with self._store.write() as unit:
             unit.label(N_("“{file}” attached"), file=path.name)
-            _load_record(unit, kind, row_id).digest = store_attachment(
-                unit.session, content, file_name=path.name, media_type=media_type
-            )
+            digest = store_attachment(unit.session, content, file_name=path.name, media_type=media_type)
+            _load_record(unit, kind, row_id).digest = digest
 
     def load_attachment(self, digest: str) -> tuple[str, bytes]:
         """Return the file name and content of a proof or document. Raises ``NotFoundError``."""
         with self._store.read() as unit:
             content = load_attachment_content(unit.session, digest)
-            return str(
-                unit.session.scalar(select(attachment.c.file_name).where(attachment.c.digest == digest))
-            ), content
+            name = unit.session.scalar(select(attachment.c.file_name).where(attachment.c.digest == digest))
+            return str(name), content
 
     def record_approach(self, command: RecordLobbyingApproach) -> int:
         """Record a lobbying approach to an official and return its id.
@@ -283,6 +298,7 @@ def _identify_signatory(unit: WriteUnit, detail: CharterDetail, command: SaveSig
         party = load_writable_party(unit, party_id)
         party_id = party.id
         name = party.name
+
     for line in detail.lines:
         if line.id == party_id or _matches_typed_name(line, command, party_id):
             return _Signatory(
@@ -317,11 +333,9 @@ def _is_valid_on(withdrawn_on: date | None, day: date) -> bool:
 
 def _matches_typed_name(line: SignatoryLine, command: SaveSignature, party_id: int | None) -> bool:
     """Return whether a line is the signatory typed by name; persons must also match by e-mail."""
-    if (
-        party_id is not None
-        or line.is_person != command.is_person
-        or organisation_name_key(line.name) != organisation_name_key(command.name)
-    ):
+    if party_id is not None or line.is_person != command.is_person:
+        return False
+    if organisation_name_key(line.name) != organisation_name_key(command.name):
         return False
     return not line.is_person or (line.is_outsider and line.signatures[0].email.casefold() == command.email.casefold())
 
@@ -384,12 +398,10 @@ def _check_no_overlap(signatory: _Signatory, edition: EditionRow, command: SaveS
     if until is not None and until < command.signed_on:
         message = N_("This signature was withdrawn on {date}. Enter an earlier signature date.")
         raise _build_field_error("signed_on", message, date=format_date(until))
+
     for signature in signatures:
-        if (
-            signature.id != command.id
-            and _is_valid_on(signature.withdrawn_on, command.signed_on)
-            and _is_valid_on(until, signature.signed_on)
-        ):
+        overlaps = _is_valid_on(signature.withdrawn_on, command.signed_on) and _is_valid_on(until, signature.signed_on)
+        if overlaps and signature.id != command.id:
             raise _build_field_error(
                 "name",
                 N_("{name} already signed version {number} on {date}."),

@@ -88,6 +88,7 @@ def _render_html(detail: CharterDetail) -> str:
             f'<time datetime="{day}">{format_date(day)}</time>',
         )
         items.append(f"<li>{' · '.join(filter(None, fragments))}</li>")
+
     counted = format_signatory_count(detail)
     note = format_unnamed_count(detail)
     return _PAGE.format(
@@ -95,5 +96,5 @@ def _render_html(detail: CharterDetail) -> str:
         title=escape(detail.charter.title),
         items="\n".join(items),
         subtitle=escape(f"{format_edition(detail.charter.edition)} · {counted}"),
-        note=note and f"<p>{escape(note)}</p>\n",
+        note=f"<p>{escape(note)}</p>\n" if note else "",
     )

@@ -112,4 +112,6 @@ def format_lobbying_status(lobbying: LobbyingSummary) -> tuple[str, str]:
         limit=lobbying.limit,
         date=format_date(lobbying.declare_by),
     )
-    return text if lobbying.count else _("No lobbying contact in 12 months"), rule
+    if not lobbying.count:
+        text = _("No lobbying contact in 12 months")
+    return text, rule

@@ -29,7 +29,7 @@ def _make_opener(begins: str, ask: ProjectPageAction) -> Callable[[MainWindow], 
 
 
 FORMS: dict[FormBuilder, Callable[[MainWindow], None]] = {
-    ProjectForms.open_application_form: lambda window: window.new_record(),
+    ProjectForms._build_application_form: lambda window: window.new_record(),
     ProjectForms.open_opinion_form: _make_opener("Réemploi", ProjectPageAction.OPINION),
     ProjectForms.open_follow_up_form: _make_opener("Jumeau", ProjectPageAction.NEWS),
     ProjectForms.open_stop_form: lambda window: show_project(window, "Données").end_project(),

@@ -56,7 +56,7 @@ from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_conflicted_people
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
-from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms, _ScheduleForm
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services import event_tickets
@@ -284,7 +284,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
                 lambda window: show_project(window, "Réemploi").run_project_action(ProjectPageAction.MARKS), mark_0=1
             ),
         ),
-        (ProjectForms.open_schedule_form, _open_scheduling),
+        (_ScheduleForm, _open_scheduling),
         (
             ProjectForms.open_rules_form,
             _with_values(lambda window: show_project(window, "Jumeau").edit_rules(), name_0="Élan"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import date
 from functools import partial
 from typing import Any
 
@@ -49,6 +50,7 @@ def open_charter_dialog(
     saved_ids = list[int]()
     day = DateEdit(DateTense.PAST, today=lambda: today)
     is_open = QCheckBox(_("Allow non-members"))
+
     _add_text_fields(form, charter)
     form.add(
         "dated_on",
@@ -66,6 +68,10 @@ def open_charter_dialog(
     def build_command(values: dict[str, Any]) -> SaveCharter:
         return SaveCharter(id=charter.id if charter else None, version=charter.version if charter else None, **values)
 
+    def on_saved() -> None:
+        if saved_ids:
+            then(saved_ids[-1])
+
     dialog = FormDialog(
         page,
         form,
@@ -74,7 +80,7 @@ def open_charter_dialog(
         make=build_command,
         send=lambda command: saved_ids.append(context.opened.service(ChartersService).save_charter(command)),
         size=QSize(760, 620),
-        then=lambda: saved_ids and then(saved_ids[-1]),
+        then=on_saved,
         draft_name=f"pledge:{charter.id}:{is_correction}" if charter else "pledge:new",
     )
 
@@ -130,6 +136,19 @@ def _add_signatory_fields(form: FormWidget, charter: CharterRow, signatory: Sign
         _add_consent(form)
 
 
+def _build_new_signature_values(
+    charter: CharterRow, signatory: SignatoryLine | None, today: date, defaults: Mapping[str, Any]
+) -> dict[str, Any]:
+    values = {"signed_on": today, "means": SigningMethod.PAPER, "number": charter.edition.number, **defaults}
+    if signatory is not None:
+        values |= {
+            "signer": signatory.representative,
+            "capacity": signatory.function,
+            "email": signatory.signature.email if signatory.signature else "",
+        }
+    return values
+
+
 def build_signature_form(
     context: UiContext,
     charter: CharterRow,
@@ -148,22 +167,21 @@ def build_signature_form(
     """
     form = FormWidget()
     person = QCheckBox(_("An individual, in their own name"))
+
     if signatory is None or (existing is not None and existing.party_id is None):
         form.add_text("name", _("Organisation or person"), required=True)
         form.add("is_person", _("Type of signatory"), person)
     _add_signing_fields(form, context)
     _add_signatory_fields(form, charter, signatory)
+
     if len(charter.editions) > 1:
         editions = [(edition.number, format_edition(edition)) for edition in reversed(charter.editions)]
         form.add("number", _("Signed version"), ComboField(editions))
-    values = {"signed_on": context.today(), "means": SigningMethod.PAPER, "number": charter.edition.number, **defaults}
-    if signatory is not None:
-        values |= {
-            "signer": signatory.representative,
-            "capacity": signatory.function,
-            "email": signatory.signature.email if signatory.signature else "",
-        }
-    form.set_values({key: getattr(existing, key) for key in form.fields} if existing else values)
+
+    if existing:
+        form.set_values({key: getattr(existing, key) for key in form.fields})
+    else:
+        form.set_values(_build_new_signature_values(charter, signatory, context.today(), defaults))
 
     def update_fields() -> None:
         """Show the signer fields for an organisation, and the consent field for a person."""
@@ -178,6 +196,7 @@ def build_signature_form(
         arguments.update(typed)
         if person.isChecked():
             arguments |= {"signer": "", "is_signer_public": False}
+
         if existing:
             party_id = existing.party_id
         elif signatory:
@@ -220,6 +239,7 @@ def build_bulk_signature_form(
     if charter.kind is CharterKind.MANIFESTO and any(line.is_person for line in lines):
         _add_consent(form)
     form.set_values({"signed_on": context.today(), "means": SigningMethod.PAPER, **defaults})
+
     if len(names) > _MAX_LISTED_NAMES + 1:
         names[_MAX_LISTED_NAMES:] = [_("{count} more signatories", count=len(names) - _MAX_LISTED_NAMES)]
     subtitle = _(
@@ -244,6 +264,7 @@ def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> FormP
     signature = signatory.signatures[0]
     day = DateEdit(DateTense.PAST, context.today(), today=context.today)
     form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
+
     subtitle = _(
         "{name} will be removed from published lists and will get no more requests. The signature of {date} stays in "
         "the history.",
@@ -261,6 +282,20 @@ def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> FormP
     )
 
 
+def _build_approach_history(lobbying: LobbyingSummary, remove: Callable[[int], object]) -> SidePanelSection:
+    section = SidePanelSection(_("History"))
+    section.content.setContentsMargins(0, 0, 0, 0)
+    for approach in lobbying.rows:
+        description = column(
+            label(approach.official, wrap=True),
+            label(f"{format_short_date(approach.made_on)} · {approach.made_by}", "small"),
+            spacing=0,
+        )
+        delete_button = icon_button("trash", _("Delete"), on=partial(remove, approach.id), compact=True)
+        section.add(row((description, 1), delete_button))
+    return section
+
+
 def build_approach_form(
     context: UiContext, charter: CharterRow, lobbying: LobbyingSummary, remove: Callable[[int], object]
 ) -> FormPanel:
@@ -268,6 +303,7 @@ def build_approach_form(
     form = FormWidget(context)
     author_edit = build_text_picker(sorted(approach.made_by for approach in lobbying.rows))
     author_edit.set_value(lobbying.rows[0].made_by if lobbying.rows else "")
+
     form.add_text(
         "official",
         _("Official contacted"),
@@ -277,23 +313,14 @@ def build_approach_form(
     form.add_date("made_on", _("Day"), context.today(), tense=DateTense.PAST, span=6, required=True)
     form.add("made_by", _("Made by"), author_edit, 6, required=True)
     if lobbying.rows:
-        section = SidePanelSection(_("History"))
-        section.content.setContentsMargins(0, 0, 0, 0)
-        for approach in lobbying.rows:
-            description = column(
-                label(approach.official, wrap=True),
-                label(f"{format_short_date(approach.made_on)} · {approach.made_by}", "small"),
-                spacing=0,
-            )
-            section.add(
-                row((description, 1), icon_button("trash", _("Delete"), on=partial(remove, approach.id), compact=True))
-            )
-        form.add_widget(section)
+        form.add_widget(_build_approach_history(lobbying, remove))
+
+    status, rule = format_lobbying_status(lobbying)
     return FormPanel(
         form,
         lambda typed: RecordLobbyingApproach(pledge_id=charter.id, **typed),
         title=_("Lobbying contacts"),
-        hint="{}. {}".format(*format_lobbying_status(lobbying)),
+        hint=f"{status}. {rule}",
         verb=_("Save"),
         drafts=context.drafts,
         draft_name=f"approach:new:{charter.id}",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
@@ -95,18 +95,37 @@ def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:
     return _("Send reminders ({count})", count=len(ids)), RequestSignaturesRoute(detail.charter.id, ids)
 
 
+def _format_status_caption(status: SignatureStatus, lines: Sequence[SignatoryLine], detail: CharterDetail) -> str:
+    """Format the caption under the number of the ``lines`` that have a status."""
+    if not lines:
+        return NOTHING
+    if status is SignatureStatus.SIGNED:
+        return ngettext("{count} may be published", "{count} may be published", len(detail.published))
+    if status is SignatureStatus.WITHDRAWN:
+        return _("no longer asked")
+
+    if pending_count := sum(line.has_pending_request for line in lines):
+        return ngettext("{count} request queued", "{count} requests queued", pending_count)
+    if asked_count := sum(line.asked_on is not None for line in lines):
+        return ngettext("{count} request sent", "{count} requests sent", asked_count)
+    return _("no request sent yet")
+
+
 class CharterCard(CardPanel):
     """Show the signature counts of a charter; the page handles the buttons."""
 
     def __init__(self) -> None:
         super().__init__(margins=(16, 12, 16, 13), spacing=8)
-        self._is_compact = self._has_withdrawn = False
+        self._is_compact = False
+        self._has_withdrawn = False
+
         self.title = ElidedLabel("", "title")
         self.detail = ElidedLabel("", "small")
         self.approaches = button("", "link")
         self.publish = button(_("Publish"), icon="globe", tip=_("List to display, website export and certificates"))
         self.ask = button("", "primary", icon="send")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
+
         self.bar = StackBar(thickness=12)
         self.strip = ResultStrip("warn")
         self.legend = Legend()
@@ -114,6 +133,7 @@ class CharterCard(CardPanel):
             status: CardFigure(_(status.label), f"{tone}_fill")
             for status, (tone, _sign) in SIGNATURE_STATUS_STYLES.items()
         }
+
         head = row((column(self.title, self.detail, spacing=2), 1), self.more, self.approaches, self.publish, self.ask)
         self.add(
             head,
@@ -125,50 +145,40 @@ class CharterCard(CardPanel):
     def show_detail(self, detail: CharterDetail, lobbying: LobbyingSummary) -> None:
         """Show a charter's signature counts and, for a manifesto, the approaches to officials."""
         charter = detail.charter
-        to_ask = detail.to_ask
         self.title.setText(format_signature_rate(detail))
         open_to = _("open to all") if charter.is_open else _("for members only")
         self.detail.setText(join_details(format_edition(charter.edition), charter.edition.adopted_by, open_to))
+
         text, route = build_ask_button_action(detail)
         self.ask.setText(text)
         restrict(route.permission, self.ask)
-        self.ask.setEnabled(bool(to_ask))
-        lines = {
-            status: [line for line in detail.lines if line.is_counted and line.commitment is status]
-            for status in SIGNATURE_STATUS_STYLES
-        }
-        for status, status_lines in lines.items():
-            asked_count = sum(line.asked_on is not None for line in status_lines)
-            if asked_count:
-                caption = ngettext("{count} request sent", "{count} requests sent", asked_count)
-            else:
-                caption = _("no request sent yet")
-            if pending_count := sum(line.has_pending_request for line in status_lines):
-                caption = ngettext("{count} request queued", "{count} requests queued", pending_count)
-            if status is SignatureStatus.SIGNED:
-                caption = ngettext("{count} may be published", "{count} may be published", len(detail.published))
-            elif status is SignatureStatus.WITHDRAWN:
-                caption = _("no longer asked")
-            self.figures[status].show_amount(format_number(len(status_lines)), caption if status_lines else NOTHING)
-        self._has_withdrawn = bool(lines[SignatureStatus.WITHDRAWN])
-        parts = [
-            BarPart(value=len(status_lines), token=f"{SIGNATURE_STATUS_STYLES[status][0]}_fill", text=_(status.label))
-            for status, status_lines in lines.items()
-            if status_lines
-        ]
-        self.bar.set_parts(parts, sentence=", ".join(figure.accessibleName() for figure in self.figures.values()))
+        self.ask.setEnabled(bool(detail.to_ask))
+
+        self._show_counts(detail)
+        self._show_lobbying(lobbying, is_manifesto=charter.kind is CharterKind.MANIFESTO)
+        self.set_compact(self._is_compact)
+
+    def _show_counts(self, detail: CharterDetail) -> None:
+        parts = []
+        for status, (tone, _sign) in SIGNATURE_STATUS_STYLES.items():
+            lines = [line for line in detail.lines if _has_status(status, line)]
+            self.figures[status].show_amount(format_number(len(lines)), _format_status_caption(status, lines, detail))
+            if lines:
+                parts.append(BarPart(value=len(lines), token=f"{tone}_fill", text=_(status.label)))
+        self._has_withdrawn = any(_has_status(SignatureStatus.WITHDRAWN, line) for line in detail.lines)
+
+        descriptions = [figure.accessibleName() for figure in self.figures.values()]
+        self.bar.set_parts(parts, sentence=", ".join(descriptions))
         self.legend.set_parts(parts)
-        self.bar.setToolTip("\n".join(figure.accessibleName() for figure in self.figures.values()))
-        is_manifesto = charter.kind is CharterKind.MANIFESTO
+        self.bar.setToolTip("\n".join(descriptions))
+
+    def _show_lobbying(self, lobbying: LobbyingSummary, *, is_manifesto: bool) -> None:
         self.approaches.setText(_("Lobbying contacts: {count}", count=len(lobbying.rows)))
         set_shown(self.approaches, is_manifesto)
-        caption, rule = format_lobbying_status(lobbying)
-        self.strip.set_result(
-            "bad" if lobbying.is_over_limit else "warn",
-            caption if is_manifesto and lobbying.is_near_limit else "",
-            rule,
-        )
-        self.set_compact(self._is_compact)
+
+        status, rule = format_lobbying_status(lobbying)
+        warning = status if is_manifesto and lobbying.is_near_limit else ""
+        self.strip.set_result("bad" if lobbying.is_over_limit else "warn", warning, rule)
 
     def set_compact(self, is_compact: bool) -> None:
         """Replace the figures by a legend beside the bar, to leave a short window to the list."""
@@ -179,7 +189,12 @@ class CharterCard(CardPanel):
 
 
 S = TypeVar("S", SaveSignature, RecordSignatures)
-_PageData = tuple[tuple[CharterRow, ...], CharterDetail | None, LobbyingSummary]
+
+
+class _PageData(NamedTuple):
+    charters: tuple[CharterRow, ...]
+    detail: CharterDetail | None  # of the charter shown
+    lobbying: LobbyingSummary
 
 
 def _has_status(commitment: SignatureStatus, line: SignatoryLine) -> bool:
@@ -201,6 +216,7 @@ class ChartersPage(Page):
         self._requested_charter_id: int | None = None
         self._form_defaults: dict[str, Any] = {}
         self.ticked_ids: set[int] = set()
+
         self.card = CharterCard()
         self.side = SignatoryInspector()
         self._build_bar()
@@ -211,6 +227,7 @@ class ChartersPage(Page):
             _("Enter the text of your charter, then ask your members to sign it."),
         )
         self.empty.set_actions([button(_("New charter"), "primary", icon="plus", on=self.create_charter)])
+
         self.split = ListPane(context, self.list, self.side, self.empty, self.card)
         self.setLayout(column(self.bar, (self.split, 1), spacing=0))
         self.live = LiveQuery(self, context, self._load_data, self._show_data)
@@ -229,12 +246,13 @@ class ChartersPage(Page):
             return line.id in self.ticked_ids
 
         chips = (
-            ("all", pgettext("debts", "All"), bool),
+            ("all", pgettext("debts", "All"), lambda _line: True),
             ("ask", _("Yet to sign"), lambda line: line.is_to_ask),
             (SignatureStatus.OUTDATED, _("Outdated version"), partial(_has_status, SignatureStatus.OUTDATED)),
             (SignatureStatus.SIGNED, _("Charter signatories"), partial(_has_status, SignatureStatus.SIGNED)),
             ("others", _("Non-members"), lambda line: not line.is_member),
         )
+
         self.list = FilteredListCard(
             build_signatory_columns(is_ticked),
             chips,
@@ -243,6 +261,7 @@ class ChartersPage(Page):
             nothing=_("Nobody matches this filter"),
             is_ticked=is_ticked,
         )
+
         self.non_member_button = button(
             _("Non-member"),
             icon="plus",
@@ -251,6 +270,7 @@ class ChartersPage(Page):
             tip=_("Record a non-member’s signature"),
         )
         self.list.bar.insertWidget(self.list.bar.count() - 1, self.non_member_button)
+
         self.bulk = BulkActionBar(
             [
                 (_("Record the signatures"), "sign", self.open_bulk_signature_form),
@@ -270,23 +290,32 @@ class ChartersPage(Page):
         card = self.card
         assert isinstance(table, CheckableTableView)
         self.charter_selector.activated.connect(lambda _at: self._select_charter(self.charter_selector.value()))
+
         table.ticked.connect(self._tick)
         self.bulk.clear_requested.connect(self._untick)
         table.activated_row.connect(lambda _row: self.edit_record())
         table.edit_requested.connect(lambda _row: self.edit_record())
         table.menu_requested.connect(lambda position, rows: self.build_signatory_menu(rows[0]).popup(position))
         table.notes = lambda _rows: self._build_export_notes()
-        self.list.search.list_focus_requested.connect(lambda: None if table.current_row() else table.step(1))
+        self.list.search.list_focus_requested.connect(self._select_first_line)
         self.split.view_changed.connect(self._update_footer_and_inspector)
-        card.ask.clicked.connect(
-            lambda: self.context.go_to(build_ask_button_action(self.detail)[1]) if self.detail else None
-        )
+
+        card.ask.clicked.connect(lambda: self._request_signatures())
         card.publish.clicked.connect(lambda: popup_under_button(self.build_publish_menu(), card.publish))
         card.more.clicked.connect(lambda: popup_under_button(self.build_charter_menu(), card.more))
         card.approaches.clicked.connect(lambda: self.open_approach_form())
         self.side.sign_button.clicked.connect(lambda: self.edit_record())
         self.side.more.clicked.connect(self._show_more)
         self.side.file_requested.connect(self.open_file)
+
+    def _select_first_line(self) -> None:
+        if not self.list.table.current_row():
+            self.list.table.step(1)
+
+    def _request_signatures(self) -> None:
+        if self.detail:
+            _text, route = build_ask_button_action(self.detail)
+            self.context.go_to(route)
 
     @property
     def charter(self) -> CharterRow:
@@ -304,11 +333,11 @@ class ChartersPage(Page):
 
     def _load_data(self, _app: Application) -> _PageData:
         charters = self._charters.charters()
-        chosen = next(
-            (charter for charter in charters if charter.id == self._requested_charter_id),
-            charters[0] if charters else None,
-        )
-        return charters, self._charters.detail(chosen.id) if chosen else None, self._charters.lobbying()
+        detail = None
+        if charters:
+            chosen = next((charter for charter in charters if charter.id == self._requested_charter_id), charters[0])
+            detail = self._charters.detail(chosen.id)
+        return _PageData(charters, detail, self._charters.lobbying())
 
     def _select_charter(self, pledge_id: int | None) -> None:
         self._requested_charter_id = pledge_id
@@ -318,10 +347,12 @@ class ChartersPage(Page):
         charters, detail, self._lobbying = data
         edition_changed = detail is None or self.detail is None or detail.charter.edition.id != self.charter.edition.id
         self.detail = detail
+
         self.charter_selector.set_options([(charter.id, charter.title) for charter in charters])
         for part in (self.charter_selector, self.add_charter_button):
             part.setVisible(bool(charters))
         self.split.set_empty(detail is None)
+
         if edition_changed:
             self.split.leave_form()
             self._form_defaults = {}
@@ -329,11 +360,13 @@ class ChartersPage(Page):
             self.list.clear_filters()
         if detail is None:
             return
+
         self.ticked_ids &= {line.id for line in detail.lines}
         self.charter_selector.set_value(detail.charter.id)
         self.card.show_detail(detail, self._lobbying)
         restrict(Permission.SECRETARIAT, self.card.approaches, self.side.sign_button)
         self.non_member_button.setVisible(detail.charter.is_open)
+
         self.list.set_rows(detail.lines)
         self.list.hide_unused_filters((SignatureStatus.OUTDATED, "others"))
         if edition_changed and detail.lines:
@@ -358,6 +391,7 @@ class ChartersPage(Page):
             ngettext("{count} line", "{count} lines", count),
             right=hint,
         )
+
         self.bulk.set_count(ngettext("{count} selected line", "{count} selected lines", len(self.ticked_ids)))
         set_shown(self.bulk, bool(self.ticked_ids))
         self.list.footer.setVisible(not self.ticked_ids)
@@ -494,6 +528,7 @@ class ChartersPage(Page):
                 ),
             ],
         )
+
         printing = menu.add_group(_("Print"))
         for edition in reversed(charter.editions):
             printing.addAction(format_edition(edition), partial(self.print_edition, edition))
@@ -514,57 +549,51 @@ class ChartersPage(Page):
         )
 
     def build_signatory_menu(self, signatory: SignatoryLine) -> QMenu:
-        go = self.context.go_to
-        last = signatory.signature
-        ids = (signatory.id,)
-        is_to_sign = signatory.is_counted and not signatory.is_signatory
-        signing: list[MenuItem]
-        if is_to_sign:
-            signing = [
-                (_("Record the signature"), partial(self.open_signature_form, signatory), True),
-                (_("Ask to sign"), partial(go, RequestSignaturesRoute(self.charter.id, ids)), True),
-                (_("Print the text to sign"), partial(self.print_signing_forms, ids), True),
-            ]
-        else:
-            signing = [
-                (_("Print the certificate"), partial(self.print_certificates, ids), signatory.is_signatory),
-                (
-                    _("Send the certificate"),
-                    partial(go, SendSignatureCertificatesRoute(self.charter.id, ids)),
-                    signatory.is_signatory,
-                ),
-            ]
-        changing: list[MenuItem]
-        if last is None:
-            changing = []
-        else:
-            changing = [
-                (_("Change the signature"), partial(self.open_signature_form, signatory, last), True),
-                (
-                    _("Attach the signed copy…"),
-                    partial(self._choose_and_attach, _("Signed sheet"), partial(self._charters.attach_proof, last.id)),
-                    True,
-                ),
-                (
-                    _("Withdraw the signature"),
-                    partial(self.open_withdrawal_form, signatory),
-                    signatory.commitment is not SignatureStatus.WITHDRAWN,
-                ),
-                (
-                    _("Delete (recorded by mistake)"),
-                    partial(self.run_on_record, self._charters.remove_signature, last.id),
-                    True,
-                ),
-            ]
+        open_member = partial(self.context.go_to, MemberRoute(signatory.id))
         return build_grouped_menu(
             self,
-            signing,
-            changing,
-            [(_("Open the member"), partial(go, MemberRoute(signatory.id)), not signatory.is_outsider)],
+            self._list_signing_items(signatory),
+            self._list_signature_items(signatory),
+            [(_("Open the member"), open_member, not signatory.is_outsider)],
         )
 
+    def _list_signing_items(self, signatory: SignatoryLine) -> list[MenuItem]:
+        """List the actions that obtain a signature or, once it is given, certify it."""
+        ids = (signatory.id,)
+        if signatory.is_counted and not signatory.is_signatory:
+            ask = partial(self.context.go_to, RequestSignaturesRoute(self.charter.id, ids))
+            return [
+                (_("Record the signature"), partial(self.open_signature_form, signatory), True),
+                (_("Ask to sign"), ask, True),
+                (_("Print the text to sign"), partial(self.print_signing_forms, ids), True),
+            ]
+
+        send = partial(self.context.go_to, SendSignatureCertificatesRoute(self.charter.id, ids))
+        return [
+            (_("Print the certificate"), partial(self.print_certificates, ids), signatory.is_signatory),
+            (_("Send the certificate"), send, signatory.is_signatory),
+        ]
+
+    def _list_signature_items(self, signatory: SignatoryLine) -> list[MenuItem]:
+        """List the actions on a signatory's latest signature, if there is one."""
+        last = signatory.signature
+        if last is None:
+            return []
+
+        attach = partial(self._choose_and_attach, _("Signed sheet"), partial(self._charters.attach_proof, last.id))
+        delete = partial(self.run_on_record, self._charters.remove_signature, last.id)
+        may_withdraw = signatory.commitment is not SignatureStatus.WITHDRAWN
+        return [
+            (_("Change the signature"), partial(self.open_signature_form, signatory, last), True),
+            (_("Attach the signed copy…"), attach, True),
+            (_("Withdraw the signature"), partial(self.open_withdrawal_form, signatory), may_withdraw),
+            (_("Delete (recorded by mistake)"), delete, True),
+        ]
+
     @needs(Permission.SECRETARIAT)
-    def run_on_record(self, call: Callable[[int], object], row_id: int, then: Callable[[], object] = tuple) -> None:
+    def run_on_record(
+        self, call: Callable[[int], object], row_id: int, then: Callable[[], object] = lambda: None
+    ) -> None:
         """Run an undoable service call on a record id in the background, then call ``then``."""
         act(self.context, lambda _progress: call(row_id), on_done=lambda _result: then(), owner=self)
 
@@ -603,6 +632,7 @@ class ChartersPage(Page):
         title = _("Export for the website…")
         documents = self._documents
         kinds = ((_("Web page"), "*.html"), (_("Website data"), "*.json"), *get_spreadsheet_file_types())
+
         if target := self.context.ask_save(self, title, safe_file_name(f"{charter.title}.html"), kinds):
             write_file(
                 self.context,
@@ -660,7 +690,7 @@ class ChartersPage(Page):
             self.create_charter()
         elif self.ticked_ids:
             self.open_bulk_signature_form()
-        elif self.detail is not None:
+        else:
             self.list.search.take_focus()
 
     @needs(Permission.SECRETARIAT)

@@ -128,12 +128,14 @@ class SignatoryInspector(Inspector):
         self._request_label = label("", "small", wrap=True)
         self.sign_button = button("", "primary", icon="sign")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
+
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
         top.add(
             row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
             row(self.state, (self._request_label, 1)),
             row(self.sign_button, KeyCap("Return"), None, self.more, spacing=6),
         )
+
         self._signatures = column(spacing=10)
         section = SidePanelSection(_("Signatures given"))
         section.add(self._signatures)
@@ -145,6 +147,7 @@ class SignatoryInspector(Inspector):
         """Show a signatory's status and signature history."""
         self._avatar.set_name(signatory.name)
         self.name.setText(signatory.name)
+
         if signatory.number:
             membership_text = _("No. {number}", number=signatory.number)
         elif signatory.is_member:
@@ -152,6 +155,7 @@ class SignatoryInspector(Inspector):
         else:
             membership_text = _("Not a member")
         self._about.setText(join_details(membership_text, signatory.city))
+
         state = build_signatory_pill(signatory)
         self.state.set_state(state.text, state.tone, state.sign)
         request_text = ""
@@ -161,10 +165,12 @@ class SignatoryInspector(Inspector):
             elif signatory.asked_on:
                 request_text = _("requested on {date}", date=format_date(signatory.asked_on))
         self._request_label.setText(request_text)
+
         if signatory.is_signatory or not signatory.is_counted:
             self.sign_button.setText(_("Change the signature"))
         else:
             self.sign_button.setText(_("Record the signature"))
+
         clear_layout(self._signatures)
         for signature in signatory.signatures:
             self._signatures.addWidget(self._build_signature_widget(signature))
@@ -186,7 +192,7 @@ class SignatoryInspector(Inspector):
             ", ".join(filter(None, (signature.signer, signature.capacity))),
             signature.email,
             f"{_(signature.means.label)} · {format_publication_consent(signature)}",
-            signature.withdrawn_on and _("Withdrawn on {date}", date=format_date(signature.withdrawn_on)),
+            _("Withdrawn on {date}", date=format_date(signature.withdrawn_on)) if signature.withdrawn_on else "",
         )
         return wrap_layout(column(head, *(label(text, "small", wrap=True) for text in details if text), spacing=1))
 
