@@ -87,7 +87,7 @@ def laptop(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot) -> Ite
     computer.quit()
 
 
-def _read(widget: QWidget) -> str:
+def _read_visible_text(widget: QWidget) -> str:
     children = (*widget.findChildren(QLabel), *widget.findChildren(QAbstractButton))
     return "\n".join(child.text() for child in children if child.isVisible())
 
@@ -98,7 +98,7 @@ def _click(window: MainWindow, text: str) -> None:
     settle(window)
 
 
-def _create(window: MainWindow, *, unticks: bool = False) -> str:
+def _create_association(window: MainWindow, *, declines_backup: bool = False) -> str:
     """Create a club from the welcome page, and return what the creation page said."""
     texts = []
 
@@ -106,8 +106,8 @@ def _create(window: MainWindow, *, unticks: bool = False) -> str:
         dialog = QApplication.activeModalWidget()
         try:
             dialog.name.edit.setText("Chorale")
-            texts.append(_read(dialog))
-            if unticks:
+            texts.append(_read_visible_text(dialog))
+            if declines_backup:
                 dialog.cloud_backup.click()
         finally:
             dialog.start_button.click()
@@ -124,23 +124,24 @@ def test_with_every_default_a_new_computer_gets_the_association_back(
     if are_documents_synchronised:
         laptop.use_documents(laptop.onedrive / "Documents")
     window = laptop.start()
-    creation_page = _create(window)
+    creation_page = _create_association(window)
     app = window.context.opened
     category_id = app.members.save_category(SaveCategory(name="Alto"))
     app.members.add_member(NewMemberData(name="Aubry", category_id=category_id, joined_on=app.today))
     pay(app, 130)
+
     assert laptop.list_online_backups()
     assert "en ligne" in creation_page
-    assert ONLY_HERE not in _read(window)
+    assert ONLY_HERE not in _read_visible_text(window)
 
     window = laptop.replace()
-    assert "Chorale" in _read(window)
+    assert "Chorale" in _read_visible_text(window)
     _click(window, RECOVER)
     app = window.context.opened
     assert (app.association.detail().name, list_amounts(app)) == ("Chorale", [130])
     assert app.store.file.is_relative_to(laptop.home)
-    assert ONLY_HERE not in _read(window)
-    assert RECOVER not in _read(laptop.start())
+    assert ONLY_HERE not in _read_visible_text(window)
+    assert RECOVER not in _read_visible_text(laptop.start())
 
     # The new computer goes on backing up there.
     pay(laptop.start(app.store.file).context.opened, 85)
@@ -154,7 +155,8 @@ def test_the_settings_name_the_online_folder(laptop: Laptop) -> None:
     _click(window, ACCEPT)
     window.go_to(BackupsRoute())
     settle(window)
-    shown = _read(window)
+
+    shown = _read_visible_text(window)
     for dialog in window.findChildren(QDialog):
         dialog.close()
     assert "Les sauvegardes sont aussi copiées dans OneDrive" in shown
@@ -164,15 +166,17 @@ def test_a_recovered_association_is_not_said_to_have_no_backup(laptop: Laptop) -
     _click(laptop.start(create_club(laptop.home / "club.secretariat", Settings())), ACCEPT)
     window = laptop.replace()
     _click(window, RECOVER)
-    assert "pas encore de sauvegarde" not in _read(window)
+
+    assert "pas encore de sauvegarde" not in _read_visible_text(window)
     status = window.context.opened.backup_manager.status()
     assert status.created_at == status.mirrored_at
 
 
-def test_an_unticked_box_sends_nothing_online_and_the_dashboard_says_so(laptop: Laptop) -> None:
+def test_declined_online_backup_copies_nothing_and_the_dashboard_says_so(laptop: Laptop) -> None:
     window = laptop.start()
-    _create(window, unticks=True)
-    shown = _read(laptop.start(window.context.opened.store.file))
+    _create_association(window, declines_backup=True)
+
+    shown = _read_visible_text(laptop.start(window.context.opened.store.file))
     assert ONLY_HERE in shown
     assert ACCEPT not in shown
     assert laptop.list_online_backups() == []
@@ -181,26 +185,27 @@ def test_an_unticked_box_sends_nothing_online_and_the_dashboard_says_so(laptop: 
 def test_a_folder_that_cannot_be_written_does_not_prevent_the_creation(laptop: Laptop) -> None:
     (laptop.onedrive / "Sauvegardes Secrétariat").touch()
     window = laptop.start()
-    _create(window)
-    assert ACCEPT in _read(window)
+    _create_association(window)
+    assert ACCEPT in _read_visible_text(window)
 
 
 @pytest.mark.parametrize("answer", [ACCEPT, "Non merci"])
-def test_an_existing_file_gets_the_offer_once(laptop: Laptop, answer: str) -> None:
+def test_online_backup_is_offered_once_for_an_existing_file(laptop: Laptop, answer: str) -> None:
     file = create_club(laptop.home / "club.secretariat", Settings())
     window = laptop.start(file)
-    assert ONLY_HERE in _read(window)
+    assert ONLY_HERE in _read_visible_text(window)
+
     _click(window, answer)
     assert bool(laptop.list_online_backups()) == (answer == ACCEPT)
-    assert (ONLY_HERE in _read(window)) == (answer != ACCEPT)
-    assert ACCEPT not in _read(laptop.start(file))
+    assert (ONLY_HERE in _read_visible_text(window)) == (answer != ACCEPT)
+    assert ACCEPT not in _read_visible_text(laptop.start(file))
 
 
-def test_a_deleted_online_folder_is_not_taken_for_a_copy(laptop: Laptop) -> None:
+def test_deleted_online_folder_no_longer_counts_as_a_backup(laptop: Laptop) -> None:
     file = create_club(laptop.home / "club.secretariat", Settings())
     _click(laptop.start(file), ACCEPT)
     shutil.rmtree(laptop.onedrive / "Sauvegardes Secrétariat")
-    assert ONLY_HERE in _read(laptop.start(file))
+    assert ONLY_HERE in _read_visible_text(laptop.start(file))
 
 
 def test_the_previous_backup_is_offered_when_the_last_is_damaged(laptop: Laptop) -> None:
@@ -212,7 +217,7 @@ def test_the_previous_backup_is_offered_when_the_last_is_damaged(laptop: Laptop)
 
     window = laptop.replace()
     _click(window, RECOVER)
-    assert "2020" in _read(window)
+    assert "2020" in _read_visible_text(window)
     _click(window, RECOVER)
     assert window.context.opened.association.detail().name == "Club"
 
@@ -225,8 +230,8 @@ def test_a_shared_association_is_recovered_only_if_its_folder_is_lost(laptop: La
     bootstrap.open_association(file, Settings()).close()
 
     window = laptop.replace()
-    assert "club.secretariat" in _read(window)
-    assert RECOVER not in _read(window)
+    assert "club.secretariat" in _read_visible_text(window)
+    assert RECOVER not in _read_visible_text(window)
 
     window.context.ask = lambda *_question, **_options: False
     _click(window, "Le dossier partagé est perdu…")

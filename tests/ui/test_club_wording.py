@@ -49,46 +49,47 @@ def club_file(club_demonstration: Path, tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def club(window: MainWindow, club_file: Path) -> MainWindow:
+def club_window(window: MainWindow, club_file: Path) -> MainWindow:
     window.open_target(str(club_file))
     settle(window)
     return window
 
 
-def test_no_screen_or_menu_uses_a_company_word(club: MainWindow) -> None:
+def test_no_screen_or_menu_uses_a_company_word(club_window: MainWindow) -> None:
     # « features » lists the optional features, which is exempt; « bank » imports a statement.
-    assert not find_company_words(iter_all_screens(club, skipped={"bank", "features"}))
+    assert not find_company_words(iter_all_screens(club_window, skipped={"bank", "features"}))
 
 
-def test_no_live_assembly_or_privacy_screen_uses_a_company_word(club: MainWindow) -> None:
+def test_no_live_assembly_or_privacy_screen_uses_a_company_word(club_window: MainWindow) -> None:
     placed_texts = []
     for walk in (personal_data, live_meeting):
-        for _step in walk(club):
-            settle(club)
-            placed_texts += [(walk.__name__, text) for text in iter_texts(club)]
+        for _step in walk(club_window):
+            settle(club_window)
+            placed_texts += [(walk.__name__, text) for text in iter_texts(club_window)]
     assert not find_company_words(placed_texts)
 
 
-def test_the_same_reading_finds_company_words_in_a_cluster(demo_window: MainWindow) -> None:
+def test_company_words_are_found_in_the_screens_of_a_cluster(demo_window: MainWindow) -> None:
     show(demo_window, "members")
     assert "Effectif" in find_company_words(("members", text) for text in iter_screen_texts(demo_window))
 
 
-def test_no_help_page_uses_a_company_word(club: MainWindow) -> None:
-    club.show_help()
-    pages = club.help_window.pages.values()
+def test_no_help_page_uses_a_company_word(club_window: MainWindow) -> None:
+    club_window.show_help()
+    pages = club_window.help_window.pages.values()
     assert not find_company_words((page.name, line) for page in pages for line in page.text.splitlines())
 
 
-def test_no_search_result_uses_a_company_word(club: MainWindow) -> None:
+def test_no_search_result_uses_a_company_word(club_window: MainWindow) -> None:
     placed_texts = []
     for query in QUERIES.split():
-        club.find_everywhere(query)
-        settle(club)
-        palette = club.search_palette
+        club_window.find_everywhere(query)
+        settle(club_window)
+        palette = club_window.search_palette
         for section in palette.results_view.sections:
             placed_texts += [(query, part.text) for hit in section.hits for part in (hit.title, hit.detail)]
         palette.dismiss()
+
     placed_texts = [(query, text) for query, text in placed_texts if text != query]  # the offer to add such a member
     assert placed_texts
     assert not find_company_words(placed_texts)
@@ -99,6 +100,7 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
     past, coming = sorted(
         (meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES), key=lambda row: row.held_on
     )
+
     debtor = app.dues.debts()[0]
     app.dues.mark_paid([debtor.party_id], PaymentMethod.CHEQUE, app.today)
     app.minutes.print_decisions(past.id, tmp_path / "decisions.pdf")
@@ -107,6 +109,7 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
     slip = app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
     app.minutes.print_ballots(app.voting.elections(coming.id)[0].id, tmp_path / "election ballots.pdf")
     app.store.close()
+
     for name, arguments in {
         "cards": ["cards"],
         "slip": ["slips", "print", slip.number],
@@ -127,5 +130,6 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
         target = tmp_path / f"{name}.pdf"
         assert main(["--db", str(club_file), *arguments, str(target)]) == 0
         assert target.exists(), name
+
     pages = [(pdf.stem, page) for pdf in tmp_path.glob("*.pdf") for page in texts(pdf.read_bytes())]
     assert not find_company_words((name, line) for name, page in pages for line in page.splitlines())

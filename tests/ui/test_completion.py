@@ -1,4 +1,4 @@
-"""Names offered below a field while one types."""
+"""Test the list of completions shown below a field."""
 
 from __future__ import annotations
 
@@ -15,27 +15,28 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 @pytest.mark.parametrize("typed", ["ndiaye", "N'DIAYE", "awa n diaye", "diaye"])
 def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, user: SimulatedUser, typed: str) -> None:
-    """The lists that complete a name compare names as everything else does."""
+    """Test that completion compares names by the same rules as the rest of the program."""
     field = QLineEdit()
     qtbot.addWidget(field)
     completer = make_completer(["Awa N’Diaye", "Yann Le Goff"], field)
     field.setCompleter(completer)
     field.show()
     field.activateWindow()
+
     user.type(typed, into=field)
     popup = completer.popup()
     assert popup.isVisible()
-    assert [popup.model().index(at, 0).data() for at in range(popup.model().rowCount())] == ["Awa N’Diaye"]
+    assert [popup.model().index(row, 0).data() for row in range(popup.model().rowCount())] == ["Awa N’Diaye"]
+
     user.press("Down", "Return")
     assert field.text() == "Awa N’Diaye"
 
 
 @pytest.mark.parametrize("words", [["BNP", "Crédit Agricole"], QStringListModel(["BNP", "Crédit Agricole"])])
 @pytest.mark.parametrize("key", ["Ctrl+Return", "Ctrl+S"])
-def test_an_open_list_does_not_keep_the_keys_that_record(
+def test_save_shortcuts_submit_the_form_while_completions_are_shown(
     qtbot: QtBot, user: SimulatedUser, words: list[str] | QStringListModel, key: str
 ) -> None:
-    """The cheque was not recorded, and the next name was typed behind its bank."""
     form = FormWidget()
     field = QLineEdit()
     form.add("bank", "Banque", field)
@@ -44,27 +45,32 @@ def test_an_open_list_does_not_keep_the_keys_that_record(
     field.setCompleter(make_completer(words, field))
     form.show()
     form.activateWindow()
+
     user.type("BNP", into=field)
     assert field.completer().popup().isVisible()
+
     with qtbot.waitSignal(form.submitted):
         user.press(key)
     assert (field.text(), field.completer().popup().isVisible()) == ("BNP", False)
 
 
 @pytest.mark.parametrize("key", ["Ctrl+K", "F1", "Alt+Left"])
-def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, user: SimulatedUser, key: str) -> None:
+def test_window_shortcuts_work_while_completions_are_shown(qtbot: QtBot, user: SimulatedUser, key: str) -> None:
     form = FormWidget()
     field = QLineEdit()
     form.add("bank", "Banque", field)
     qtbot.addWidget(form)
+
     action = QAction(form)
-    done = list[bool]()
+    triggers = list[bool]()
     action.setShortcut(key)
-    action.triggered.connect(lambda: done.append(True))
+    action.triggered.connect(lambda: triggers.append(True))
     form.addAction(action)
+
     field.setCompleter(make_completer(["BNP"], field))
     form.show()
     form.activateWindow()
+
     user.type("BN", into=field)
     user.press(key)
-    assert (len(done), field.text(), field.completer().popup().isVisible()) == (1, "BN", False)
+    assert (len(triggers), field.text(), field.completer().popup().isVisible()) == (1, "BN", False)

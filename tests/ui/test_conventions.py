@@ -1,4 +1,4 @@
-"""The conventions that every screen keeps: keys, lists, sizes, looked at in the real window."""
+"""Test the conventions that every screen follows for keys, lists and empty states, in the real window."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from secretariat.ui.widgets.table_view import ColumnChooser, RowTableView
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import list_page_keys, settle
 
-# Where the lists of the program stand: tab, and how to show the list from its page.
+# The main lists of the program, by the name of their page.
 LISTS = ("members", "dues", "payments", "events")
 
 
 def show_list(window: MainWindow, name: str) -> RowTableView:
-    """One of the program's tables, shown and filled."""
+    """Show one of ``LISTS`` and return its table, which must have rows."""
     page = window.page("dues" if name == "payments" else name)
     window.show_page("event_list" if name == "events" else name)
     settle(window)
@@ -45,7 +45,7 @@ def show_list(window: MainWindow, name: str) -> RowTableView:
 
 
 @pytest.fixture(params=LISTS)
-def listed(demo_window: MainWindow, request: pytest.FixtureRequest) -> RowTableView:
+def table(demo_window: MainWindow, request: pytest.FixtureRequest) -> RowTableView:
     return show_list(demo_window, request.param)
 
 
@@ -68,7 +68,7 @@ def test_keys_have_their_french_names(window: MainWindow, key: str, in_menus: st
     assert format_shortcut(key) == on_caps
 
 
-def test_no_key_does_two_things_wherever_one_is(demo_window: MainWindow) -> None:
+def test_no_shortcut_is_bound_twice_on_any_page(demo_window: MainWindow) -> None:
     for tab in list_page_keys():
         demo_window.show_page(tab)
         settle(demo_window)
@@ -86,7 +86,7 @@ def test_no_key_does_two_things_wherever_one_is(demo_window: MainWindow) -> None
         assert [key for key, count in Counter(keys).items() if key and count > 1] == [], tab
 
 
-def test_ctrl_k_goes_to_the_search_everywhere(demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_ctrl_k_focuses_the_global_search(demo_window: MainWindow, qtbot: QtBot) -> None:
     demo_window.show_tab("members")
     settle(demo_window)
     qtbot.keyClick(demo_window.focusWidget() or demo_window, Qt.Key.Key_K, Qt.KeyboardModifier.ControlModifier)
@@ -100,6 +100,7 @@ def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(demo
     demo_window.show_page(tab)
     settle(demo_window)
     assert_accessible(demo_window.centralWidget())
+
     controls = demo_window.centralWidget().findChildren(QAbstractButton)
     controls += demo_window.centralWidget().findChildren(QLineEdit)
     mouse_only = [
@@ -114,19 +115,20 @@ def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(demo
 
 
 @pytest.mark.leaves_home
-def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowTableView, qtbot: QtBot) -> None:
-    qtbot.keyClick(listed, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier)
-    several = listed.has_ticks()
-    assert not several or len(listed.selected_rows()) == len(listed.shown_rows())
-    if not several:
-        listed.step(1)
-    qtbot.keyClick(listed, Qt.Key.Key_C, Qt.KeyboardModifier.ControlModifier)
+def test_ctrl_a_selects_all_rows_and_ctrl_c_copies_them_for_excel(table: RowTableView, qtbot: QtBot) -> None:
+    qtbot.keyClick(table, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier)
+    allows_several = table.has_ticks()
+    assert not allows_several or len(table.selected_rows()) == len(table.shown_rows())
+    if not allows_several:
+        table.step(1)
+
+    qtbot.keyClick(table, Qt.Key.Key_C, Qt.KeyboardModifier.ControlModifier)
     text = QGuiApplication.clipboard().text()
     lines = text.split("\r\n")
     assert lines[-1] == ""
-    assert lines[0].split("\t") == [column.title() for column in listed.shown_columns()]
-    assert len(lines) == len(listed.selected_rows()) + 2
-    assert {line.count("\t") for line in lines[:-1]} == {len(listed.shown_columns()) - 1}
+    assert lines[0].split("\t") == [column.title() for column in table.shown_columns()]
+    assert len(lines) == len(table.selected_rows()) + 2
+    assert {line.count("\t") for line in lines[:-1]} == {len(table.shown_columns()) - 1}
     assert "\n" not in text.replace("\r\n", "")
 
 
@@ -134,50 +136,54 @@ def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowTable
 
 
 @pytest.mark.leaves_home
-def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowTableView) -> None:
-    model = listed.rows_model()
-    for column in listed.shown_columns():
+def test_every_sortable_column_sorts_in_both_directions(table: RowTableView) -> None:
+    model = table.rows_model()
+    for column in table.shown_columns():
         if not column.is_sortable:
             continue
         if column.kind in ("amount", "number"):
             assert column.sort or column.value, f"{column.key} would sort as text"
+
         model.set_group(None)
         model.sort_by(column.key)
-        up = [column.text(row) for row in listed.shown_rows()]
+        ascending_texts = [column.text(row) for row in table.shown_rows()]
         model.sort_by(column.key, descending=True)
-        down = [column.text(row) for row in listed.shown_rows()]
-        filled = [text for text in up if text not in ("", "—")]
+        descending_texts = [column.text(row) for row in table.shown_rows()]
+        filled = [text for text in ascending_texts if text not in ("", "—")]
         if len(set(filled)) > 1 and column.kind in ("strong", "two_lines"):
-            assert up != down, column.key
+            assert ascending_texts != descending_texts, column.key
 
 
 @pytest.mark.leaves_home
 def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
     demo_window: MainWindow, home: Path, qtbot: QtBot
 ) -> None:
-    """The choice stays open from tick to tick, and leaves the list in sight."""
+    """The column chooser stays open between ticks, and leaves the list visible."""
     chosen: dict[str, str] = {}
     for name in LISTS:
         view = show_list(demo_window, name)
         header = view.horizontalHeader()
-        at = header.rect().center()
-        asked = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, at, header.mapToGlobal(at))
-        QApplication.sendEvent(header.viewport(), asked)
-        choice = QApplication.activePopupWidget()
-        assert isinstance(choice, ColumnChooser)
-        assert choice.height() <= demo_window.height() * 0.55
-        ticked = [key for key, box in choice.boxes.items() if box.isChecked() and key not in ("name", "title")]
+        centre = header.rect().center()
+        menu_event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, centre, header.mapToGlobal(centre))
+        QApplication.sendEvent(header.viewport(), menu_event)
+        chooser = QApplication.activePopupWidget()
+        assert isinstance(chooser, ColumnChooser)
+        assert chooser.height() <= demo_window.height() * 0.55
+
+        ticked = [key for key, box in chooser.boxes.items() if box.isChecked() and key not in ("name", "title")]
         for key in ticked[:2]:
-            choice.boxes[key].click()
-            assert choice.isVisible()
+            chooser.boxes[key].click()
+            assert chooser.isVisible()
             assert key not in [column.key for column in view.shown_columns()]
-        choice.close()
+        chooser.close()
         chosen[name] = ticked[0]
+
     target = demo_window.settings.last_file
     demo_window.close_association()
     settle(demo_window)
     demo_window.open_target(target)
     settle(demo_window)
+
     for name, key in chosen.items():
         view = show_list(demo_window, name)
         assert key not in [column.key for column in view.shown_columns()], name
@@ -186,7 +192,7 @@ def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
 
 
 @pytest.mark.leaves_home
-def test_a_double_click_and_entree_open_the_row(demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_double_click_and_enter_open_the_row(demo_window: MainWindow, qtbot: QtBot) -> None:
     def close_dialog() -> None:
         settle(demo_window)
         if dialog := QApplication.activeModalWidget():
@@ -199,8 +205,9 @@ def test_a_double_click_and_entree_open_the_row(demo_window: MainWindow, qtbot: 
         with qtbot.waitSignal(view.activated_row):
             qtbot.keyClick(view, Qt.Key.Key_Return)
         close_dialog()
+
         columns = view.rows_model().columns
-        main = next(at for at, column in enumerate(columns) if column.kind in ("strong", "two_lines"))
+        main = next(index for index, column in enumerate(columns) if column.kind in ("strong", "two_lines"))
         view.select_id(row.id)
         point = view.visualRect(view.model().index(view.currentIndex().row(), main)).center()
         with qtbot.waitSignal(view.activated_row):
@@ -210,9 +217,9 @@ def test_a_double_click_and_entree_open_the_row(demo_window: MainWindow, qtbot: 
 
 
 @pytest.mark.leaves_home
-def test_cells_are_written_for_people(listed: RowTableView) -> None:
-    for column in listed.shown_columns():
-        texts = [column.text(row) for row in listed.shown_rows()]
+def test_cells_use_french_formats_and_amounts_are_right_aligned(table: RowTableView) -> None:
+    for column in table.shown_columns():
+        texts = [column.text(row) for row in table.shown_rows()]
         for text in texts:
             assert text not in ("True", "False", "None"), column.key
             assert not re.search(r"\d{4}-\d{2}-\d{2}", text), f"{column.key}: {text} is not a French date"
@@ -222,18 +229,20 @@ def test_cells_are_written_for_people(listed: RowTableView) -> None:
 
 
 @pytest.mark.leaves_home
-def test_typing_in_the_search_filters_at_once_without_accents_or_order(demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_list_search_filters_at_once_whatever_the_case_and_word_order(demo_window: MainWindow, qtbot: QtBot) -> None:
     for name in LISTS:
         view = show_list(demo_window, name)
         page = demo_window.current_page()
         row = view.shown_rows()[0]
         title = row.title if hasattr(row, "title") else row.name
         words = " ".join(reversed(re.findall(r"\w+", title))).upper()
+
         field = page.search_field()  # type: ignore[union-attr]
         assert isinstance(field, SearchField)
         assert field._debounce.interval() <= 150
         field.setText(words)
         qtbot.waitUntil(lambda view=view, row=row: row.id in [shown_row.id for shown_row in view.shown_rows()])
+
         field.setText("zzz introuvable")
         qtbot.waitUntil(lambda view=view: not view.shown_rows())
         demo_window.current_page().on_escape()  # type: ignore[union-attr]
@@ -241,7 +250,7 @@ def test_typing_in_the_search_filters_at_once_without_accents_or_order(demo_wind
 
 
 @pytest.fixture
-def empty(window: MainWindow, home: Path, qtbot: QtBot) -> MainWindow:
+def empty_window(window: MainWindow, home: Path, qtbot: QtBot) -> MainWindow:
     """Open the window on an association without a member."""
     from secretariat import bootstrap
 
@@ -255,14 +264,15 @@ def empty(window: MainWindow, home: Path, qtbot: QtBot) -> MainWindow:
 
 
 @pytest.mark.parametrize("tab", ["members", "dues", "events", "meetings"])
-def test_an_empty_tab_explains_itself_and_offers_the_first_action(empty: MainWindow, tab: str) -> None:
-    empty.show_page(tab)
-    settle(empty)
-    page = empty.current_page()
+def test_an_empty_tab_explains_itself_and_offers_the_first_action(empty_window: MainWindow, tab: str) -> None:
+    empty_window.show_page(tab)
+    settle(empty_window)
+    page = empty_window.current_page()
     assert page is not None
     if tab == "events":
         page.show_subtab("event_list")  # type: ignore[attr-defined]
-        settle(empty)
+        settle(empty_window)
+
     empty_states = [widget for widget in page.findChildren(EmptyState) if widget.isVisible()]
     assert empty_states
     buttons = [widget for state in empty_states for widget in state.findChildren(QPushButton) if widget.isVisible()]

@@ -1,4 +1,4 @@
-"""The conventions of typing, in every form that the program has."""
+"""Test the keyboard conventions of the main forms."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FORMS = ("member", "event", "meeting", "association", "seat")
 
 @pytest.fixture(params=FORMS)
 def form(demo_window: MainWindow, request: pytest.FixtureRequest) -> Iterator[FormWidget]:
-    """Each of the program's forms, open in the real window; what it records goes nowhere."""
+    """Open each of ``FORMS`` in the real window, with its submission disconnected."""
     name = request.param
     if name in ("association", "seat"):
         demo_window.show_settings(name)
@@ -33,25 +33,26 @@ def form(demo_window: MainWindow, request: pytest.FixtureRequest) -> Iterator[Fo
         settle(demo_window)
         demo_window.new_record()
     settle(demo_window)
+
     visible_form = next(
         child for child in demo_window.findChildren(FormWidget) if child.isVisible() and len(child.fields) > 2
     )
-    if name != "seat":  # each of its changes holds at once
+    if name != "seat":  # the workstation's settings apply each change at once
         visible_form.submitted.disconnect()
     yield visible_form
     for dialog in demo_window.findChildren(SettingsDialog):
         dialog.close()
 
 
-def entries(form: FormWidget) -> list[tuple[str, QWidget]]:
+def list_editable_fields(form: FormWidget) -> list[tuple[str, QWidget]]:
     """Return the visible, enabled fields as (key, control) pairs."""
     return [
         (key, field.control) for key, field in form.fields.items() if field.isVisible() and field.control.isEnabled()
     ]
 
 
-def test_control_entree_and_control_s_record_from_every_field(form: FormWidget, qtbot: QtBot) -> None:
-    for _key, control in entries(form):
+def test_ctrl_enter_and_ctrl_s_submit_from_every_field(form: FormWidget, qtbot: QtBot) -> None:
+    for _key, control in list_editable_fields(form):
         target = control.focusProxy() or control
         with qtbot.waitSignal(form.submitted):
             QTest.keyClick(target, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
@@ -59,41 +60,47 @@ def test_control_entree_and_control_s_record_from_every_field(form: FormWidget, 
             QTest.keyClick(target, Qt.Key.Key_S, Qt.KeyboardModifier.ControlModifier)
 
 
-def test_entree_goes_through_the_fields_and_records_in_the_last(form: FormWidget, qtbot: QtBot) -> None:
-    fields = entries(form)
+def test_enter_moves_to_the_next_field_and_submits_from_the_last(form: FormWidget, qtbot: QtBot) -> None:
+    fields = list_editable_fields(form)
     for (_key, control), (next_key, following) in pairwise(fields):
         if isinstance(control, (QPlainTextEdit, QTextEdit)):
-            continue  # a new line of the text
-        asked: list[str] = []
-        form.focus = asked.append  # type: ignore[assignment]
+            continue  # Enter adds a line there
+        focused_keys: list[str] = []
+        form.focus = focused_keys.append  # type: ignore[assignment]
         QTest.keyClick(control.focusProxy() or control, Qt.Key.Key_Return)
         del form.focus
-        assert asked == [next_key], following.accessibleName()
+        assert focused_keys == [next_key], following.accessibleName()
+
     last = fields[-1][1]
     if not isinstance(last, (QPlainTextEdit, QTextEdit)):
         with qtbot.waitSignal(form.submitted):
             QTest.keyClick(last.focusProxy() or last, Qt.Key.Key_Return)
 
 
-def test_tab_follows_the_eye(form: FormWidget) -> None:
-    controls = [control for _key, control in entries(form)]
+def test_tab_order_follows_the_visual_order(form: FormWidget) -> None:
+    controls = [control for _key, control in list_editable_fields(form)]
     positions = [control.mapTo(form, QPoint(0, 0)) for control in controls]
-    in_sight = sorted(range(len(controls)), key=lambda at: (round(positions[at].y() / 24), positions[at].x()))
+    visual_order = sorted(
+        range(len(controls)), key=lambda index: (round(positions[index].y() / 24), positions[index].x())
+    )
+
     chain: list[QWidget] = []
-    widget: QWidget = controls[in_sight[0]]
+    widget: QWidget = controls[visual_order[0]]
     for _step in range(3000):
         if widget in controls and widget not in chain:
             chain.append(widget)
         widget = widget.nextInFocusChain()
-        if widget is controls[in_sight[0]]:
+        if widget is controls[visual_order[0]]:
             break
-    wanted = [controls[at].accessibleName() for at in in_sight]
+
+    wanted = [controls[index].accessibleName() for index in visual_order]
     assert [control.accessibleName() for control in chain] == wanted
 
 
-def test_every_field_says_its_name_and_its_error_in_words(form: FormWidget) -> None:
-    for key, control in entries(form):
+def test_every_field_has_an_accessible_name_and_its_error_is_a_sentence(form: FormWidget) -> None:
+    for key, control in list_editable_fields(form):
         assert (control.focusProxy() or control).accessibleName() or control.accessibleName(), key
+
     form.validate_all()
     for key in form.invalid_keys():
         message = form.fields[key].message
@@ -101,7 +108,7 @@ def test_every_field_says_its_name_and_its_error_in_words(form: FormWidget) -> N
         assert message[0].isupper()
 
 
-def test_the_point_of_the_keypad_is_a_comma_in_every_amount(form: FormWidget) -> None:
+def test_keypad_point_types_a_comma_in_every_amount(form: FormWidget) -> None:
     for control in form.findChildren(MoneyEdit):
         control.clear()
         QTest.keyClicks(control, "12")

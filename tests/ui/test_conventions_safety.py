@@ -1,4 +1,4 @@
-"""The conventions that keep people's work safe and the window in its place."""
+"""Test the conventions on window sizes, startup, exported lists, confirmations and wording."""
 
 from __future__ import annotations
 
@@ -53,11 +53,11 @@ def test_nothing_is_cut_at_any_size_or_in_the_dark(demo_window: MainWindow, tab:
 
 
 def test_nothing_is_cut_when_the_screen_is_scaled(tmp_path: Path) -> None:
-    """The same test, in a program that the system scales by 175 %."""
+    """Run the test above in a process that is scaled to 175 %."""
     if os.environ.get("QT_SCALE_FACTOR"):
         pytest.skip("this is the scaled program")
     wanted = f"{__file__}::test_nothing_is_cut_at_any_size_or_in_the_dark[members]"
-    done = subprocess.run(
+    process = subprocess.run(
         [
             sys.executable,
             "-m",
@@ -75,21 +75,22 @@ def test_nothing_is_cut_when_the_screen_is_scaled(tmp_path: Path) -> None:
         check=False,
         timeout=120,
     )
-    assert done.returncode == 0, done.stdout[-2000:]
+    assert process.returncode == 0, process.stdout[-2000:]
 
 
-def test_the_window_comes_back_where_it_was(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_window_size_is_restored_after_closing(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [QRect(0, 0, 1920, 1040)])
     window.resize(900, 666)  # the screen of the tests is 800 wide
     QCoreApplication.processEvents()
     window.close()
     assert window.settings.ui["window"]
+
     window.resize(950, 550)
     window.restore_saved_geometry()
     assert (window.width(), window.height()) == (900, 666)
 
 
-def test_a_window_on_a_screen_that_is_gone_comes_back_in_sight(window: MainWindow) -> None:
+def test_window_saved_on_a_missing_screen_is_restored_on_a_visible_one(window: MainWindow) -> None:
     window.move(9000, 9000)
     QCoreApplication.processEvents()
     window.settings.ui["window"] = bytes(window.saveGeometry().toBase64().data()).decode()
@@ -97,15 +98,17 @@ def test_a_window_on_a_screen_that_is_gone_comes_back_in_sight(window: MainWindo
     assert any(screen.availableGeometry().intersects(window.frameGeometry()) for screen in QApplication.screens())
 
 
-def test_the_last_association_opens_at_start_unless_told_otherwise(demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_last_association_opens_at_start_only_if_the_setting_is_on(demo_window: MainWindow, qtbot: QtBot) -> None:
     target = demo_window.settings.last_file
     demo_window.close_association()
     settle(demo_window)
     assert demo_window.settings.recent_files[0] == target
+
     demo_window.settings.open_last = False
     demo_window.opening.open_at_startup(None)
     settle(demo_window)
     assert isinstance(demo_window.current_page(), WelcomePage)
+
     demo_window.settings.open_last = True
     demo_window.opening.open_at_startup(None)
     settle(demo_window)
@@ -139,26 +142,30 @@ def test_every_list_prints_and_exports_under_a_dated_and_safe_name(
         return target.with_suffix(Path(name).suffix)
 
     demo_window.context.ask_save = ask_save
+
     demo_window.print_list()
     settle(demo_window)
     preview = preview_shown()
     preview.save_as()
     settle(demo_window)
     preview.reject()
+
     demo_window.export_list()
     settle(demo_window)
+
     assert len(names) == 2
     for name in names:
         assert re.search(r"20\d\d", name), name
         assert safe_file_name(name) == name
         assert not re.search(r'[\\/:*?"<>|]', name)
+
     with pypdfium2.PdfDocument(target.with_suffix(".pdf")) as document:
         printed_text = " ".join(page.get_textpage().get_text_range() for page in document)
     assert "démonstration" in printed_text.lower() or "fictive" in printed_text.lower()
     assert target.with_suffix(".xlsx").stat().st_size > 1000
 
 
-def test_questions_are_few_and_their_buttons_are_verbs() -> None:
+def test_confirmations_avoid_qmessagebox_and_name_their_button_with_a_verb() -> None:
     assert not find_modules("QMessageBox")
     ask = f"context.{attribute_name(lambda: UiContext.ask)}"
     questions = [
@@ -168,6 +175,7 @@ def test_questions_are_few_and_their_buttons_are_verbs() -> None:
         if ast.unparse(call.node.func).endswith(ask)
     ]
     assert questions
+
     parameters = inspect.signature(ConfirmationDialog.__init__).parameters.values()
     (verb,) = (
         option.name for option in parameters if option.kind is option.KEYWORD_ONLY and option.default is option.empty
@@ -175,7 +183,7 @@ def test_questions_are_few_and_their_buttons_are_verbs() -> None:
     assert not [call for call in questions if verb not in {keyword.arg for keyword in call.node.keywords}]
 
 
-_NOT_FOR_PEOPLE = re.compile(
+_FORBIDDEN_WORD = re.compile(
     r"\b(traceback|exceptions?|null|none|uuid|threads?|callback|widget|buffer|timeout|rollback|commit|stack|runtime|"
     r"the|and|file|please|error|warning|click|cannot|failed|row|rows|member|members|meeting)\b",
     re.IGNORECASE,
@@ -185,11 +193,14 @@ _NOT_FOR_PEOPLE = re.compile(
 def test_french_messages_hold_no_technical_or_english_word() -> None:
     with FRENCH.open("rb") as content:
         messages = read_po(content, locale="fr")
+
     wrong = []
     for message in messages:
+        if not message.id:  # the header of the catalogue
+            continue
         texts = message.string if isinstance(message.string, tuple) else (message.string,)
-        for text in texts if message.id else ():
+        for text in texts:
             stripped = re.sub(r"\{[^}]*\}|https?://\S+|<[^>]+>|--\w+|\[[^\]]*\]|«[^»]*»", "", text)
-            if "©" not in text and (match := _NOT_FOR_PEOPLE.search(stripped)):
+            if "©" not in text and (match := _FORBIDDEN_WORD.search(stripped)):
                 wrong.append(f"{match.group()}: {text}")
     assert not wrong

@@ -1,4 +1,4 @@
-"""One click on the home page goes from one demonstration to the other."""
+"""Test the link of the home page that switches from one demonstration to the other."""
 
 from __future__ import annotations
 
@@ -31,20 +31,23 @@ def test_the_other_demonstration_is_built_and_the_first_is_reopened_where_it_was
     monkeypatch.setattr(build, "build_demo", build_empty_club)
     monkeypatch.setattr(unsafe_database_location_banner, "get_default_database_folder", lambda: home)
     title = demo_window.windowTitle()
+
     find_links(demo_window)["Essayer avec un club"].click()
     settle(demo_window)
     assert demo_window.windowTitle().startswith("club (")
+
     find_links(demo_window)["Essayer avec un réseau d’entreprises"].click()
     settle(demo_window)
     assert (demo_window.windowTitle(), demo_window.settings.last_file) == (title, str(home / "demo.secretariat"))
 
 
-def test_a_real_association_has_no_link(demo_window: MainWindow, home: Path) -> None:
+def test_real_association_has_no_link_to_a_demonstration(demo_window: MainWindow, home: Path) -> None:
     file = str(home / "amis.secretariat")
     app = demo_window.opening.new_with(file, demo_window.settings)
     app.association.create_association(CreateAssociation(name="Les Amis"))
     app.close_without_backup()
     assert find_links(demo_window)
+
     demo_window.open_target(file)
     settle(demo_window)
     assert not find_links(demo_window)

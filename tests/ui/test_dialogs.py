@@ -1,4 +1,4 @@
-"""Every dialog that there is: each of its buttons on the screens that offices have, and closed by Échap."""
+"""Test that every dialog fits on small screens, is accessible, and is closed by Escape."""
 
 from __future__ import annotations
 
@@ -150,7 +150,7 @@ def on_members(do: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
 
 
 def on_meeting(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
-    """Something on the next assembly."""
+    """Build an action that calls ``call`` with the meetings page and the detail of the next assembly."""
 
     def do(window: MainWindow) -> None:
         window.show_tab("meetings")
@@ -177,8 +177,8 @@ def on_mail(make: Callable[[Any, Any], QDialog]) -> Callable[[MainWindow], None]
     return do
 
 
-def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
-    """Something on the letter of the week."""
+def on_newsletter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
+    """Build an action that calls ``call`` with the parts of the newsletter page."""
 
     def do(window: MainWindow) -> None:
         window.go_to(NewsletterRoute())
@@ -190,7 +190,7 @@ def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
 
 
 def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
-    """Something on a training of the demonstration."""
+    """Build an action that calls ``call`` with the page and the detail of a training event."""
 
     def do(window: MainWindow) -> None:
         call(*find_training(window))
@@ -198,7 +198,7 @@ def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
     return do
 
 
-def a_vote(window: MainWindow) -> None:
+def open_vote_dialog(window: MainWindow) -> None:
     """Open the dialog that adds a vote to the minutes, the tallest fact dialog."""
     meeting_id = next(row.id for row in window.context.opened.meetings.meetings() if row.reference.endswith("CA-04"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
@@ -207,23 +207,25 @@ def a_vote(window: MainWindow) -> None:
     next(action for action in page.minutes.missing.additions.suggestions if action.cap == "/ V").take()
 
 
-def second_call(page: Any, detail: Any) -> None:
+def open_second_meeting_dialog(page: Any, detail: Any) -> None:
     call = SecondMeetingWindow(
         earliest_on=detail.held_on, meeting_id=None, first_on=detail.held_on, gap_days=15, is_clear=True, article="11"
     )
     SecondMeetingDialog(page.context, page, detail, call, print).open()
 
 
-def firms_of(rows: Any) -> list[Any]:
+def filter_organisations(rows: Any) -> list[Any]:
     return [row for row in rows if row.kind == "organisation"]
 
 
-def separation(acts: Any, rows: Any) -> None:
-    kept, absorbed = firms_of(rows)[-2:]
-    open_unmerge_dialog(acts.page, acts.page.app.merge.merge(MergeRecords(kept_id=kept.id, absorbed_id=absorbed.id)))
+def merge_then_open_unmerge_dialog(actions: Any, rows: Any) -> None:
+    kept, absorbed = filter_organisations(rows)[-2:]
+    open_unmerge_dialog(
+        actions.page, actions.page.app.merge.merge(MergeRecords(kept_id=kept.id, absorbed_id=absorbed.id))
+    )
 
 
-def conflict(window: MainWindow) -> None:
+def open_conflict_dialog(window: MainWindow) -> None:
     window.show_tab("members")
     settle(window)
     window.edit_record()
@@ -274,37 +276,39 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ),
     AboutDialog: lambda window: window.show_about(),
     NewAssociationDialog: opened_by(lambda window: NewAssociationDialog(window, window.context)),
-    PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
+    PrintPreview: on_members(lambda actions, rows: actions.print_list(rows)),
     HandoverDialog: lambda window: window.go_to(HandoverRoute()),
     MemberImportWizard: lambda window: window.go_to(MembersImportRoute()),
-    PhotoFolderDialog: on_members(lambda acts, _rows: acts.page.photo_actions.import_folder()),
-    MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
-    AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
-    AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),
-    BulkEditDialog: on_members(lambda acts, _rows: acts.open_bulk_change("channel")),
-    EnrolmentDialog: on_members(lambda acts, rows: acts.change_enrolment(rows)),
+    PhotoFolderDialog: on_members(lambda actions, _rows: actions.page.photo_actions.import_folder()),
+    MembershipCardsDialog: on_members(lambda actions, rows: actions.make_cards(rows)),
+    AddressLabelsDialog: on_members(lambda actions, rows: actions.make_labels(rows)),
+    AdmissionDialog: on_members(lambda actions, rows: actions.admit([row for row in rows if row.state == "candidate"])),
+    BulkEditDialog: on_members(lambda actions, _rows: actions.open_bulk_change("channel")),
+    EnrolmentDialog: on_members(lambda actions, rows: actions.change_enrolment(rows)),
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
-    FormDialog: on_members(lambda acts, _rows: acts.change_state()),
-    MemberConflictDialog: conflict,
+    FormDialog: on_members(lambda actions, _rows: actions.change_state()),
+    MemberConflictDialog: open_conflict_dialog,
     ConversionNotesDialog: lambda window: ConversionNotesDialog(window.current_page(), ("Une note.",)).open(),
     GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
     GrantFilesDialog: lambda window: grants(window, 1).open_files(),
     TimelineEntryDialog: on_members(
-        lambda acts, rows: acts.page.note_actions.open_line(
-            next(line for row in rows for line in acts.page.app.overview.load_record(row.id).journal if line.note)
+        lambda actions, rows: actions.page.note_actions.open_line(
+            next(line for row in rows for line in actions.page.app.overview.load_record(row.id).journal if line.note)
         )
     ),
-    MergeDialog: on_members(lambda acts, rows: open_merge_dialog(acts.page, *(row.id for row in firms_of(rows)[:2]))),
-    RemovalDialog: on_members(lambda acts, rows: acts.choose_removal(rows[:1])),
-    MergeTargetPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
-    UnmergeDialog: on_members(separation),
+    MergeDialog: on_members(
+        lambda actions, rows: open_merge_dialog(actions.page, *(row.id for row in filter_organisations(rows)[:2]))
+    ),
+    RemovalDialog: on_members(lambda actions, rows: actions.choose_removal(rows[:1])),
+    MergeTargetPicker: on_members(lambda actions, rows: actions.merge_with(rows[0])),
+    UnmergeDialog: on_members(merge_then_open_unmerge_dialog),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
     PaymentDialog: lambda window: open_payment_form(
         window, window.context, party_id=window.context.opened.dues.debts()[0].party_id
     ),
     PaymentEditDialog: on_members(
-        lambda acts, _rows: open_payment_edit_dialog(
-            acts.page, next(row.id for row in acts.page.context.opened.dues.payments() if row.is_received)
+        lambda actions, _rows: open_payment_edit_dialog(
+            actions.page, next(row.id for row in actions.page.context.opened.dues.payments() if row.is_received)
         )
     ),
     MarkPaidDialog: lambda window: ask_and_mark_paid(
@@ -331,7 +335,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),
     ElectionSetupDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),
     EvotingDialog: on_meeting(lambda page, _detail: page.context.go_to(OnlineVotingRoute())),
-    SecondMeetingDialog: on_meeting(second_call),
+    SecondMeetingDialog: on_meeting(open_second_meeting_dialog),
     ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, (), print).open()),
     FinishDialog: on_meeting(lambda page, detail: FinishDialog(page.context, page, detail, (), print).open()),
     MailAccountDialog: on_mail(lambda page, _row: open_account_dialog(page, page.context)),
@@ -341,8 +345,8 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     SentMessageDialog: on_mail(
         lambda page, row: open_sent_message(page, page.context, page.context.opened.outbox.messages(row.id)[0])
     ),
-    NewsletterReadersDialog: on_letter(lambda parts: parts._list_without_domains()),
-    FactDialog: a_vote,
+    NewsletterReadersDialog: on_newsletter(lambda parts: parts._list_without_domains()),
+    FactDialog: open_vote_dialog,
     AttendanceTotalsDialog: on_meeting(
         lambda page, detail: AttendanceTotalsDialog(
             page.context, page, detail.id, page.app.meetings.totals_form(detail.id), on_saved=print, on_names=print
@@ -371,10 +375,12 @@ def visible_dialogs() -> list[QWidget]:
 
 
 @pytest.mark.parametrize("screen", SIZES)
-def test_every_dialog_is_whole_and_closed_by_echap(demo_window: MainWindow, user: SimulatedUser, screen: str) -> None:
-    """No button outside of the screen, and Échap closes, at every scale."""
+def test_every_dialog_fits_the_screen_and_is_closed_by_escape(
+    demo_window: MainWindow, user: SimulatedUser, screen: str
+) -> None:
     demo_window.resize(*SIZES[screen])
     faults = []
+
     for dialog_class, opener in OPENERS.items():
         name = dialog_class.__name__
         opener(demo_window)
@@ -383,41 +389,43 @@ def test_every_dialog_is_whole_and_closed_by_echap(demo_window: MainWindow, user
         if not shown:
             faults.append(f"{name}: not opened")
             continue
+
         dialog = shown[-1]
         if type(dialog) is not dialog_class:
             faults.append(f"{name}: {type(dialog).__name__} instead")
-        for look in (
+        for check in (
             assert_within_reach,
             assert_accessible,
             lambda widget: assert_no_cut_text(widget, allow_elided=True),
         ):
             try:
-                look(dialog)
+                check(dialog)
             except AssertionError as error:
                 faults.append(f"{name}: {error}")
         if not demo_window.geometry().contains(dialog.geometry()):
             faults.append(f"{name}: leaves the window")
+
         user.press("Esc")
         if isValid(dialog) and dialog.isVisible():
             faults.append(f"{name}: Échap does not close it")
             dialog.reject()  # type: ignore[attr-defined]
         settle(demo_window)
+
     assert not faults, "\n".join(faults)
 
 
-def test_every_dialog_is_walked() -> None:
+def test_every_dialog_class_has_an_opener() -> None:
     dialogs = find_subclasses(QDialog, UI)
     bases = {base for dialog in dialogs for base in dialog.__bases__} - {FormDialog, FactDialog}  # also used directly
     assert dialogs - bases == set(OPENERS)
 
 
-def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(
-    window: QWidget, user: SimulatedUser
-) -> None:
+def test_modal_dialog_moved_to_the_corner_returns_to_its_position(window: QWidget, user: SimulatedUser) -> None:
     dialog = ModalDialog(window, "Titre")
     dialog.open()
     user.wait()
     position = dialog.pos()
+
     dialog.move(0, 0)
     user.wait()
     assert (dialog.pos(), position.isNull()) == (position, False)

@@ -1,4 +1,4 @@
-"""Test that what leaves a screen is the same text, whatever the language of the screens."""
+"""Test that exported lists and the texts proposed by forms are the same whatever the language of the screens."""
 
 from __future__ import annotations
 

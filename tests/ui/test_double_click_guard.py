@@ -1,4 +1,4 @@
-"""One gesture, one act, on the row under the hand: clicks as people make them, in the real window."""
+"""Test that repeated clicks and keys perform one action, on the intended row, in the real window."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def campaign(demo_window: MainWindow, user: SimulatedUser) -> SeasonView:
-    """Open the dues campaign and select the first late member who owes more than 100."""
+def season_view(demo_window: MainWindow, user: SimulatedUser) -> SeasonView:
+    """Open the dues of the season and select the first late member who owes more than 100."""
     demo_window.go_to(DuesRoute())
     settle(demo_window)
     page = demo_window.current_page()
@@ -46,54 +46,58 @@ def campaign(demo_window: MainWindow, user: SimulatedUser) -> SeasonView:
     return page.season
 
 
-def recorded(window: MainWindow) -> list[tuple[int, Decimal]]:
+def list_payments(window: MainWindow) -> list[tuple[int, Decimal]]:
     assert window.context.app is not None
     return [(row.party_id, row.amount) for row in window.context.app.dues.payments()]
 
 
-def chosen(campaign: SeasonView) -> DueRow:
-    row = campaign.list.table.current_row().due
+def get_current_due(season_view: SeasonView) -> DueRow:
+    row = season_view.list.table.current_row().due
     assert isinstance(row, DueRow)
     return row
 
 
-def begin_payment(campaign: SeasonView, user: SimulatedUser) -> PaymentDialog:
-    campaign.new_record()
+def begin_payment(season_view: SeasonView, user: SimulatedUser) -> PaymentDialog:
+    season_view.new_record()
     user.wait(200)
     user.type("100")
-    return campaign.window().findChild(PaymentDialog)
+    return season_view.window().findChild(PaymentDialog)
 
 
-def test_a_double_click_records_one_payment(demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser) -> None:
-    before = recorded(demo_window)
-    row = chosen(campaign)
-    dialog = begin_payment(campaign, user)
+def test_a_double_click_records_one_payment(
+    demo_window: MainWindow, season_view: SeasonView, user: SimulatedUser
+) -> None:
+    before = list_payments(demo_window)
+    row = get_current_due(season_view)
+    dialog = begin_payment(season_view, user)
+
     user.double_click(dialog.record)
-    assert sorted(recorded(demo_window)) == sorted([*before, (row.party_id, Decimal(100))])
+    assert sorted(list_payments(demo_window)) == sorted([*before, (row.party_id, Decimal(100))])
     assert QApplication.activeModalWidget() is None, "nothing stays that could be recorded again"
 
 
-def test_a_slow_second_click_records_nothing_that_nobody_has_read(
-    demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser
+def test_slow_second_click_records_no_second_payment(
+    demo_window: MainWindow, season_view: SeasonView, user: SimulatedUser
 ) -> None:
-    """Half a second apart is no double click for the system, and one gesture for a hand."""
-    before = recorded(demo_window)
-    record = begin_payment(campaign, user).record
+    """The system may see two separate clicks where the user meant a double click."""
+    before = list_payments(demo_window)
+    record = begin_payment(season_view, user).record
     point = demo_window.mapFromGlobal(record.mapToGlobal(record.rect().center()))
+
     user.click(record)
     user.wait(100)
     user.click(demo_window, point)
-    assert len(recorded(demo_window)) == len(before) + 1
+    assert len(list_payments(demo_window)) == len(before) + 1
 
 
-def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
+def test_second_click_on_a_dialog_that_closed_does_not_reach_the_list_behind(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    """The list behind took it, and another record was shown."""
     behind = TextList(demo_window)
     behind.setGeometry(demo_window.rect())
     behind.set_texts(["x"] * 200)
     behind.show()
+
     dialog = ModalDialog(demo_window, "x")
     button = dialog.add_button("x")
     button.clicked.connect(dialog.accept)
@@ -102,9 +106,11 @@ def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
     dialog.open()
     user.wait()
     point = behind.mapFromGlobal(button.mapToGlobal(button.rect().center()))
+
     user.double_click(button)
     assert len(closed) == 1
     assert behind.selectedIndexes() == []
+
     user.click(behind.viewport(), point)
     assert len(behind.selectedIndexes()) == 1, "the next click counts"
 
@@ -113,29 +119,31 @@ def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
 def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
     demo_window: MainWindow, user: SimulatedUser, slides: bool
 ) -> None:
-    """The panel that opened made the chips wrap, and the payment above was shown."""
     rows = TextList(demo_window)
     rows.setGeometry(demo_window.rect())
     rows.set_texts(["x"] * 200)
     rows.show()
+
     clicked: list[int] = []
     rows.pressed.connect(lambda index: (clicked.append(index.row()), rows.move(0, 40 * slides)))
     rows.doubleClicked.connect(lambda index: clicked.append(index.row()))
+
     user.double_click(rows.viewport())
     assert clicked == [rows.currentRow()] * (1 if slides else 2)
 
 
-def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
-    demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser
+def test_repeated_clicks_on_a_slow_computer_record_one_payment(
+    demo_window: MainWindow, season_view: SeasonView, user: SimulatedUser
 ) -> None:
-    before = recorded(demo_window)
-    row = chosen(campaign)
-    dialog = begin_payment(campaign, user)
+    before = list_payments(demo_window)
+    row = get_current_due(season_view)
+    dialog = begin_payment(season_view, user)
+
     with user.slow_computer():
         for _impatient in range(3):
             user.click(dialog.record)
             user.press("Ctrl+Return")
-    assert sorted(recorded(demo_window)) == sorted([*before, (row.party_id, Decimal(100))])
+    assert sorted(list_payments(demo_window)) == sorted([*before, (row.party_id, Decimal(100))])
 
 
 def choose_part(window: MainWindow, part: str) -> None:
@@ -149,20 +157,21 @@ def choose_part(window: MainWindow, part: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "where",
+    "location",
     ["members", "dues", "dues payments", "events list", "meetings decisions", "meetings mandates", "meetings hours"],
 )
-def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
-    demo_window: MainWindow, user: SimulatedUser, where: str
+def test_context_menu_acts_on_the_clicked_row_or_shows_the_number_of_rows(
+    demo_window: MainWindow, user: SimulatedUser, location: str
 ) -> None:
-    """Every list of every tab, all rows selected, the menu asked for on the third."""
+    """Select all the rows of each list, then right-click the third."""
     from secretariat.ui.widgets.table_view import RowTableView
 
-    tab, _space, part = where.partition(" ")
+    tab, _space, part = location.partition(" ")
     demo_window.show_tab(tab)
     settle(demo_window)
     choose_part(demo_window, part)
     settle(demo_window)
+
     tables = [widget for widget in demo_window.current_page().findChildren(RowTableView) if widget.isVisible()]
     tables = [table for table in tables if len(table.shown_rows()) >= 4]
     assert tables
@@ -175,6 +184,7 @@ def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
         event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, point, table.viewport().mapToGlobal(point))
         QApplication.sendEvent(table.viewport(), event)
         settle(demo_window)
+
         count = len(table.selected_rows())
         menus = [
             widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMenu) and widget.isVisible()
@@ -196,7 +206,6 @@ def _show_volunteer_hours(window: MainWindow) -> Any:
 def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     demo_window: MainWindow, user: SimulatedUser, key: str
 ) -> None:
-    """Suppr on a list, and undo."""
     app = demo_window.context.app
     assert app is not None
     view = _show_volunteer_hours(demo_window)
@@ -204,29 +213,31 @@ def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     for row in app.overview.rows()[:2]:
         app.members.archive_members([row.id])
     settle(demo_window)
+
     demo_window.activateWindow()
     user.wait()
     view.setFocus()
     view.select_id(rows[4].id)
-    last = app.history(limit=1)[0].id
+
+    last_entry_id = app.history(limit=1)[0].id
     with user.slow_computer():
         user.press(key, key, key)
     settle(demo_window)
-    assert len([entry for entry in app.history(limit=9) if entry.id > last]) == 1
+    assert len([entry for entry in app.history(limit=9) if entry.id > last_entry_id]) == 1
 
 
-def test_a_key_held_down_does_not_act_on_row_after_row(demo_window: MainWindow) -> None:
-    """Suppr lies under the hand for a second."""
+def test_delete_key_held_down_deletes_one_row_and_menu_actions_do_not_repeat(demo_window: MainWindow) -> None:
     app = demo_window.context.app
     assert app is not None
     view = _show_volunteer_hours(demo_window)
     view.select_id(view.shown_rows()[4].id)
-    last = app.history(limit=1)[0].id
+    last_entry_id = app.history(limit=1)[0].id
+
     for is_repeated in (False, True, True):
         event = QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Delete, Qt.KeyboardModifier.NoModifier, "", is_repeated)
         QApplication.sendEvent(view, event)
         settle(demo_window)
-    assert len([entry for entry in app.history(limit=9) if entry.id > last]) == 1
+    assert len([entry for entry in app.history(limit=9) if entry.id > last_entry_id]) == 1
     assert not [
         name for name, action in demo_window.menus.actions.items() if name[:4] != "tab:" and action.autoRepeat()
     ]
@@ -241,40 +252,43 @@ def test_an_action_for_one_row_is_refused_on_several(demo_window: MainWindow) ->
     table = page.season.list.table
     table.selectAll()
     selected = table.selected_rows()
+
     page.edit_record()
     settle(demo_window)
     assert table.selected_rows() == selected
     assert not [form for form in page.findChildren(FormPanel) if form.isVisible()]
 
 
-def test_a_filter_stays_while_something_else_is_searched(demo_window: MainWindow) -> None:
-    """A payment cancelled during a search took filters away for good."""
+def test_filter_chips_stay_when_the_list_reloads_during_a_search_without_results(demo_window: MainWindow) -> None:
     demo_window.go_to(DuesRoute())
     settle(demo_window)
     page = demo_window.current_page()
     assert isinstance(page, DuesPage)
     page.show_subtab("payments")
     settle(demo_window)
-    listed = page.payments.list
-    chips = [key for key in listed._filters if not listed.chips.chip(key).isHidden()]
+    payment_list = page.payments.list
+    chips = [key for key in payment_list._filters if not payment_list.chips.chip(key).isHidden()]
     assert len(chips) > 2
-    listed.model.set_search("personne ne porte ce nom")
+
+    payment_list.model.set_search("personne ne porte ce nom")
     page.payments.live.refresh()
     settle(demo_window)
-    assert [key for key in listed._filters if not listed.chips.chip(key).isHidden()] == chips
+    assert [key for key in payment_list._filters if not payment_list.chips.chip(key).isHidden()] == chips
 
 
-def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(
+def test_combo_box_item_can_be_chosen_with_the_mouse_under_the_guard(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    """Qt makes the window of such a list itself: Python forgets what lies in it as soon as it lets that window go."""
+    """Qt creates the popup's window itself, and Python drops the wrappers of its children when it releases it."""
     choice = QComboBox(demo_window)
     choice.addItems(["Rappel", "Invitation"])
     choice.show()
     choice.showPopup()
+
     window = next(top_level for top_level in QApplication.topLevelWindows() if top_level.type() == Qt.WindowType.Popup)
     watcher = DoubleClickGuard(demo_window)
     window.installEventFilter(watcher)  # a window manager gives it the keyboard
+
     QTest.mouseMove(window, point := QPoint(window.width() // 2, window.height() * 3 // 4))
     user.wait(1000)
     QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=point)
@@ -282,7 +296,7 @@ def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(
     assert choice.currentText() == "Invitation"
 
 
-def test_enter_presses_the_button_that_one_went_to_by_tab_and_no_other(
+def test_enter_presses_a_button_reached_with_tab_but_not_one_just_focused_by_the_program(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     pressed: list[str] = []
@@ -291,26 +305,29 @@ def test_enter_presses_the_button_that_one_went_to_by_tab_and_no_other(
     both.setParent(demo_window)
     both.show()
     first.setFocus()
+
     user.press("Return", "Tab", "Return")
     assert pressed == ["Convoquer"]
 
 
-def test_enter_presses_the_button_that_one_was_led_to_unless_it_is_a_key_struck_twice(
+def test_enter_presses_a_button_focused_by_the_program_only_after_a_pause(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     pressed: list[str] = []
-    led_to = button("Renvoyer", on=partial(pressed.append, "Renvoyer"))
-    led_to.setParent(demo_window)
-    led_to.show()
-    led_to.setFocus()
+    focused_button = button("Renvoyer", on=partial(pressed.append, "Renvoyer"))
+    focused_button.setParent(demo_window)
+    focused_button.show()
+    focused_button.setFocus()
+
     user.press("Return")
     assert not pressed
+
     user.wait(1000)
     user.press("Return")
     assert pressed == ["Renvoyer"]
 
 
-def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(
+def test_open_combo_box_shows_its_longest_item_and_keeps_its_highlight_when_its_value_is_set(
     demo_window: MainWindow,
 ) -> None:
     choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=demo_window)
@@ -318,25 +335,28 @@ def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_fi
     choice.show()
     choice.showPopup()
     assert choice.view().width() > choice.fontMetrics().horizontalAdvance(longest)
+
     QTest.keyClick(choice.view(), Qt.Key.Key_Down)
     choice.set_value(1)
     assert choice.view().currentIndex().row() == 1
     choice.hidePopup()
 
 
-def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoices(
-    demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser
+def test_listed_dues_are_invoiced_together_and_found_by_invoice_number(
+    demo_window: MainWindow, season_view: SeasonView, user: SimulatedUser
 ) -> None:
-    late = campaign.list.model.shown_rows()
+    late = season_view.list.model.shown_rows()
     next(
-        action for action in list_entries(campaign.build_more_menu()) if f"les {len(late)} factures" in action.text()
+        action for action in list_entries(season_view.build_more_menu()) if f"les {len(late)} factures" in action.text()
     ).trigger()
     user.press("Ctrl+Return")
     assert not demo_window.context.opened.service(InvoicesService).invoices().rows, "the tax is never guessed"
+
     user.press("Down", "Ctrl+Return")
     assert len(demo_window.current_page().recipients.all) == len(late) > 1  # type: ignore[union-attr]
-    user.press("Esc", "Esc")  # the notice, then the desk
+
+    user.press("Esc", "Esc")  # the notice, then the composer
     invoice = demo_window.context.opened.service(InvoicesService).invoices().rows[-1]
-    user.type(invoice.number, campaign.list.search)
+    user.type(invoice.number, season_view.list.search)
     user.wait(300)
-    assert [row.due.id for row in campaign.list.model.shown_rows()] == list(invoice.receivable_ids)
+    assert [row.due.id for row in season_view.list.model.shown_rows()] == list(invoice.receivable_ids)
