@@ -1,4 +1,4 @@
-"""An imported list enrols its members for one season, with their activities, discounts and amounts due."""
+"""Test that an imported list enrols its members for one season, with activities, discounts and amounts due."""
 
 from datetime import UTC, datetime
 from decimal import Decimal
@@ -31,20 +31,22 @@ ACTIVITIES = {
     "Piano": RateAnswer(name="Piano", amount=Decimal(150)),
     "Chorale": RateAnswer(name="Chorale", amount=Decimal(30)),
 }
-SCHOOL = """Nom;Prénom;Foyer;Tarif;Activités;Réduction;Montant dû
+SCHOOL_LIST = """Nom;Prénom;Foyer;Tarif;Activités;Réduction;Montant dû
 Aubert;Alice;Aubert;Adulte;Chorale, piano;;240
 Aubert;Zoé;Aubert;Enfant;Piano;10 %;171
 Blanc;Bruno;;Adulte;;100 %;0
 Costa;Carla;Costa;Famille;;;130
 Dumas;Denis;Costa;Famille;Chorale;;
 """
-PAID = "Nom;Prénom;Tarif;Payé\nRoux;Léa;Enfant;40\n"
-ORDER = """Date de la commande;Nom adhérent;Prénom adhérent;Moyen de paiement;Tarif;Montant tarif
+PAID_LIST = "Nom;Prénom;Tarif;Payé\nRoux;Léa;Enfant;40\n"
+ORDER_LIST = """Date de la commande;Nom adhérent;Prénom adhérent;Moyen de paiement;Tarif;Montant tarif
 20/06/2027 11:02;Roux;Léa;Carte bancaire;Enfant;40,00
 """
 
 
 class Club:
+    """Create a club in September 2026, import lists into it and read its dues."""
+
     def __init__(self, app: Application, folder: Path) -> None:
         self.app = app
         self._path = folder / "liste.csv"
@@ -54,7 +56,7 @@ class Club:
     def go_to(self, year: int, month: int) -> None:
         self.app.store.clock = FixedClock(datetime(year, month, 25, 10, tzinfo=UTC))
 
-    def run(self, text: str, **answers: Any) -> ImportReport:
+    def import_list(self, text: str, **answers: Any) -> ImportReport:
         self._path.write_text(text, encoding="utf-8")
         return self.app.imports.import_file(self._path, answers=ImportAnswers(**answers))
 
@@ -73,43 +75,47 @@ def club(app: Application, tmp_path: Path) -> Club:
     return Club(app, tmp_path)
 
 
-def test_amounts_explained_by_activities_discounts_and_households_are_no_difference(club: Club) -> None:
+def test_amounts_explained_by_activities_discounts_and_households_need_no_adjustment(club: Club) -> None:
     with pytest.raises(UnknownActivitiesError, match="Chorale"):
-        club.run(SCHOOL)
-    report = club.run(SCHOOL, activities=ACTIVITIES)
+        club.import_list(SCHOOL_LIST)
+
+    report = club.import_list(SCHOOL_LIST, activities=ACTIVITIES)
     assert club.dues() == [(240, 0), (171, 0), (0, 0), (130, 0)]
     assert club.discounts() == [Discount(percent=10), Discount(percent=100)]
     assert (report.season.lowered_count, report.new_fields, report.warnings) == (0, (), 0)
     assert report.totals is not None
     assert report.totals.asked == 541
     assert "171,00" in report.lines[1].summary
-    assert club.run(SCHOOL + "\n").unchanged == 5
+
+    assert club.import_list(SCHOOL_LIST + "\n").unchanged == 5
 
 
 def test_import_with_new_activities_and_amounts_is_one_undo_step(club: Club) -> None:
-    assert_undoable(club.app, lambda: club.run(SCHOOL.replace("240", "200"), activities=ACTIVITIES))
+    assert_undoable(club.app, lambda: club.import_list(SCHOOL_LIST.replace("240", "200"), activities=ACTIVITIES))
 
 
 @pytest.mark.parametrize(("is_lasting", "year", "renewed"), [(False, 2026, [60, 60, 60]), (True, None, [54, 50, 60])])
-def test_lower_amount_becomes_a_discount_and_higher_one_holds_for_a_season(
+def test_lower_amount_becomes_a_discount_and_higher_one_applies_for_one_season(
     club: Club, is_lasting: bool, year: int | None, renewed: list[int]
 ) -> None:
     text = "Nom;Prénom;Tarif;Cotis.;Payé\nRoux;Léa;Adulte;54;54\nBlanc;Bruno;Adulte;50;\nFaure;Farid;Adulte;75;20\n"
-    report = club.run(text, has_lasting_discounts=is_lasting)
+    report = club.import_list(text, has_lasting_discounts=is_lasting)
     assert (report.season.lowered_count, report.warnings) == (2, 0)
     assert club.dues() == [(54, 54), (50, 0), (75, 20)]
     assert club.discounts() == [Discount(percent=10, year=year), Discount(amount=Decimal(10), year=year)]
+
     club.go_to(2027, 9)
-    assert club.run(text).unchanged == 3
+    assert club.import_list(text).unchanged == 3
     club.app.dues.enrol()
     assert club.dues(2027) == [(amount, 0) for amount in renewed]
 
 
 @pytest.mark.parametrize("amount", [30, 60, 70])
 def test_amount_for_one_season_keeps_the_lasting_discount(club: Club, amount: int) -> None:
-    club.run(f"Nom;Prénom;Tarif;Réduction;À payer\nRoux;Léa;Adulte;10 %;{amount - 1}\n")
+    club.import_list(f"Nom;Prénom;Tarif;Réduction;À payer\nRoux;Léa;Adulte;10 %;{amount - 1}\n")
     assert club.dues() == [(amount - 1, 0)]
-    club.run(f"Nom;Prénom;Montant dû\nRoux;Léa;{amount}\n")
+
+    club.import_list(f"Nom;Prénom;Montant dû\nRoux;Léa;{amount}\n")
     assert (club.dues(), club.discounts()) == ([(amount, 0)], [Discount(percent=10)])
 
 
@@ -122,49 +128,58 @@ def test_amount_for_one_season_keeps_the_lasting_discount(club: Club, amount: in
         ("Montant dû;Payé", "45;oui", (45, 45)),
     ],
 )
-def test_only_an_amount_asked_sets_the_due(club: Club, headers: str, cells: str, expected: tuple[int, int]) -> None:
-    club.run(f"Nom;Prénom;Tarif;{headers}\nRoux;Léa;Adulte;{cells}\n")
+def test_only_a_column_of_amounts_due_sets_the_due(
+    club: Club, headers: str, cells: str, expected: tuple[int, int]
+) -> None:
+    club.import_list(f"Nom;Prénom;Tarif;{headers}\nRoux;Léa;Adulte;{cells}\n")
     assert club.dues() == [expected]
 
 
 @pytest.mark.parametrize(("first", "second", "total"), [(100, 100, 100), (50, 50, 100), (90, 90, 90), (90, 0, 90)])
 def test_household_amount_may_be_repeated_or_spread(club: Club, first: int, second: int, total: int) -> None:
-    club.run(f"Nom;Prénom;Foyer;Tarif;Dû\nCosta;Carla;A;Famille;{first}\nDumas;Denis;A;Famille;{second}\n")
+    club.import_list(f"Nom;Prénom;Foyer;Tarif;Dû\nCosta;Carla;A;Famille;{first}\nDumas;Denis;A;Famille;{second}\n")
     assert club.dues() == [(total, 0)]
 
 
 def test_late_joining_explains_an_amount_and_applies_after_a_discount(club: Club) -> None:
     club.app.dues.save_rates(club.app.dues.rates(), Prorata.QUARTER)
     club.go_to(2027, 3)
-    club.run("Nom;Prénom;Tarif;Date d'adhésion;Dû\nRoux;Léa;Adulte;10/03/2027;30\nBlanc;Luc;Adulte;10/03/2027;25\n")
+    club.import_list(
+        "Nom;Prénom;Tarif;Date d'adhésion;Dû\nRoux;Léa;Adulte;10/03/2027;30\nBlanc;Luc;Adulte;10/03/2027;25\n"
+    )
     assert (club.dues(), club.discounts()) == ([(30, 0), (25, 0)], [Discount(amount=Decimal(10), year=2026)])
 
 
 def test_known_member_is_enrolled_only_by_a_payment_an_amount_or_a_named_season(club: Club) -> None:
     names = "Nom;Prénom;Statut\nRoux;Léa;Actif\nBlanc;Bruno;Actif\nFaure;Farid;Actif\nHenry;Hana;Démissionnaire\n"
-    club.run(names)
+    club.import_list(names)
     assert len(club.dues()) == 3
+
     club.go_to(2027, 9)
-    club.run("Nom;Prénom;Ville;Cotisation;Payé\nRoux;Léa;Niort;;60\nBlanc;Bruno;Niort;60;\nFaure;Farid;Niort;;\n")
+    club.import_list(
+        "Nom;Prénom;Ville;Cotisation;Payé\nRoux;Léa;Niort;;60\nBlanc;Bruno;Niort;60;\nFaure;Farid;Niort;;\n"
+    )
     assert club.dues(2027) == [(60, 60), (60, 0)]
-    assert club.run(names, year=2027).changed == 1
+
+    assert club.import_list(names, year=2027).changed == 1
     assert club.dues(2027) == [(60, 60), (60, 0), (60, 0)]
 
 
 @pytest.mark.parametrize("text", ["Nom;Prénom;Tarif\nRoux;Léa;Adulte\n", "Nom;Prénom;Montant dû\nRoux;Léa;60\n"])
 @pytest.mark.parametrize(("is_approved", "asked"), [(False, 40), (True, 60)])
 def test_paid_due_changes_only_on_request(club: Club, text: str, is_approved: bool, asked: int) -> None:
-    club.run(PAID)
-    report = club.run(text, changes_protected_dues=is_approved)
+    club.import_list(PAID_LIST)
+    report = club.import_list(text, changes_protected_dues=is_approved)
     assert club.dues() == [(asked, 40)]
     assert "60,00" in report.season.protected_changes[0]
     assert "60,00" in report.lines[0].summary
 
 
-def test_list_for_next_season_leaves_the_running_one_alone(club: Club) -> None:
-    assert not club.run(PAID + "Blanc;Bruno;Enfant;\n").season.choices
+def test_list_for_next_season_does_not_change_the_current_one(club: Club) -> None:
+    assert not club.import_list(PAID_LIST + "Blanc;Bruno;Enfant;\n").season.choices
+
     club.go_to(2027, 6)
-    report = club.run(
+    report = club.import_list(
         "Nom;Prénom;Tarif;Payé\nRoux;Léa;Adulte;60\nBlanc;Bruno;Adulte;\nHenry;Hana;Enfant;40\n", year=2027
     )
     assert list(report.season.choices) == [2026, 2027]
@@ -172,36 +187,40 @@ def test_list_for_next_season_leaves_the_running_one_alone(club: Club) -> None:
 
 
 def test_renewal_paid_in_june_is_reported_then_recorded_once(club: Club) -> None:
-    club.run(PAID)
+    club.import_list(PAID_LIST)
     club.go_to(2027, 6)
-    report = club.run(ORDER)
+
+    report = club.import_list(ORDER_LIST)
     assert (report.count_left_out(), "20/06/2027" in report.lines[0].warnings[0]) == (1, True)
-    assert club.run(ORDER, year=2027).count_left_out() == 0
+    assert club.import_list(ORDER_LIST, year=2027).count_left_out() == 0
+
     club.go_to(2027, 9)
-    assert club.run(ORDER + "\n").count_left_out() == 0
+    assert club.import_list(ORDER_LIST + "\n").count_left_out() == 0
     assert (club.dues(), club.dues(2027), len(club.app.dues.payments())) == ([(40, 40)], [(40, 40)], 2)
 
 
 def test_dated_payment_is_not_recorded_again_for_another_season(club: Club) -> None:
     club.go_to(2027, 6)
-    club.run(ORDER)
+    club.import_list(ORDER_LIST)
+
     club.go_to(2027, 9)
-    assert "2026-2027" in club.run(ORDER + "\n").lines[0].warnings[0]
+    assert "2026-2027" in club.import_list(ORDER_LIST + "\n").lines[0].warnings[0]
     assert (club.dues(2027), len(club.app.dues.payments())) == ([], 1)
 
 
 def test_reimport_keeps_a_discount_that_was_changed_by_hand(club: Club) -> None:
     text = "Nom;Prénom;Tarif;Réduction;Montant dû\nRoux;Léa;Adulte;10 %;54\n"
-    club.run(text)
+    club.import_list(text)
     party_id = club.app.overview.rows()[0].id
     with club.app.store.write("Discount") as unit:
         set_discount(unit, party_id, Discount(percent=50))
-    assert "54,00" in club.run(text + "Blanc;Bruno;Adulte;;60\n").lines[0].warnings[0]
+
+    assert "54,00" in club.import_list(text + "Blanc;Bruno;Adulte;;60\n").lines[0].warnings[0]
     assert club.dues() == [(30, 0), (60, 0)]
 
 
 def test_discount_cells_are_parsed_or_reported(club: Club) -> None:
-    report = club.run(
+    report = club.import_list(
         "Nom;Prénom;Réduction\nRoux;Léa;2e enfant\nBlanc;Bruno;-50% (arbitre)\nFaure;Farid;15\nHenry;Hana;0,1\n"
         "Costa;Carla;20,00 € (étudiante, 2026-2027 seulement)\n"
     )
@@ -214,74 +233,79 @@ def test_discount_cells_are_parsed_or_reported(club: Club) -> None:
     ]
 
 
-def test_role_without_money_imports_the_records_and_leaves_the_amounts_to_a_later_import(club: Club) -> None:
-    club.run(PAID)
+def test_role_without_money_rights_imports_the_records_and_leaves_the_amounts_to_a_later_import(club: Club) -> None:
+    club.import_list(PAID_LIST)
     text = "Nom;Prénom;Tarif;Réduction;Cotis.;Payé\nBlanc;Bruno;Adulte;10 %;54;54\nFaure;Farid;Adulte;;30;30\n"
+
     club.app.store.role = Role.SECRETARIAT
-    assert "montants dus" in club.run(text).notes[0]
+    assert "montants dus" in club.import_list(text).notes[0]
     assert club.dues() == [(40, 40), (54, 0), (60, 0)]
+
     club.app.store.role = Role.FULL
-    club.run(text)
+    club.import_list(text)
     assert club.dues() == [(40, 40), (54, 54), (30, 30)]
 
 
-FAMILY = "Nom;Prénom;Foyer;Tarif;Activités;Réduction;Payé\nCosta;Carla;C;Famille;;;oui\nCosta;Denis;C;Famille;;;\n"
+FAMILY_LIST = "Nom;Prénom;Foyer;Tarif;Activités;Réduction;Payé\nCosta;Carla;C;Famille;;;oui\nCosta;Denis;C;Famille;;;\n"
 
 
 def test_housemate_who_is_not_on_the_list_is_not_added_to_a_paid_due(club: Club) -> None:
     club.app.dues.save_activities([PricedActivity(name="Chorale", amount=Decimal(30))])
-    club.run(FAMILY)
+    club.import_list(FAMILY_LIST)
     club.go_to(2027, 6)
-    club.run(FAMILY + "Costa;Fanny;C;Famille;Chorale;;\n", year=2027)
-    club.run(FAMILY + "Roux;Léa;;Enfant;;;oui\n")
+    club.import_list(FAMILY_LIST + "Costa;Fanny;C;Famille;Chorale;;\n", year=2027)
+    club.import_list(FAMILY_LIST + "Roux;Léa;;Enfant;;;oui\n")
     assert club.dues() == [(100, 100), (40, 40)]
 
 
 def test_newcomer_in_a_renewing_household_does_not_bring_her_discount_to_its_rate(club: Club) -> None:
-    club.run(FAMILY)
+    club.import_list(FAMILY_LIST)
     club.go_to(2027, 6)
-    club.run(FAMILY + "Costa;Fanny;C;Famille;Chorale;50 %;\n", year=2027, activities=ACTIVITIES)
+    club.import_list(FAMILY_LIST + "Costa;Fanny;C;Famille;Chorale;50 %;\n", year=2027, activities=ACTIVITIES)
     assert club.dues(2027) == [(115, 115)]
 
 
 @pytest.mark.parametrize(("listed", "received"), [(20, 30), (30, 40), (40, 40)])
-def test_excess_of_last_season_is_not_taken_for_a_listed_payment(club: Club, listed: int, received: int) -> None:
+def test_credit_from_last_season_is_not_mistaken_for_a_listed_payment(club: Club, listed: int, received: int) -> None:
     app = club.app
-    club.run(PAID.replace("40", ""))
+    club.import_list(PAID_LIST.replace("40", ""))
     party_id = app.dues.debts()[0].party_id
     app.dues.record_payment(RecordPayment(party_id=party_id, amount=Decimal(50), paid_on=app.today, keep_credit=True))
+
     club.go_to(2027, 9)
     for _attempt in range(2):
-        club.run(PAID.replace("40", str(listed)))
+        club.import_list(PAID_LIST.replace("40", str(listed)))
         assert (club.dues(2027), app.dues.season_totals().credit) == ([(40, received)], 0)
 
 
 def test_member_of_last_season_is_no_late_joiner_whatever_date_the_list_gives(club: Club) -> None:
     club.app.dues.save_rates(club.app.dues.rates(), Prorata.MONTH)
-    club.run(PAID)
+    club.import_list(PAID_LIST)
     club.go_to(2028, 3)
-    club.run("Nom;Prénom;Date d'adhésion;Payé\nRoux;Léa;10/03/2028;40\n")
+    club.import_list("Nom;Prénom;Date d'adhésion;Payé\nRoux;Léa;10/03/2028;40\n")
     assert club.dues(2027) == [(40, 40)]
 
 
 def test_late_order_does_not_make_a_known_member_a_late_joiner(club: Club) -> None:
     club.app.dues.save_rates(club.app.dues.rates(), Prorata.MONTH)
-    club.run(PAID.replace("40", ""))
+    club.import_list(PAID_LIST.replace("40", ""))
     club.go_to(2027, 6)
-    club.run(ORDER)
+    club.import_list(ORDER_LIST)
     assert club.dues() == [(40, 40)]
 
 
 @pytest.mark.parametrize(("other_line", "count"), [("", 1), ("Blanc;Bruno;;\n", 2)])
-def test_first_rates_take_the_place_of_the_default_category(
+def test_first_imported_rates_replace_the_default_category(
     app: Application, tmp_path: Path, other_line: str, count: int
 ) -> None:
     create_club(app, ())
     path = tmp_path / "liste.csv"
-    path.write_text(PAID + other_line, encoding="utf-8")
+    path.write_text(PAID_LIST + other_line, encoding="utf-8")
     answers = ImportAnswers(rates={"Enfant": RateAnswer(name="Enfant", amount=Decimal(40))})
+
     app.imports.import_file(path, answers=answers)
     categories = app.members.categories()
     assert (categories[0].name, len(categories)) == ("Enfant", count)
+
     app.undo()
     assert len(app.members.categories()) == 1

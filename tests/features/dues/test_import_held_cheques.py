@@ -1,4 +1,4 @@
-"""The months and dates that a list gives its cheques tell which are cashed and which are held."""
+"""Test how the months and dates of a list's cheques decide which are cashed and which are held."""
 
 from datetime import UTC, date, datetime
 from pathlib import Path
@@ -30,7 +30,7 @@ def school_in_january(app: Application, clock: FixedClock) -> None:
         ("Payé;Mode;Date d'encaissement", "40;chèque;15/10/2026|60;chèque;15/02/2027", 15),
     ],
 )
-def test_cheque_for_later_is_held_once(
+def test_cheque_with_a_future_date_is_held_and_not_recorded_again(
     app: Application, clock: FixedClock, tmp_path: Path, headers: str, line: str, day: int
 ) -> None:
     path = write_sheet(tmp_path, headers, line)
@@ -73,7 +73,7 @@ def test_transfer_of_a_later_month_is_not_received(app: Application, tmp_path: P
     assert "Virement février" in " ".join(report.lines[0].warnings)
 
 
-def test_bare_months_hold_the_later_cheques(app: Application, tmp_path: Path) -> None:
+def test_headers_that_are_only_months_make_the_later_cheques_held(app: Application, tmp_path: Path) -> None:
     lines = "100;40;60;0;chèque|80;30;20;30;chèque|90;45;45;0;chèque"
     import_as_proposed(app, write_sheet(tmp_path, "Dû;Oct;Février;Reste;Mode", lines))
 

@@ -1,4 +1,4 @@
-"""A club's own sheet, with its prices and payments in many columns, imports to the cent or asks."""
+"""Test that a sheet with prices and payments in many columns imports exactly, or raises a question."""
 
 from datetime import date
 from decimal import Decimal
@@ -20,7 +20,7 @@ from tests.helpers.dues_sheets import (
     write_sheet,
 )
 
-# Each sheet gives its titles, its lines, and what each member is asked and has paid.
+# Each sheet gives its headers, its lines, and what each member is asked and has paid.
 SHEETS = {
     "numbered activities": ("Tarif;Activité 1;Choix B", "Adulte;Piano;Danse|Enfant;Danse + piano;", "300/0 280/0"),
     "ticks": ("Tarif;Piano;Danse;Payé", "Adulte;x;;oui|Enfant;;X;", "210/210 130/0"),
@@ -68,7 +68,9 @@ SHEETS = {
 
 
 @pytest.mark.parametrize("name", SHEETS)
-def test_sheet_gives_its_amounts_once(app: Application, tmp_path: Path, name: str) -> None:
+def test_sheet_gives_its_dues_and_payments_and_a_second_import_changes_nothing(
+    app: Application, tmp_path: Path, name: str
+) -> None:
     create_school(app)
     headers, lines, expected = SHEETS[name]
     path = write_sheet(tmp_path, headers, lines)
@@ -132,7 +134,7 @@ def test_price_row_gives_prices_and_no_member(app: Application, tmp_path: Path, 
     assert format_dues(app) == "156/0 16/0"
 
 
-def test_owes_beside_part_payments_is_asked_about(app: Application, tmp_path: Path) -> None:
+def test_column_doit_beside_partial_payments_raises_a_question(app: Application, tmp_path: Path) -> None:
     create_school(app)
     report = app.imports.import_file(write_sheet(tmp_path, "Doit;Versé", "180;60|90;30|70;"), dry_run=True)
 
@@ -196,7 +198,7 @@ def test_entry_fee_of_a_few_newcomers_is_not_proposed_as_their_rate(app: Applica
     assert format_dues(app) == "510/0 760/0 510/0 430/0 280/0"
 
 
-def test_ticks_that_lower_the_price_are_not_proposed_as_a_class(app: Application, tmp_path: Path) -> None:
+def test_ticks_that_lower_the_price_are_not_proposed_as_an_activity(app: Application, tmp_path: Path) -> None:
     create_club(app, ())
     lines = "250;x;220|250;;250|250;x;220|250;;250|250;x;220"
     path = write_sheet(tmp_path, "Adhésion;Habitant (-30);Net", lines)
@@ -216,7 +218,7 @@ def test_sections_become_rates_when_discounts_make_the_totals_vary(app: Applicat
     assert preview_prices(app, path) == {"U11": 80, "SENIORS": 120}
 
 
-def test_own_sheet_with_a_formula_and_dated_instalments_is_not_a_list_of_orders(
+def test_club_sheet_with_a_formule_column_and_dated_instalments_is_not_read_as_online_orders(
     app: Application, tmp_path: Path
 ) -> None:
     create_school(app)

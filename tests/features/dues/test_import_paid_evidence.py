@@ -1,4 +1,4 @@
-"""A list books only the money that it shows was received, and asks about the rest."""
+"""Test that an import books only the money that the list shows as received, and asks about the rest."""
 
 from pathlib import Path
 
@@ -8,10 +8,10 @@ from secretariat.application.facade import Application
 from secretariat.features.member_import.rows import ImportAnswers
 from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 
-# Each sheet gives its titles after « Total dû », its lines, what is asked and paid, and its number of questions.
+# Each sheet gives its headers after « Total dû », its lines, what is asked and paid, and its number of questions.
 SHEETS = {
     "ticked means": ("Chèque;Espèces;Payé", "80;x;;non|80;;x;oui|80;x;;", "80/0 80/80 80/0", 0),
-    "ticked means and only noes": ("Chèque;Payé", "80;x;non|80;x;non", "80/0 80/0", 0),
+    "ticked means and nobody paid": ("Chèque;Payé", "80;x;non|80;x;non", "80/0 80/0", 0),
     "ticked means alone": ("Chèque", "80;x|80;", "80/0 80/0", 1),
     "balance paid": ("Versement 1;Solde réglé", "80;30;50|80;30;50|80;30;", "80/80 80/80 80/30", 0),
     "balance not paid": ("Acompte;Solde non réglé", "80;30;50|80;20;60", "80/30 80/20", 0),
@@ -44,10 +44,8 @@ def test_sheet_books_only_what_it_proves(app: Application, tmp_path: Path, name:
     report = app.imports.import_file(write_sheet(tmp_path, f"Total dû;{headers}", lines))
 
     assert (format_dues(app), app.dues.season_totals().credit) == (expected, 0)
-    assert (len((*report.column_questions, *report.value_questions)), report.activity_candidates) == (
-        question_count,
-        (),
-    )
+    questions = (*report.column_questions, *report.value_questions)
+    assert (len(questions), report.activity_candidates) == (question_count, ())
 
 
 def test_tick_gives_the_means_of_a_payment(app: Application, tmp_path: Path) -> None:
@@ -74,7 +72,7 @@ def test_one_answer_books_the_payments(
     assert list_payments(app) == expected
 
 
-def test_returned_cheques_are_reported_and_not_booked(app: Application, tmp_path: Path) -> None:
+def test_bounced_or_refunded_cheques_are_reported_and_not_booked(app: Application, tmp_path: Path) -> None:
     lines = "80;40;40;rejeté|80;40;;remboursé|80;40;40;chèque rejeté|80;40;40;oui"
     report = app.imports.import_file(write_sheet(tmp_path, "Total dû;Chèque 1;Chèque 2;Payé", lines))
 
@@ -103,6 +101,6 @@ def test_blank_balance_is_asked_about(app: Application, tmp_path: Path) -> None:
     assert format_dues(app) == "80/80 80/50"
 
 
-def test_declining_the_payments_asks_who_still_owes(app: Application, tmp_path: Path) -> None:
+def test_declining_the_payments_lists_the_debts_that_would_remain(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Tarif;Payé", "Adulte;oui|Enfant;non")
     assert [debt.amount for debt in app.imports.import_file(path, dry_run=True, records_dues=False).debts] == [60, 40]

@@ -1,4 +1,4 @@
-"""A workbook that keeps its payments on a second sheet imports them with its members."""
+"""Test importing a workbook that keeps its payments on a second sheet."""
 
 from datetime import date
 from pathlib import Path
@@ -16,7 +16,8 @@ PAYMENTS = (
 )
 
 
-def write_book(folder: Path, members: str, payments: str) -> Path:
+def write_two_sheets(folder: Path, members: str, payments: str) -> Path:
+    """Write the sheets of members and of payments; ``|`` separates the rows and ``;`` the cells."""
     path = folder / "club.xlsx"
     with Workbook(str(path)) as book:
         for name, text in (("Adhérents", members), ("Encaissements", payments)):
@@ -28,20 +29,22 @@ def write_book(folder: Path, members: str, payments: str) -> Path:
 
 def test_payments_are_recorded_once_as_the_sheet_grows(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    path = write_book(tmp_path, MEMBERS, f"{PAYMENTS}|;Total;;;80")
+    path = write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|;Total;;;80")
     for _attempt in range(2):
         report = import_as_proposed(app, path)
         assert (format_dues(app), report.total_warning) == ("60/60 60/20 40/0", "")
-    assert (date(2026, 9, 2), "1234567") in [(paid.paid_on, paid.cheque_number) for paid in app.dues.payments()]
+    assert (date(2026, 9, 2), "1234567") in [
+        (payment.paid_on, payment.cheque_number) for payment in app.dues.payments()
+    ]
 
-    import_as_proposed(app, write_book(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;Blin Luc;Espèces;;20"))
+    import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;Blin Luc;Espèces;;20"))
     assert (format_dues(app), len(app.dues.payments())) == ("60/60 60/40 40/0", 4)
 
 
 @pytest.mark.parametrize("means", ["Pass92", "Aide du CE", "3 chèques", "Mairie + région"])
 def test_payment_by_an_unknown_means_is_recorded_once(app: Application, tmp_path: Path, means: str) -> None:
     create_school(app)
-    path = write_book(tmp_path, MEMBERS, f"{PAYMENTS}|04/09/2026;Blin Luc;{means};;15")
+    path = write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|04/09/2026;Blin Luc;{means};;15")
 
     for _attempt in range(2):
         report = import_as_proposed(app, path)
@@ -61,7 +64,7 @@ def test_payment_by_an_unknown_means_is_recorded_once(app: Application, tmp_path
 )
 def test_doubtful_payment_is_named_and_left_out(app: Application, tmp_path: Path, line: str) -> None:
     create_school(app)
-    report = import_as_proposed(app, write_book(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;{line}"))
+    report = import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;{line}"))
     assert format_dues(app) == "60/60 60/20 40/0"
     assert line[:7] in report.total_warning
 
@@ -69,18 +72,20 @@ def test_doubtful_payment_is_named_and_left_out(app: Application, tmp_path: Path
 @pytest.mark.parametrize("title", ["Payé", "Chèque 1"])
 def test_money_on_both_sheets_counts_once(app: Application, tmp_path: Path, title: str) -> None:
     create_school(app)
-    import_as_proposed(app, write_book(tmp_path, f"Nom;Prénom;Dû;{title}|Roy;Anne;60;60|Blin;Luc;60;20", PAYMENTS))
+    import_as_proposed(
+        app, write_two_sheets(tmp_path, f"Nom;Prénom;Dû;{title}|Roy;Anne;60;60|Blin;Luc;60;20", PAYMENTS)
+    )
     assert (format_dues(app), app.dues.season_totals().credit) == ("60/60 60/20", 0)
 
 
 def test_settled_column_alone_says_who_paid(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    import_as_proposed(app, write_book(tmp_path, MEMBERS.replace("partiel", "ok"), ""))
+    import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS.replace("partiel", "ok"), ""))
     assert format_dues(app) == "60/60 60/60 40/0"
 
 
 def test_payment_of_an_earlier_season_is_reported_and_left_out(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    report = import_as_proposed(app, write_book(tmp_path, MEMBERS, f"{PAYMENTS}|03/02/2025;Blin Luc;;;15"))
+    report = import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|03/02/2025;Blin Luc;;;15"))
     assert format_dues(app) == "60/60 60/20 40/0"
     assert "03/02/2025" in " ".join(report.problems())

@@ -1,4 +1,4 @@
-"""A renewal for the next season changes nothing of the running one."""
+"""Test that a renewal for the next season changes nothing in the current one."""
 
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -46,56 +46,65 @@ def club(app: Application) -> Application:
     return app
 
 
-def find(club: Application, first_name: str) -> MemberRow:
+def find_member_row(club: Application, first_name: str) -> MemberRow:
     (row,) = (row for row in club.overview.rows() if row.first_name == first_name)
     return row
 
 
 @pytest.mark.parametrize(("day", "year"), [(JUNE, 2027), (BEFORE_ENTRY, 2026)])
-def test_an_order_dates_only_the_members_whom_it_adds(club: Application, day: date, year: int) -> None:
+def test_an_order_sets_the_joining_date_only_of_the_members_that_it_adds(
+    club: Application, day: date, year: int
+) -> None:
     order = ORDER._replace(day=day, members=[*CHILDREN, OrderedMember("Hana Henry", "Adulte", 60)])
     import_members_list(club, build_members_list(order), year=year)
-    assert find(club, "Léo").joined_on is None
-    assert find(club, "Hana").joined_on is not None
+    assert find_member_row(club, "Léo").joined_on is None
+    assert find_member_row(club, "Hana").joined_on is not None
 
 
-def test_a_list_of_payments_does_not_date_a_member(club: Application) -> None:
+def test_a_list_of_payments_does_not_set_a_joining_date(club: Application) -> None:
     content = build_payments_list(ORDER._replace(day=BEFORE_ENTRY, payer="Emma Duval"))
     (email,) = (cell for cell in content.decode().split(";") if "@" in cell)
     source = club.imports.read_source(content, payers=(email,))
     club.imports.run(ImportMembers(source=source, mapping=source.mapping))
-    emma = find(club, "Emma")
+
+    emma = find_member_row(club, "Emma")
     assert (emma.email, emma.joined_on) == (email, None)
 
 
-def test_a_list_gives_no_joining_date_on_which_the_member_had_already_joined(club: Application) -> None:
+def test_a_listed_joining_date_is_ignored_if_the_member_had_joined_before_it(club: Application) -> None:
     content = "Nom;Prénom;Date d'adhésion\nAubert;Léo;20/06/2027\nAubert;Zoé;05/09/2026\n"
     import_members_list(club, content.encode(), year=2027)
-    assert (find(club, "Léo").joined_on, find(club, "Zoé").joined_on) == (None, BEFORE_ENTRY)
+    assert (find_member_row(club, "Léo").joined_on, find_member_row(club, "Zoé").joined_on) == (None, BEFORE_ENTRY)
 
 
 @pytest.mark.parametrize(("kept", "absorbed"), [("Emma", "Manon"), ("Manon", "Emma")])
-def test_merging_the_duplicate_of_an_order_does_not_date_a_member(club: Application, kept: str, absorbed: str) -> None:
+def test_merging_a_duplicate_created_by_an_order_does_not_set_a_joining_date(
+    club: Application, kept: str, absorbed: str
+) -> None:
     order = ORDER._replace(members=[OrderedMember("Manon Roy", "Adulte", 60)])
     import_members_list(club, build_members_list(order), year=2027)
-    kept_id = find(club, kept).id
-    club.merge.merge(MergeRecords(kept_id=kept_id, absorbed_id=find(club, absorbed).id))
+
+    kept_id = find_member_row(club, kept).id
+    club.merge.merge(MergeRecords(kept_id=kept_id, absorbed_id=find_member_row(club, absorbed).id))
     assert [row.joined_on for row in club.overview.rows() if row.id == kept_id] == [None]
     assert club.reports.report(2026).value("members") == 4
 
 
-def test_the_running_season_keeps_its_rate(club: Application) -> None:
-    child_rate_id = find(club, "Emma").category_id
+def test_a_renewal_at_another_rate_leaves_the_current_seasons_rate_everywhere(club: Application) -> None:
+    child_rate_id = find_member_row(club, "Emma").category_id
     order = ORDER._replace(members=[OrderedMember("Emma Duval", "Adulte", 60)])
     import_members_list(club, build_members_list(order), year=2027)
-    emma = find(club, "Emma")
+
+    emma = find_member_row(club, "Emma")
     assert emma.category == "Enfant"
     assert [row.category for row in club.overview.rows(year=2027) if row.id == emma.id] == ["Adulte"]
+
     with club.store.read() as unit:
         (card,) = load_cards_draft(unit.session, JUNE, [emma.id]).cards
         voters = {voter.party_id: voter for voter in load_voters(unit.session, JUNE, False, held_on=JUNE)}
     child_count = club.reports.report(2026).value(f"category:{child_rate_id}")
     assert (child_count, card.category, voters[emma.id].category) == (3, "Enfant", "Enfant")
+
     with club.store.read() as unit:
         assert load_joining_details(unit.session, [emma.id], JUNE) == {emma.id: (None, "Enfant")}
 

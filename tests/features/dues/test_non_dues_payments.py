@@ -1,4 +1,4 @@
-"""Test payments, slips, reminders and receipts for places, sales and gifts."""
+"""Test payments, slips, reminders and receipts for tickets, sales and gifts."""
 
 from __future__ import annotations
 
@@ -70,6 +70,7 @@ def test_a_gift_pays_no_later_dues_and_its_receipt_says_so(app: Application) -> 
     payment_id = app.dues.record_payment(cheque(company, "660", "1", rest_category=CategoryKey.GIFTS))
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=app.today))
     assert [row.paid for row in app.dues.member_dues(company)] == [0, 600]
+
     receipts = app.dues_letters.prepare_receipts([payment_id])
     file = io.BytesIO()
     receipts.write_pages(file, receipts.addressees, ())
@@ -77,31 +78,36 @@ def test_a_gift_pays_no_later_dues_and_its_receipt_says_so(app: Application) -> 
     assert ("Votre don s’élève à 60,00 €" in text, "prochaine cotisation" in text) == (True, False)
 
 
-def test_the_credit_of_a_stranger_becomes_a_gift_that_has_a_receipt_and_stays_one_under_a_member(
+def test_a_non_members_credit_becomes_a_gift_with_a_receipt_and_stays_one_when_moved_to_a_member(
     app: Application,
 ) -> None:
     company = create_debtors(app)["Écume"]
     row = load_payment(app, app.dues.record_payment(cheque(None, "200", "1", payer="Zoé Untel")))
     command = GiveCredit(id=row.id, version=row.version, amount=Decimal(200), given_on=app.today)
+
     with pytest.raises(ValidationError):
         app.dues.give_credit(replace(command, amount=Decimal(201)))
     assert_undoable(app, lambda: app.dues.give_credit(command))
+
     printed, _email = read_letter_texts(app.dues_letters.prepare_receipts([row.id]), -row.id)
     assert ("Votre don s’élève à 200,00 €" in printed, "adhérent" in printed) == (True, False)
+
     app.dues.edit_payment(EditPayment(id=row.id, version=load_payment(app, row.id).version, party_id=company))
     assert (list_parts(app, row.id), load_payment(app, row.id).credit) == ([("Don", 200)], 0)
 
 
-def test_a_slip_takes_every_cheque_on_its_own_day_and_names_what_each_pays(app: Application) -> None:
+def test_a_slip_can_be_backdated_to_its_cheques_and_names_what_each_pays(app: Application) -> None:
     company = prepare_with_dues(app)["Caillou"]
     add_sale(app, "Concert", 12, counterparty="Luc Roy")
     ids = [
         app.dues.record_payment(cheque(company, "360", "1", paid_on=MAY, rest_category=CategoryKey.GIFTS)),
         app.dues.record_payment(cheque(None, "12", "2", paid_on=MAY, payer="luc roy")),
     ]
+
     for day in (MAY - timedelta(days=1), app.today + timedelta(days=1)):
         with pytest.raises(UserError):
             app.dues.create_deposit_slip(ids, on=day)
+
     slip = app.dues.create_deposit_slip(ids, on=MAY)
     file = io.BytesIO()
     app.dues.write_deposit_slip(slip.id, file)
@@ -115,6 +121,7 @@ def test_a_bounce_and_its_fee_are_one_step(app: Application) -> None:
     version = load_payment(app, payment_id).version
     ending = PaymentReversal.BOUNCED
     command = CancelPayment(id=payment_id, version=version, reason="Impayé", ending=ending, fee=Decimal(15))
+
     assert_undoable(app, lambda: app.dues.cancel_payment(command))
     assert {row.kind: row.balance for row in app.ledger.accounts() if row.balance} == {AccountKind.BANK: -15}
 
@@ -125,6 +132,7 @@ def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notic
     sale_id = add_sale(app, "Formation", 300, party_id=company)
     for day in (date(2027, 3, 5), date(2027, 4, 5), date(2027, 4, 25)):
         record_sent_letter(app, company, day, kind=OTHER_REMINDER)
+
     debts = app.dues.debts_detail()
     (row,) = debts.others
     (todo,) = iter_other_debt_todos(debts, has_list=True)
@@ -132,9 +140,11 @@ def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notic
     assert todo.route == SendReceivableRemindersRoute()
     assert app.dues.dues_status(company).standing is DuesStatus.UP_TO_DATE
     assert company not in app.dues_letters.prepare_formal_notices().debtors
+
     for text in read_letter_texts(app.dues_letters.prepare_payment_reminders([sale_id]), company):
         assert "votre paiement pour « Formation ». Il reste 300,00 € à payer" in text
         assert not any(word in text for word in ("otisation", "demeure", "radiation"))
+
     record_sent_letter(app, company, date(2027, 5, 28), kind=OTHER_REMINDER)
     assert app.dues.debts_detail().others[0].held.hold is ReminderHoldReason.REMINDED
 
@@ -146,12 +156,13 @@ def test_a_guest_is_reminded_and_thanked_at_the_address_of_the_registration(app:
     (debt,) = app.dues.other_debts()
     (reminded,) = app.dues_letters.prepare_payment_reminders([debt.id]).addressees
     assert (reminded.email, reminded.exclusion_reason) == ("luc@example.org", None)
+
     app.dues.record_payment(cheque(None, "12", "1", payer="Luc Roy"))
     (thanked,) = app.dues_letters.prepare_receivable_receipts([debt.id]).addressees
     assert (thanked.email, app.dues.other_debts()) == ("luc@example.org", ())
 
 
-def test_the_call_of_next_year_includes_who_is_known_to_join_then(app: Application) -> None:
+def test_next_years_call_includes_a_member_whose_joining_date_is_in_that_year(app: Application) -> None:
     prepare(app)
     newcomer = add_member(app, "Premier", headcount=1, joined_on=date(2028, 3, 15))
     app.dues.call_dues(build_dues_call(save_scale(app), year=2028, called_on=app.today))

@@ -1,4 +1,4 @@
-"""A HelloAsso order is counted once, whichever of its files is imported, and however often."""
+"""Test that a HelloAsso order is counted once, whichever of its files is imported, and however often."""
 
 from datetime import date
 from decimal import Decimal
@@ -38,12 +38,18 @@ OCTOBER = date(2026, 10, 14)
 NOVEMBER = date(2026, 11, 14)
 CHLOE = OrderedMember("Chloé Petit", "Enfant", 80)
 DAVID = OrderedMember("David Petit", "Enfant", 80)
-FAMILY = SampleOrder(9001, DAY, "Sophie Roux", [CHLOE, DAVID], gift=10)
-SPREAD = FAMILY._replace(instalments=[(DAY, 60), (OCTOBER, 50), (NOVEMBER, 50)])
+FAMILY_ORDER = SampleOrder(9001, DAY, "Sophie Roux", [CHLOE, DAVID], gift=10)
+INSTALMENT_ORDER = FAMILY_ORDER._replace(instalments=[(DAY, 60), (OCTOBER, 50), (NOVEMBER, 50)])
 
 
-def order_adult(reference: int, name: str, **more: Any) -> SampleOrder:
+def build_adult_order(reference: int, name: str, **more: Any) -> SampleOrder:
     return SampleOrder(reference, DAY, name, [OrderedMember(name, "Adulte", 120, **more)])
+
+
+def erase_member(club: Club, first_name: str) -> None:
+    party_id = club.find(first_name)
+    club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
+    club.app.anonymise([party_id])
 
 
 @pytest.fixture
@@ -54,13 +60,16 @@ def club(app: Application) -> Club:
 @pytest.mark.parametrize("files", list(permutations(("members", "payments", "payout"))), ids="-".join)
 def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, files: tuple[str, ...]) -> None:
     orders = [
-        FAMILY,
-        order_adult(9002, "Fabien Leroy", options={"Piano": 150})._replace(instalments=[(DAY, 90), (OCTOBER, 90)]),
-        order_adult(9003, "Eva Cazenave", promo=20),
-        order_adult(9004, "Hugo Blanc")._replace(method="Espèce"),
-        order_adult(9005, "Karim Garnier")._replace(status="Remboursé"),
+        FAMILY_ORDER,
+        build_adult_order(9002, "Fabien Leroy", options={"Piano": 150})._replace(
+            instalments=[(DAY, 90), (OCTOBER, 90)]
+        ),
+        build_adult_order(9003, "Eva Cazenave", promo=20),
+        build_adult_order(9004, "Hugo Blanc")._replace(method="Espèce"),
+        build_adult_order(9005, "Karim Garnier")._replace(status="Remboursé"),
     ]
     club.add_adult("Sophie", "Roux")  # her own due is proposed for what she paid for her children
+
     for _twice in range(2):
         for file in files:
             if file == "members":
@@ -71,6 +80,7 @@ def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, f
                 club.import_payments(*orders)
                 if proposed := [row for row in club.bank.unmatched_lines() if row.proposals]:
                     accept_first_proposals(club.app, *proposed)
+
         assert club.figures() == {"Banque": 360, "HelloAsso": 90, "Caisse": 120, "Cotisations": 560, "Dons": 10}
         assert club.dues() == {
             "Sophie": (120, 0),
@@ -85,8 +95,9 @@ def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, f
 
 def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club) -> None:
     club.app.association.set_feature_enabled("bank", False)
-    report = club.import_members(FAMILY)
+    report = club.import_members(FAMILY_ORDER)
     assert (report.new_fields, report.warnings) == ((), 0)
+
     club.app.association.set_feature_enabled("bank", True)
     import_payout(club.app, OCTOBER, 170)
     assert club.figures() == {"Banque": 170, "Cotisations": 160, "Dons": 10}
@@ -96,13 +107,13 @@ def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club
 
 
 def test_gift_on_a_line_of_its_own_is_no_member(club: Club) -> None:
-    club.import_members(FAMILY._replace(gift=0, members=[OrderedMember("Sophie Roux", "Don", 15), CHLOE]))
+    club.import_members(FAMILY_ORDER._replace(gift=0, members=[OrderedMember("Sophie Roux", "Don", 15), CHLOE]))
     assert club.dues() == {"Chloé": (80, 80)}
     assert club.figures() == {"HelloAsso": 95, "Cotisations": 80, "Dons": 15}
 
 
 def test_promotion_code_is_a_discount_for_one_season(club: Club) -> None:
-    club.import_members(order_adult(1, "Eva Cazenave", promo=120), has_lasting_discounts=True)
+    club.import_members(build_adult_order(1, "Eva Cazenave", promo=120), has_lasting_discounts=True)
     assert club.dues() == {"Eva": (0, 0)}
     with club.app.store.read() as unit:
         assert [discount.year for discount in load_discounts(unit.session).values()] == [2026]
@@ -110,70 +121,86 @@ def test_promotion_code_is_a_discount_for_one_season(club: Club) -> None:
 
 @pytest.mark.both_databases
 def test_each_list_is_one_undo_step(club: Club) -> None:
-    assert_undoable(club.app, lambda: club.import_members(SPREAD))
-    assert_undoable(club.app, lambda: club.import_payments(SPREAD))
+    assert_undoable(club.app, lambda: club.import_members(INSTALMENT_ORDER))
+    assert_undoable(club.app, lambda: club.import_payments(INSTALMENT_ORDER))
 
 
 @pytest.mark.parametrize(("is_locked", "ranks"), [(False, (0, 1, 2)), (True, (0, 1, 2)), (True, (2, 0, 1))])
 def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked: bool, ranks: tuple[int, ...]) -> None:
-    club.import_members(SPREAD)
+    club.import_members(INSTALMENT_ORDER)
     if is_locked:
         club.app.closing.lock(date(2026, 9, 30))
+
     for rank in ranks:
-        notes = club.import_payments(SPREAD._replace(instalments=[SPREAD.instalments[rank]]))
+        notes = club.import_payments(INSTALMENT_ORDER._replace(instalments=[INSTALMENT_ORDER.instalments[rank]]))
         assert ("corrigé" in notes) == (rank == 0)
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
     assert club.bank.unmatched_lines() == ()
 
 
-@pytest.mark.parametrize("steps", ["mM", "mMP", "mPM", "Pm", "mpMP", "mpPm", "pPm", "mMpP"])
-def test_refund_is_recorded_once_from_either_list(club: Club, steps: str) -> None:
-    """The letters stand for the lists of members and of payments, in capitals once the order is refunded."""
+@pytest.mark.parametrize(
+    "steps",
+    [
+        ("members", "refunded members"),
+        ("members", "refunded members", "refunded payments"),
+        ("members", "refunded payments", "refunded members"),
+        ("refunded payments", "members"),
+        ("members", "payments", "refunded members", "refunded payments"),
+        ("members", "payments", "refunded payments", "members"),
+        ("payments", "refunded payments", "members"),
+        ("members", "refunded members", "payments", "refunded payments"),
+    ],
+    ids=", ".join,
+)
+def test_refund_is_recorded_once_from_either_list(club: Club, steps: tuple[str, ...]) -> None:
     for step in steps:
-        order = FAMILY._replace(status="Remboursé" if step.isupper() else "")
-        if step in "mM":
+        order = FAMILY_ORDER._replace(status="Remboursé" if step.startswith("refunded") else "")
+        if step.endswith("members"):
             club.import_members(order)
         else:
             club.import_payments(order)
+
     assert club.figures() == {}
     assert club.dues() == {"Chloé": (80, 0), "David": (80, 0)}
     assert club.bank.unmatched_lines() == ()
 
 
 def test_refund_of_one_member_leaves_the_rest_of_the_order(club: Club) -> None:
-    club.import_members(FAMILY)
+    club.import_members(FAMILY_ORDER)
     for _twice in range(2):
-        club.import_members(FAMILY._replace(members=[CHLOE, DAVID._replace(status="Remboursé")]))
+        club.import_members(FAMILY_ORDER._replace(members=[CHLOE, DAVID._replace(status="Remboursé")]))
     assert club.dues() == {"Chloé": (80, 80), "David": (80, 0)}
     assert club.figures() == {"HelloAsso": 90, "Cotisations": 80, "Dons": 10}
 
 
 def test_summer_orders_stay_in_their_season(club: Club) -> None:
-    club.import_members(FAMILY)
-    june = FAMILY._replace(reference=601, day=date(2027, 6, 20), gift=0)
+    club.import_members(FAMILY_ORDER)
+    june = FAMILY_ORDER._replace(reference=601, day=date(2027, 6, 20), gift=0)
+
     club.go_to(2027, 6, 25)
     assert club.import_members(june).season.left_out_count == 2
     club.import_members(june, year=2027)
+
     club.go_to(2027, 9, 5)
-    club.import_members(june, order_adult(602, "Hana Henry")._replace(day=date(2027, 8, 26)))
+    club.import_members(june, build_adult_order(602, "Hana Henry")._replace(day=date(2027, 8, 26)))
     assert club.dues(2027) == {"Chloé": (80, 80), "David": (80, 80), "Hana": (120, 120)}
     assert "Hana" not in club.dues(2026)
     assert club.figures(2026) == {"HelloAsso": 450, "Cotisations": 160, "Dons": 10}
 
 
 def test_known_order_under_another_name_adds_no_money(club: Club) -> None:
-    club.import_members(order_adult(1, "Eva Cazenave"))
-    club.import_members(order_adult(1, "Hugo Blanc"))
+    club.import_members(build_adult_order(1, "Eva Cazenave"))
+    club.import_members(build_adult_order(1, "Hugo Blanc"))
     assert club.figures()["HelloAsso"] == 120
 
 
 @pytest.mark.parametrize("with_members", [True, False])
 def test_order_imported_without_its_reference_is_not_counted_again(club: Club, with_members: bool) -> None:
-    club.import_members_as_before(FAMILY)
+    club.import_members_as_before(FAMILY_ORDER)
     if with_members:
-        club.import_members(FAMILY, with_gifts=False)
+        club.import_members(FAMILY_ORDER, with_gifts=False)
         assert club.figures() == {"Banque": 160, "Cotisations": 160}
-    club.import_payments(FAMILY)
+    club.import_payments(FAMILY_ORDER)
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
 
 
@@ -181,7 +208,7 @@ def test_order_imported_without_its_reference_is_not_counted_again(club: Club, w
 def test_order_that_was_typed_is_not_counted_again(club: Club, method: PaymentMethod, cell: str) -> None:
     party_id = club.add_adult("Hugo", "Blanc")
     club.app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=OCTOBER, amount=Decimal(120), method=method))
-    report = club.import_members(order_adult(1, "Hugo Blanc")._replace(method=cell))
+    report = club.import_members(build_adult_order(1, "Hugo Blanc")._replace(method=cell))
     assert "14/10/2026" in report.lines[0].warnings[0]
     assert len(club.app.dues.payments()) == 1
 
@@ -190,7 +217,7 @@ def test_order_that_was_typed_is_not_counted_again(club: Club, method: PaymentMe
     ("written", "instead"), [("120,00", "à voir"), ("Carte bancaire", "Autre"), ("Montant tarif", "Valeur")]
 )
 def test_money_that_is_not_understood_is_reported(club: Club, written: str, instead: str) -> None:
-    content = build_members_list(order_adult(1, "Hugo Blanc")).replace(written.encode(), instead.encode())
+    content = build_members_list(build_adult_order(1, "Hugo Blanc")).replace(written.encode(), instead.encode())
     report = import_members_list(club.app, content)
     assert "pas reconnu" in " ".join((*report.notes, *report.lines[0].warnings))
     assert club.figures() == {}
@@ -200,8 +227,10 @@ def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:
     listed = "Nom;Prénom;Tarif;Réduction\nPetit;Chloé;Enfant;10 %\nPetit;David;Enfant;\n"
     import_members_list(club.app, listed.encode())
     club.go_to(2027, 6, 25)
+
     members = [CHLOE._replace(options={"Piano": 150}, promo=23), DAVID]
     club.import_members(SampleOrder(601, date(2027, 6, 20), "Sophie Roux", members), year=2027)
+
     assert club.dues(2026) == {"Chloé": (72, 0), "David": (80, 0)}
     assert club.dues(2027) == {"Chloé": (207, 207), "David": (80, 80)}
     with club.app.store.read() as unit:
@@ -210,10 +239,10 @@ def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:
 
 @pytest.mark.parametrize("is_payout_first", [True, False])
 def test_payout_of_a_former_import_is_in_the_bank_once(club: Club, is_payout_first: bool) -> None:
-    club.import_members_as_before(FAMILY)
+    club.import_members_as_before(FAMILY_ORDER)
     if is_payout_first:
         import_payout(club.app, OCTOBER, 170)
-    club.import_members(FAMILY, with_gifts=False)
+    club.import_members(FAMILY_ORDER, with_gifts=False)
     if not is_payout_first:
         import_payout(club.app, OCTOBER, 170)
     assert club.figures() == {"Banque": 170, "HelloAsso": -10, "Cotisations": 160}
@@ -221,12 +250,13 @@ def test_payout_of_a_former_import_is_in_the_bank_once(club: Club, is_payout_fir
 
 @pytest.mark.parametrize("is_locked", [False, True])
 def test_order_that_was_counted_twice_is_corrected_or_reported(club: Club, is_locked: bool) -> None:
-    order = FAMILY._replace(gift=0)
+    order = FAMILY_ORDER._replace(gift=0)
     club.import_members_as_before(order._replace(reference=0))
     club.import_payments(order)
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
     doubled = club.figures()
     assert doubled["credits"] == 160
+
     if is_locked:
         club.app.closing.lock(date(2026, 9, 30))
     assert "deux fois" in " ".join(club.import_members(order).notes)
@@ -234,27 +264,31 @@ def test_order_that_was_counted_twice_is_corrected_or_reported(club: Club, is_lo
 
 
 def test_instalment_is_known_by_its_reference(club: Club) -> None:
-    club.import_members(SPREAD)
-    listed = build_payments_list(SPREAD._replace(instalments=SPREAD.instalments[:2]))
+    club.import_members(INSTALMENT_ORDER)
+    listed = build_payments_list(INSTALMENT_ORDER._replace(instalments=INSTALMENT_ORDER.instalments[:2]))
     club.bank.import_file(listed)
+
     redated = listed.replace(b"14/10/2026", b"16/10/2026").replace(b"example.org", b"example.net")
     assert club.bank.import_file(redated).added_count == 0
+
     with pytest.raises(UserError, match="9001"):
         club.bank.import_file(listed.replace(b"50,00", b"45,00"))
+
     same_day = listed.replace(b"90011014", b"777")
     assert [club.bank.import_file(same_day).added_count for _twice in range(2)] == [1, 0]
     assert club.figures()["HelloAsso"] == 170
+
     club.bank.import_file(redated.replace("10/2026 10:00:00;Payé".encode(), "10/2026 10:00:00;Remboursé".encode()))
     assert club.figures()["HelloAsso"] == 120
     assert len(club.app.dues.payments()) == 4
 
 
 def test_instalment_stored_without_its_reference_is_recognised(club: Club) -> None:
-    club.import_payments(SPREAD)
+    club.import_payments(INSTALMENT_ORDER)
     with club.app.store.write() as unit:
         for line in unit.session.scalars(select(BankLine)):
             line.payment_reference = ""
-    assert club.bank.import_file(build_payments_list(SPREAD)).added_count == 0
+    assert club.bank.import_file(build_payments_list(INSTALMENT_ORDER)).added_count == 0
 
 
 @pytest.mark.both_databases
@@ -262,55 +296,64 @@ def test_instalments_to_come_are_not_reminded_until_they_stop(club: Club) -> Non
     def count_reminders() -> int:
         return len(club.app.dues.debts_detail().list_debtors_to_remind(is_notice=False))
 
-    club.import_members(SPREAD)
-    club.import_payments(SPREAD._replace(instalments=SPREAD.instalments[:2]))
+    club.import_members(INSTALMENT_ORDER)
+    club.import_payments(INSTALMENT_ORDER._replace(instalments=INSTALMENT_ORDER.instalments[:2]))
+
     club.go_to(2027, 1, 20)
     assert count_reminders() == 0
+
     club.go_to(2027, 2, 20)
     assert count_reminders() == 1
 
 
-def test_known_order_leaves_later_changes(club: Club) -> None:
-    order = order_adult(1, "Eva Cazenave", options={"Piano": 150})
+def test_reimporting_a_known_order_does_not_revert_later_changes(club: Club) -> None:
+    order = build_adult_order(1, "Eva Cazenave", options={"Piano": 150})
     club.import_members(order)
+
     later = "Nom;Prénom;Tarif;Activités\nCazenave;Eva;Enfant;aucune\n".encode()
     import_members_list(club.app, later, changes_protected_dues=True)
     assert club.dues()["Eva"] == (80, 80)
-    report = club.import_members(order, order_adult(2, "Hugo Blanc"), changes_protected_dues=True)
+
+    report = club.import_members(order, build_adult_order(2, "Hugo Blanc"), changes_protected_dues=True)
     assert (report.to_change, club.dues()["Eva"]) == (0, (80, 80))
 
 
-def test_order_of_last_season_leaves_the_choices_of_this_one(club: Club) -> None:
-    old = FAMILY._replace(members=[CHLOE._replace(options={"Piano": 150})])
-    other = order_adult(2, "Hugo Blanc", options={"Piano": 150})
+def test_reimporting_last_seasons_order_does_not_change_this_seasons_enrolment(club: Club) -> None:
+    old = FAMILY_ORDER._replace(members=[CHLOE._replace(options={"Piano": 150})])
+    other = build_adult_order(2, "Hugo Blanc", options={"Piano": 150})
     club.import_members(old)
+
     club.go_to(2027, 9, 20)
-    new = FAMILY._replace(reference=3, day=date(2027, 9, 10), members=[CHLOE._replace(rate="Adulte", price=120)])
+    new = FAMILY_ORDER._replace(reference=3, day=date(2027, 9, 10), members=[CHLOE._replace(rate="Adulte", price=120)])
     club.import_members(new, other._replace(day=new.day))
+
     report = club.import_members(old, other._replace(day=new.day))
     assert (report.to_change, club.dues(2027)["Chloé"]) == (0, (120, 120))
 
 
-def test_order_follows_a_merge(club: Club) -> None:
-    club.import_members(SPREAD)
-    club.import_payments(SPREAD._replace(instalments=SPREAD.instalments[:1]))
+def test_order_is_still_recognised_after_its_member_is_merged(club: Club) -> None:
+    club.import_members(INSTALMENT_ORDER)
+    club.import_payments(INSTALMENT_ORDER._replace(instalments=INSTALMENT_ORDER.instalments[:1]))
     club.app.merge.merge(MergeRecords(kept_id=club.add_adult("Dave", "Roux"), absorbed_id=club.find("David")))
-    club.import_members(SPREAD)
-    club.import_payments(SPREAD)
+
+    club.import_members(INSTALMENT_ORDER)
+    club.import_payments(INSTALMENT_ORDER)
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
 
 
 @pytest.mark.parametrize("with_payments", [True, False])
 def test_order_of_an_erased_member_is_not_counted_again(club: Club, with_payments: bool) -> None:
-    orders = [FAMILY, order_adult(1, "Eva Cazenave")]
+    orders = [FAMILY_ORDER, build_adult_order(1, "Eva Cazenave")]
     club.import_members(*orders)
     if with_payments:
         club.import_payments(*orders)
+
     party_ids = [club.find("Chloé"), club.find("Eva")]
     for party_id in party_ids:
         club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
     club.app.anonymise(party_ids)
-    orders.append(order_adult(2, "Hugo Blanc"))
+
+    orders.append(build_adult_order(2, "Hugo Blanc"))
     club.import_members(*orders)
     club.import_payments(*orders)
     assert club.figures() == {"HelloAsso": 410, "Cotisations": 400, "Dons": 10}
@@ -318,9 +361,10 @@ def test_order_of_an_erased_member_is_not_counted_again(club: Club, with_payment
 
 
 def test_treasurer_adds_the_money_of_a_list_that_the_secretary_imported(club: Club) -> None:
-    orders = [FAMILY, order_adult(1, "Eva Cazenave", promo=20)]
+    orders = [FAMILY_ORDER, build_adult_order(1, "Eva Cazenave", promo=20)]
     club.app.store.role = Role.SECRETARIAT
     assert (club.import_members(*orders).to_create, club.figures()) == (3, {})
+
     club.app.store.role = Role.MONEY
     club.import_members(*orders)
     assert (club.dues()["Eva"], club.figures()["HelloAsso"]) == ((100, 100), 270)
@@ -337,6 +381,7 @@ def test_typed_cheque_does_not_stop_an_import(club: Club) -> None:
         bank="LCL",
     )
     club.app.dues.record_payment(cheque)
+
     listed = "Nom;Prénom;Montant payé;N° chèque;Banque\nBlanc;Hugo;120;1234567;LCL\nHenry;Hana;120;7654321;LCL\n"
     import_members_list(club.app, listed.encode())
     assert club.dues() == {"Hugo": (120, 120), "Hana": (120, 120)}
@@ -344,36 +389,41 @@ def test_typed_cheque_does_not_stop_an_import(club: Club) -> None:
 
 def test_orders_and_refunds_after_a_lock_can_be_undone(club: Club) -> None:
     club.app.closing.lock(date(2026, 9, 30))
-    assert_undoable(club.app, lambda: club.import_payments(SPREAD))
-    assert_undoable(club.app, lambda: club.import_members(SPREAD))
+    assert_undoable(club.app, lambda: club.import_payments(INSTALMENT_ORDER))
+    assert_undoable(club.app, lambda: club.import_members(INSTALMENT_ORDER))
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
+
     club.app.closing.lock(date(2026, 11, 20))
-    assert_undoable(club.app, lambda: club.import_payments(SPREAD._replace(status="Remboursé")))
+    assert_undoable(club.app, lambda: club.import_payments(INSTALMENT_ORDER._replace(status="Remboursé")))
     assert (club.figures(), club.bank.unmatched_lines()) == ({}, ())
 
 
 @pytest.mark.parametrize("was_imported", [False, True])
 def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club, was_imported: bool) -> None:
     if was_imported:
-        import_members_list(club.app, build_members_list(FAMILY))
+        import_members_list(club.app, build_members_list(FAMILY_ORDER))
     else:
         import_members_list(club.app, "Prénom;Nom;Tarif\nChloé;Petit;Enfant\nDavid;Petit;Enfant\n".encode())
+
     club.go_to(2027, 6, 25)
-    june = order_adult(9100, "Hana Henry")._replace(day=date(2027, 6, 20))
-    import_members_list(club.app, build_members_list(FAMILY, june), year=2027)
+    june = build_adult_order(9100, "Hana Henry")._replace(day=date(2027, 6, 20))
+    import_members_list(club.app, build_members_list(FAMILY_ORDER, june), year=2027)
     assert [row.name for row in club.app.dues.season_list(2027).rows if row.is_enrolled] == ["Hana Henry"]
     assert club.app.dues.season_list(2026).totals.received == 160
 
 
 def test_refund_after_the_payout_is_dated_like_its_payment_and_leaves_the_account_below_zero(club: Club) -> None:
-    other = order_adult(2, "Hugo Blanc")
-    club.import_members(FAMILY, other)
-    club.import_payments(FAMILY, other)
+    other = build_adult_order(2, "Hugo Blanc")
+    club.import_members(FAMILY_ORDER, other)
+    club.import_payments(FAMILY_ORDER, other)
     import_payout(club.app, OCTOBER, 290)
+
     refunded = other._replace(status="Remboursé")
-    assert "14/09/2026" in club.import_payments(FAMILY, refunded)
+    assert "14/09/2026" in club.import_payments(FAMILY_ORDER, refunded)
+
     club.go_to(2026, 11, 28)
-    assert club.import_payments(FAMILY, refunded) == ""
+    assert club.import_payments(FAMILY_ORDER, refunded) == ""
+
     online = club.bank.detail().accounts[1]
     totals = online.online_totals
     assert (totals.received, totals.paid_out, totals.balance) == (170, 290, -120)
@@ -381,37 +431,36 @@ def test_refund_after_the_payout_is_dated_like_its_payment_and_leaves_the_accoun
 
 
 def test_payment_matched_before_its_members_list_is_not_announced_again(club: Club) -> None:
-    club.import_members(FAMILY)
+    club.import_members(FAMILY_ORDER)
     club.add_adult("Hugo", "Blanc")
-    order = order_adult(2, "Hugo Blanc")
+    order = build_adult_order(2, "Hugo Blanc")
     assert "liste des adhérents" in club.import_payments(order)
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
-    report = club.import_members(order, FAMILY._replace(status="Remboursé"))
+
+    report = club.import_members(order, FAMILY_ORDER._replace(status="Remboursé"))
     assert (report.payments.count, report.lines[1].handling) == (0, "Remboursé")
 
 
 @pytest.mark.parametrize("is_locked", [False, True])
 @pytest.mark.parametrize("by_members", [False, True])
 def test_refund_imported_a_year_later_counts_with_its_payment(club: Club, by_members: bool, is_locked: bool) -> None:
-    club.import_members(SPREAD)
-    club.import_payments(SPREAD)
+    club.import_members(INSTALMENT_ORDER)
+    club.import_payments(INSTALMENT_ORDER)
     if is_locked:
         club.app.closing.lock(OCTOBER)
     club.go_to(2027, 10, 1)
 
-    refunded = SPREAD._replace(status="Remboursé")
+    refunded = INSTALMENT_ORDER._replace(status="Remboursé")
     if by_members:
         club.import_members(refunded)
     club.import_payments(refunded)
     assert (club.figures(2026), club.figures(2027), club.bank.unmatched_lines()) == ({}, {}, ())
 
 
-def test_first_payments_list_does_not_name_an_erased_member(club: Club) -> None:
-    order = order_adult(1, "Eva Cazenave")
+def test_payments_list_first_imported_after_an_erasure_does_not_restore_the_name(club: Club) -> None:
+    order = build_adult_order(1, "Eva Cazenave")
     club.import_members(order)
-    party_id = club.find("Eva")
-    club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
-    club.app.anonymise([party_id])
+    erase_member(club, "Eva")
 
     club.import_payments(order)
     club.import_payments(order)
@@ -419,14 +468,8 @@ def test_first_payments_list_does_not_name_an_erased_member(club: Club) -> None:
     assert (club.figures()["HelloAsso"], club.bank.unmatched_lines()) == (120, ())
 
 
-def erase_member(club: Club, first_name: str) -> None:
-    party_id = club.find(first_name)
-    club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
-    club.app.anonymise([party_id])
-
-
 def test_instalments_first_seen_after_an_erasure_replace_the_assumed_payment(club: Club) -> None:
-    order = order_adult(1, "Eva Cazenave")
+    order = build_adult_order(1, "Eva Cazenave")
     club.import_members(order)
     erase_member(club, "Eva")
 
@@ -438,7 +481,7 @@ def test_instalments_first_seen_after_an_erasure_replace_the_assumed_payment(clu
 
 
 def test_instalments_go_on_after_the_erasure_of_one_member_of_the_order(club: Club) -> None:
-    order = FAMILY._replace(gift=0, instalments=[(DAY, 80), (OCTOBER, 80)])
+    order = FAMILY_ORDER._replace(gift=0, instalments=[(DAY, 80), (OCTOBER, 80)])
     club.import_members(order)
     club.import_payments(order._replace(instalments=order.instalments[:1]))
     erase_member(club, "Chloé")

@@ -36,7 +36,8 @@ def child(app: Application) -> int:
 def test_the_father_who_wrote_the_cheque_is_on_the_slip_receipt_and_certificate(app: Application, child: int) -> None:
     payment_id = pay(app, child, 40, method=PaymentMethod.CHEQUE, payer_name="Yves Tessier")
 
-    app.dues.write_deposit_slip(app.dues.create_deposit_slip([payment_id]).id, slip := BytesIO())
+    slip = BytesIO()
+    app.dues.write_deposit_slip(app.dues.create_deposit_slip([payment_id]).id, slip)
     (addressee,) = app.dues_letters.prepare_receipts([payment_id]).addressees
     letters = app.dues_letters.prepare_certificates(2026, [child])
 
@@ -46,7 +47,9 @@ def test_the_father_who_wrote_the_cheque_is_on_the_slip_receipt_and_certificate(
 
 
 @pytest.mark.parametrize("name", ["Yves Tessier", "Laure Tessier"])
-def test_a_payer_outlasts_a_change_of_guardian_until_erased(app: Application, child: int, name: str) -> None:
+def test_a_payers_name_survives_a_change_of_guardian_until_she_is_erased(
+    app: Application, child: int, name: str
+) -> None:
     pay(app, child, 40, payer_name=name)
     app.members.set_guardian(child, NewGuardian(first_name="Karim", last_name="Benali"))
     assert app.dues.payments()[0].payer_name == name
@@ -70,7 +73,7 @@ def test_a_payment_moved_to_an_adult_loses_the_guardians_name(app: Application, 
     assert app.dues.payments()[0].paid_by == "Paul Fabre"
 
 
-def test_an_edit_tells_of_the_receipt_and_holds_it_back(app: Application, child: int) -> None:
+def test_editing_a_payment_warns_of_its_queued_receipt_and_stops_it(app: Application, child: int) -> None:
     command = EditPayment(id=pay(app, child, 40), amount=Decimal(30))
     letters = app.dues_letters.prepare_receipts([command.id])
     queue_mailing(app, letters, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
@@ -91,5 +94,5 @@ def test_a_list_leaves_out_a_cheque_known_under_another_name(
 
 
 @pytest.mark.parametrize("typed", ["tessier", "Lea Tesier", "tessier l", "Mme Tessier", "Laure Tessier", "tessier 12"])
-def test_a_search_for_the_member_is_no_payers_name(typed: str) -> None:
+def test_a_variant_of_the_members_or_guardians_name_is_not_taken_for_a_relative(typed: str) -> None:
     assert not is_relative_name(typed, ("Léa Tessier", "Laure Tessier"))
