@@ -337,7 +337,7 @@ def test_members_who_share_an_address_get_one_message_with_a_neutral_greeting(
     first, *others = app.outbox.messages(mailing)
     assert len(others) == 2
     assert {message.subject for message in others} == {first.subject}
-    assert app.outbox.message_content(others[0].id).letters.startswith("Bonjour,")
+    assert app.outbox.message_content(others[0].id).text.startswith("Bonjour,")
 
     # Written to alone, the same member is still greeted by name.
     single_letter = app.member_letters.build_letters([members[FIRM_WITH_WOMAN]])

@@ -1,4 +1,4 @@
-"""Sign-in and sending through Microsoft, against local servers; and the relays that replace it."""
+"""Test signing in and sending through Microsoft against local servers, and the relays that replace it."""
 
 from __future__ import annotations
 
@@ -89,8 +89,10 @@ def test_tokens_are_encrypted_with_a_key_that_fits_the_keyring(microsoft: FakeMi
     assert microsoft.tokens[0].encode() not in file.read_bytes()
     assert USER.encode() not in file.read_bytes()
     assert [len(secret) for secret in credentials._session_passwords.values()] == [32]
+
     assert WORK_ACCOUNT.has_credentials
     assert not replace(WORK_ACCOUNT, client_id=CLIENT_ID.replace("1", "9")).has_credentials
+
     file.write_bytes(file.read_bytes()[:-1])
     assert not WORK_ACCOUNT.has_credentials
 
@@ -138,6 +140,7 @@ def test_a_personal_account_must_be_the_typed_address(microsoft: FakeMicrosoft) 
     with pytest.raises(MailAccountError, match=r"anne@hotmail\.fr.*chorale@hotmail\.fr"):
         verify(microsoft, account, "anne@hotmail.fr")
     assert (account.has_credentials, microsoft.messages) == (False, [])
+
     verify(microsoft, account, "Chorale@hotmail.fr")
     assert microsoft.readers == [account.address]
 
@@ -147,6 +150,7 @@ def test_a_colleague_signs_in_for_a_shared_mailbox_only_if_microsoft_allows_it(m
     with pytest.raises(MailAccountError, match="n’a pas le droit"):
         verify(microsoft, WORK_ACCOUNT, "anne@asso.example")
     assert not WORK_ACCOUNT.has_credentials
+
     assert verify(microsoft, WORK_ACCOUNT, "anne@asso.example")[0] == f"anne@asso.example, pour envoyer depuis {USER}"
 
 
@@ -163,10 +167,12 @@ def test_mail_waits_for_a_new_sign_in_when_a_token_cannot_be_renewed_or_is_refus
         microsoft.revoke()
     else:
         microsoft.replies = {1: EXPIRE_TOKEN, 2: EXPIRE_TOKEN}
+
     for _run in range(2):
         result = app.deliver(microsoft.time)
         assert (result.halt, result.halt_detail) == (SendingHaltReason.SIGN_IN, USER)
     assert list_states(app, mailing) == ["waiting"] * 3
+
     microsoft.sign_in()
     assert app.deliver(microsoft.time).sent == 3
 
@@ -180,7 +186,7 @@ def test_mail_waits_for_a_new_sign_in_when_a_token_cannot_be_renewed_or_is_refus
         (GraphReply(403, "ErrorExceededMessageLimit"), 3_600),
     ],
 )
-def test_a_long_delay_ends_the_run_and_holds_for_the_next_ones(
+def test_a_long_retry_delay_halts_sending_until_it_has_passed(
     app: Application, clock: FixedClock, microsoft: FakeMicrosoft, mailing: int, reply: GraphReply, delay_s: int
 ) -> None:
     microsoft.replies = {2: reply}
@@ -188,6 +194,7 @@ def test_a_long_delay_ends_the_run_and_holds_for_the_next_ones(
         result = app.deliver(microsoft.time)
         assert (result.halt, result.until) == (SendingHaltReason.LIMIT, clock.now() + timedelta(seconds=delay_s))
     assert len(microsoft.tokens) == 2
+
     microsoft.time.sleep(delay_s)
     app.deliver(microsoft.time)
     assert microsoft.readers == ["a@asso.example", "b@asso.example", "c@asso.example"]
@@ -205,6 +212,7 @@ def test_a_message_that_may_have_left_is_never_sent_again(
     microsoft.replies = {1: reply, 2: reply}
     assert app.deliver(microsoft.time).halt is SendingHaltReason.LIMIT
     assert list_states(app, mailing) == ["uncertain", "uncertain", "waiting"]
+
     clock.instant += timedelta(days=1)
     microsoft.time.sleep(86_400)
     app.deliver(microsoft.time)
@@ -246,7 +254,7 @@ def test_a_refused_message_does_not_stop_the_others(
         GraphReply(307, "Moved", {"Location": "https://pirate.example/"}),
     ],
 )
-def test_a_problem_of_the_mailbox_keeps_all_queued_and_quotes_microsoft(
+def test_a_mailbox_error_keeps_all_emails_queued_and_quotes_microsoft(
     app: Application, microsoft: FakeMicrosoft, mailing: int, reply: GraphReply
 ) -> None:
     microsoft.replies = {1: reply}
@@ -261,9 +269,11 @@ def test_the_command_explains_the_registration_then_signs_in(
     run("new", file, "--name", "Amis")
     personal = run("--db", file, "mail", "account", "club@hotmail.fr")
     assert (personal.code, "Hotmail" in personal.err, "--relay brevo" in personal.err) == (1, True, True)
+
     monkeypatch.setattr(accounts, "detect_mail_provider", lambda _address: MICROSOFT_365)
     assert "4. " in run("--db", file, "mail", "account", USER).err
     assert "36 caractères" in run("--db", file, "mail", "account", USER, "--client-id", "abc").err
+
     monkeypatch.setattr(cli, "echo_error", lambda line: line.startswith("https://") and microsoft.browse(line))
     assert run("--db", file, "mail", "account", USER, "--client-id", CLIENT_ID, "--name", "Amis").code == 0
     assert "dans Outlook" in run("--db", file, "mail", "account", USER).out

@@ -1,4 +1,4 @@
-"""What the outbox takes, keeps and tells; nothing leaves here."""
+"""Test what the outbox queues, stores and reports. Nothing is sent here."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
+from secretariat.build_pdf.writer import PdfWriter
 from sqlalchemy import update
 
 from secretariat.application import Application
@@ -27,18 +28,17 @@ from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules.members import Channel
 from secretariat.net.smtp_replies import BounceReason
-from secretariat.pdf.writer import PdfWriter
 from tests.helpers.mail_server import USER
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
 
 pytestmark = pytest.mark.both_databases
 
 
-def pdf(own: str, font: bytes) -> MailAttachment:
-    """Build a PDF attachment with its own text streams and the given font stream."""
+def build_pdf(text: str, font: bytes) -> MailAttachment:
+    """Build a PDF attachment with two streams of ``text`` and the given font stream."""
     streams = b"".join(
         b"%d 0 obj\n<</Length %d>>\nstream\n%s\nendstream\nendobj\n" % (rank, len(stream), stream)
-        for rank, stream in enumerate((own.encode() * 20, font, own.encode()), start=1)
+        for rank, stream in enumerate((text.encode() * 20, font, text.encode()), start=1)
     )
     return MailAttachment(name="Convocation.pdf", content=b"%PDF-1.7\n" + streams + b"%%EOF\n")
 
@@ -48,16 +48,19 @@ def _association(app: Application) -> None:
     add_association(app)
 
 
-def letter(party_id: int, name: str, channel: Channel = Channel.PAPER) -> OutgoingMessage:
+def build_letter(party_id: int, name: str, channel: Channel = Channel.PAPER) -> OutgoingMessage:
     """Build an outgoing letter with a PDF attachment."""
     address = f"{name}\n1 rue du Port\n79000 NIORT"
-    return OutgoingMessage(party_id=party_id, name=name, channel=channel, address=address, files=(pdf(name, b"f"),))
+    return OutgoingMessage(
+        party_id=party_id, name=name, channel=channel, address=address, files=(build_pdf(name, b"f"),)
+    )
 
 
-def test_files_come_back_as_they_were_and_what_they_share_is_kept_once(app: Application) -> None:
+def test_attachments_are_read_back_unchanged_and_their_shared_font_is_stored_once(app: Application) -> None:
     font = bytes(range(256)) * 130
-    files = [pdf(f"Lecteur {rank}", font) for rank in range(50)]
-    before = _kept(app)
+    files = [build_pdf(f"Lecteur {rank}", font) for rank in range(50)]
+    before = _measure_stored_bytes(app)
+
     mailing = queue_messages(
         app,
         *(
@@ -70,21 +73,26 @@ def test_files_come_back_as_they_were_and_what_they_share_is_kept_once(app: Appl
             for rank, file in enumerate(files)
         ),
     )
+
     rows = sorted(app.outbox.messages(mailing), key=lambda row: row.id)
     assert [app.outbox.message_content(row.id).files for row in rows] == [(file,) for file in files]
-    assert _kept(app) - before < len(font) + 50 * 500
+    assert _measure_stored_bytes(app) - before < len(font) + 50 * 500
 
 
-def test_each_message_leaves_with_its_own_files_though_several_are_read_together(app: Application) -> None:
+def test_each_claimed_email_has_its_own_files_though_several_are_loaded_together(app: Application) -> None:
     large = MailAttachment(name="Comptes.ods", content=bytes(range(256)) * 2_000, media_type="application/octet-stream")
-    files = [(pdf(f"Lecteur {rank}", b"font" * 2_000), *[large] * (rank % 30 == 1)) for rank in range(70)]
-    queue_messages(
-        app, *(build_email(0, f"E{rank}", f"e{rank}@asso.example", files=own) for rank, own in enumerate(files))
-    )
+    files = []
+    for rank in range(70):
+        personal_file = build_pdf(f"Lecteur {rank}", b"font" * 2_000)
+        files.append((personal_file, large) if rank % 30 == 1 else (personal_file,))
+
+    emails = [build_email(0, f"E{rank}", f"e{rank}@asso.example", files=files[rank]) for rank in range(70)]
+    queue_messages(app, *emails)
+
     assert [due.content.files for due in iter(lambda: app.outbox.claim_next_email(USER), None)] == files
 
 
-def _kept(app: Application) -> int:
+def _measure_stored_bytes(app: Application) -> int:
     from sqlalchemy import func, select
 
     from secretariat.db.attachments import attachment
@@ -94,7 +102,7 @@ def _kept(app: Application) -> int:
 
 
 @pytest.mark.parametrize("content", [b"", b"a", b"/Length 5000>>stream\n" * 3, b"/Length 9000>>stream\n" + b"x" * 8000])
-def test_any_file_comes_back_whole(app: Application, content: bytes) -> None:
+def test_any_attachment_is_read_back_unchanged(app: Application, content: bytes) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
     file = MailAttachment(name="a.bin", content=content, media_type="application/octet-stream")
     for _index in range(2):
@@ -106,11 +114,11 @@ def test_any_file_comes_back_whole(app: Application, content: bytes) -> None:
 def test_thousands_of_messages_take_no_more_memory_than_hundreds(app: Application) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
 
-    def most(count: int) -> int:
+    def measure_peak_memory(count: int) -> int:
         def iter_messages() -> Iterator[OutgoingMessage]:
             for rank in range(count):
                 yield build_email(
-                    party_id, "Abeille", "abeille@asso.example", files=[pdf(f"{rank}", b"%d" % rank * 8_000)]
+                    party_id, "Abeille", "abeille@asso.example", files=[build_pdf(f"{rank}", b"%d" % rank * 8_000)]
                 )
 
         tracemalloc.start()
@@ -119,13 +127,14 @@ def test_thousands_of_messages_take_no_more_memory_than_hundreds(app: Applicatio
         tracemalloc.stop()
         return peak
 
-    most(10)
-    assert most(2_000) < most(500) + 2_000_000
+    measure_peak_memory(10)
+    assert measure_peak_memory(2_000) < measure_peak_memory(500) + 2_000_000
 
 
-def test_an_impossible_address_or_file_keeps_nobody_else_here(app: Application) -> None:
+def test_an_invalid_address_or_oversized_file_refuses_only_its_own_message(app: Application) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
     heavy = MailAttachment(name="Film.mp4", content=bytes(MAX_ATTACHMENT_SIZE + 1), media_type="video/mp4")
+
     mailing = queue_messages(
         app,
         build_email(party_id, "Abeille,\n« et » Cie", "abeille@asso.example"),
@@ -133,6 +142,7 @@ def test_an_impossible_address_or_file_keeps_nobody_else_here(app: Application) 
         build_email(party_id, "Rien", "nulle part"),
         build_email(party_id, "Lourd", "lourd@asso.example", files=[heavy]),
     )
+
     rows = {row.name: row for row in app.outbox.messages(mailing)}
     assert states(rows.values()) == {
         "Abeille, « et » Cie": "waiting",
@@ -143,33 +153,43 @@ def test_an_impossible_address_or_file_keeps_nobody_else_here(app: Application) 
     assert (rows["Accent"].trouble, rows["Lourd"].trouble) == (BounceReason.MALFORMED, BounceReason.HEAVY)
     with pytest.raises(UserError):  # the same files are as heavy as before
         app.outbox.resend([rows["Lourd"].id])
+
+
+def test_a_mailing_with_nothing_that_can_be_sent_is_refused(app: Application) -> None:
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+    heavy = MailAttachment(name="Film.mp4", content=bytes(MAX_ATTACHMENT_SIZE + 1), media_type="video/mp4")
+
     with pytest.raises(UserError):
         queue_messages(app, build_email(party_id, "Lourd", "lourd@asso.example", files=[heavy]))
     with pytest.raises(UserError):
         queue_messages(app)
 
 
-def test_one_mailing_is_one_entry_and_is_taken_back_as_long_as_nothing_left(app: Application) -> None:
+def test_a_mailing_is_one_history_entry_and_can_be_withdrawn_until_something_is_sent(app: Application) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
     before = len(app.history())
-    mailing = queue_messages(app, build_email(party_id, "Abeille", "abeille@asso.example"), letter(party_id, "Abeille"))
+    mailing = queue_messages(
+        app, build_email(party_id, "Abeille", "abeille@asso.example"), build_letter(party_id, "Abeille")
+    )
     assert len(app.history()) == before + 1
+
     app.outbox.withdraw(mailing)
     assert app.outbox.mailings() == app.outbox.party_messages(party_id) == ()
     with pytest.raises(UserError):
         app.redo()  # it would leave at once
-    mailing = queue_messages(app, letter(party_id, "Abeille"))
+
+    mailing = queue_messages(app, build_letter(party_id, "Abeille"))
     app.outbox.mark_sent(mailing)
     with pytest.raises(UserError):
         app.outbox.withdraw(mailing)
 
 
-def test_what_is_written_again_takes_the_place_of_what_waits(app: Application, clock: FixedClock) -> None:
+def test_a_new_message_about_the_same_subject_replaces_the_unsent_one(app: Application, clock: FixedClock) -> None:
     party_id, other = (add_recipient(app, name, f"{name}@asso.example") for name in ("abeille", "balise"))
 
     def write(*party_ids: int) -> int:
         clock.instant = clock.instant.replace(minute=clock.instant.minute + 1)
-        messages = [letter(party_id, f"{party_id}") for party_id in party_ids]
+        messages = [build_letter(party_id, f"{party_id}") for party_id in party_ids]
         about = {"kind": "invitation", "about_table": "event", "about_id": 7}
         return app.outbox.enqueue(QueueMailing(title="Invitation", messages=messages, **about))  # type: ignore[arg-type]
 
@@ -177,22 +197,26 @@ def test_what_is_written_again_takes_the_place_of_what_waits(app: Application, c
     second = write(party_id)
     assert [row.party_id for row in app.outbox.messages(first)] == [other]
     assert set(app.outbox.previous_messages("invitation", "event", 7)) == {party_id, other}
+
     app.undo()
     assert [row.party_id for row in app.outbox.messages(first)] == [party_id, other]
     assert second not in [row.id for row in app.outbox.mailings()]
 
 
-def test_printed_is_not_posted_and_posted_may_come_back(app: Application) -> None:
+def test_a_letter_goes_from_printed_to_posted_and_only_then_can_be_returned(app: Application) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
-    mailing = queue_messages(app, letter(party_id, "Abeille"), letter(party_id, "Main", Channel.HAND))
+    mailing = queue_messages(app, build_letter(party_id, "Abeille"), build_letter(party_id, "Main", Channel.HAND))
     assert states(app.outbox.messages(mailing)) == {"Abeille": "printed", "Main": "printed"}
     posted = next(row for row in app.outbox.messages(mailing) if row.name == "Abeille")
+
     with pytest.raises(UserError):
         app.outbox.record_return(posted.id, ReturnReason.GONE)
+
     assert app.outbox.mark_sent(mailing) == 2
     assert states(app.outbox.messages(mailing)) == {"Abeille": "posted", "Main": "handed"}
     with pytest.raises(UserError):
         app.outbox.mark_sent(mailing)
+
     assert [row.id for row in app.outbox.search_posted_letters("abeille")] == [posted.id]
     app.outbox.record_return(posted.id, ReturnReason.GONE)
     (row,) = app.outbox.mailings("ABEILLE")
@@ -202,7 +226,7 @@ def test_printed_is_not_posted_and_posted_may_come_back(app: Application) -> Non
     assert states(app.outbox.messages(mailing))["Abeille"] == "posted"
 
 
-def test_a_letter_that_came_back_is_printed_again_for_the_address_of_today(app: Application, tmp_path: Path) -> None:
+def test_a_returned_letter_is_printed_again_with_the_current_address(app: Application, tmp_path: Path) -> None:
     party_id = add_recipient(app, "Abeille", "")
     with app.store.write("A member joins") as unit:
         category = unit.add(Category(name="Entreprises")).id
@@ -211,29 +235,34 @@ def test_a_letter_that_came_back_is_printed_again_for_the_address_of_today(app: 
         party.street = "1 rue du Port"
         party.postcode = "79000"
         party.city = "Niort"
+
     buffer = BytesIO()
     with PdfWriter(buffer, title="Lettre", author="Amis") as document:
         document.add_page(document.new_canvas())
     page = MailAttachment(name="Lettre.pdf", content=buffer.getvalue())
-    mailing = queue_messages(app, replace(letter(party_id, "Abeille"), files=(page,)))
+
+    mailing = queue_messages(app, replace(build_letter(party_id, "Abeille"), files=(page,)))
     app.outbox.mark_sent(mailing)
     (row,) = app.outbox.messages(mailing)
     app.outbox.record_return(row.id, ReturnReason.GONE)
+
     member = app.members.member(party_id)
     app.members.edit_member(EditMember(party_id=party_id, version=member.version, street="9 quai de la Sèvre"))
     (row,) = app.outbox.messages(mailing)
     assert row.is_ready
+
     app.outbox.resend([row.id])
     target = tmp_path / "lettres.pdf"
     assert print_resent_letters(app, mailing, target) == 1
-    cover, *kept = PdfReader(target).pages
+    cover, *original_pages = PdfReader(target).pages
     assert "9 QUAI DE LA SEVRE" in cover.extract_text().upper()
-    assert len(kept) == 1
+    assert len(original_pages) == 1
+
     assert print_letters(app, mailing, target) == 1
     assert len(PdfReader(target).pages) == 2
 
 
-def test_members_who_share_an_e_mail_each_have_it_in_their_sheet(app: Application) -> None:
+def test_a_shared_email_shows_in_the_messages_of_each_member(app: Application) -> None:
     ids = [add_recipient(app, name, "siege@asso.example") for name in ("Abeille", "Balise")]
     file = MailAttachment(name="a.pdf", content=b"%PDF")
     first = build_email(ids[0], "Abeille", "siege@asso.example", files=(file,))
@@ -245,8 +274,8 @@ def test_members_who_share_an_e_mail_each_have_it_in_their_sheet(app: Applicatio
     assert app.outbox.mailing(mailing).reader_count == 2
 
 
-def _shared(app: Application, sender: str = USER) -> tuple[int, list[int]]:
-    """One e-mail with the documents of two members; its mailing and the members."""
+def _queue_shared_email(app: Application, sender: str = USER) -> tuple[int, list[int]]:
+    """Queue one e-mail with the documents of two members, and return the ids of the mailing and the members."""
     ids = {name: add_recipient(app, name, "siege@asso.example") for name in ("Abeille", "Balise")}
     first, second = (
         build_email(
@@ -259,7 +288,7 @@ def _shared(app: Application, sender: str = USER) -> tuple[int, list[int]]:
 
 
 def _drain_outbox(app: Application, state: MessageState) -> list[tuple[str, list[str]]]:
-    """Where each e-mail that is due goes, and with which files."""
+    """Give each due e-mail the outcome ``state``, and return the address and file names of each."""
     deliveries = []
     while (due := app.outbox.claim_next_email(USER)) is not None:
         app.outbox.record_outcome(due.number, state, "550 5.1.1" if state is MessageState.REFUSED else "250 ok")
@@ -268,13 +297,15 @@ def _drain_outbox(app: Application, state: MessageState) -> list[tuple[str, list
 
 
 @pytest.mark.parametrize("moved", [0, 1])
-def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Application, moved: int) -> None:
-    mailing, ids = _shared(app)
+def test_a_member_who_shared_an_address_gets_only_her_own_files_at_a_new_one(app: Application, moved: int) -> None:
+    mailing, ids = _queue_shared_email(app)
     names = ["Abeille.pdf", "Balise.pdf"]
     assert _drain_outbox(app, MessageState.REFUSED) == [("siege@asso.example", names)]
+
     version = app.members.member(ids[moved]).version
     app.members.edit_member(EditMember(party_id=ids[moved], version=version, email="ailleurs@asso.example"))
     app.outbox.resend([row.id for row in app.outbox.messages(mailing)], held_s=0)
+
     assert dict(_drain_outbox(app, MessageState.ACCEPTED)) == {
         "ailleurs@asso.example": [names[moved]],
         "siege@asso.example": [names[1 - moved]],
@@ -282,7 +313,7 @@ def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Applic
 
 
 def test_members_who_share_an_address_have_one_draft_with_the_papers_of_both(app: Application, tmp_path: Path) -> None:
-    (draft,) = app.draft_files.write(_shared(app, sender="")[0], tmp_path)
+    (draft,) = app.draft_files.write(_queue_shared_email(app, sender="")[0], tmp_path)
     assert all(name in draft.read_text() for name in ("Abeille.pdf", "Balise.pdf"))
 
 
@@ -294,29 +325,31 @@ def test_two_texts_to_one_address_are_two_drafts(app: Application, tmp_path: Pat
     assert len(app.draft_files.write(queue_messages(app, first, second, sender=""), tmp_path)) == 2
 
 
-def test_a_shared_e_mail_that_was_kept_as_one_is_copied_to_no_other_address(app: Application) -> None:
-    mailing, ids = _shared(app)
+def test_a_shared_email_stored_with_everyones_files_is_copied_only_to_its_original_address(app: Application) -> None:
+    mailing, ids = _queue_shared_email(app)
     first, second = app.outbox.messages(mailing)
+
     with app.store.write("As before") as unit:
         unit.session.execute(update(MessageFile).where(MessageFile.message_id == second.id).values(message_id=first.id))
+
     app.members.edit_member(EditMember(party_id=ids[0], version=app.members.member(ids[0]).version, email="a@b.fr"))
     (copy,) = app.outbox.messages(app.outbox.send_copy(first.id, USER))
     assert copy.address == "siege@asso.example"
 
 
-def test_the_kept_e_mail_lacks_the_papers_of_who_was_withdrawn_from_it(app: Application) -> None:
-    first, second = app.outbox.messages(_shared(app)[0])
+def test_a_shared_email_omits_the_files_of_a_withdrawn_recipient(app: Application) -> None:
+    first, second = app.outbox.messages(_queue_shared_email(app)[0])
     with app.store.write("Withdrawn") as unit:
         unit.get(Message, second.id).state = MessageState.WITHDRAWN
     assert _drain_outbox(app, MessageState.ACCEPTED) == [("siege@asso.example", ["Abeille.pdf"])]
     assert [file.name for file in app.outbox.message_content(first.id).files] == ["Abeille.pdf"]
 
 
-def test_the_copy_of_a_letter_that_can_be_left_says_how(app: Application) -> None:
-    letter = build_email(add_recipient(app, "Abeille", "a@asso.example"), "Abeille", "a@asso.example")
+def test_the_copy_of_a_newsletter_takes_its_unsubscribe_subject_from_the_link(app: Application) -> None:
+    message = build_email(add_recipient(app, "Abeille", "a@asso.example"), "Abeille", "a@asso.example")
     link = '<a href="mailto:b@asso.example?subject=Ne%20plus%20recevoir%20la%20lettre">'
     emails = [
-        build_outbox_mail(ClaimedEmail(number="", kind=COPY_MAILING_KIND, content=replace(letter, page=page)))
+        build_outbox_mail(ClaimedEmail(number="", kind=COPY_MAILING_KIND, content=replace(message, page=page)))
         for page in (link, "")
     ]
     assert [email.unsubscribe_subject for email in emails] == ["Ne plus recevoir la lettre", ""]
@@ -329,8 +362,8 @@ def test_a_mailing_is_found_by_the_subject_of_its_messages(app: Application) -> 
     assert not app.outbox.mailings("siege social")
 
 
-def test_only_a_registered_letter_takes_the_number_of_the_post(app: Application) -> None:
-    (plain,) = app.outbox.messages(queue_messages(app, letter(add_recipient(app, "Abeille", ""), "Abeille")))
+def test_a_tracking_number_is_refused_for_an_ordinary_letter(app: Application) -> None:
+    (plain,) = app.outbox.messages(queue_messages(app, build_letter(add_recipient(app, "Abeille", ""), "Abeille")))
     with pytest.raises(UserError, match="recommand"):
         app.outbox.record_tracking(plain.id, "1A 123")
 
@@ -374,18 +407,20 @@ def test_a_failure_report_counts_only_when_it_quotes_one_of_our_messages(app: Ap
     queue_messages(app, build_email(party_id, "Abeille", "abeille@asso.example"))
     with app.store.read() as unit:
         number = unit.session.scalar(select(Message.number))
+
     for action, quoted in (("failed", "<other@asso.example>"), ("delayed", number)):
         assert app.outbox.import_bounce_report(BOUNCE.format(action=action, number=quoted).encode()) is None
     assert (
         app.outbox.import_bounce_report(f"From: ami@x.example\nIn-Reply-To: {number}\n\nMerci {number}".encode())
         is None
     )
+
     row = app.outbox.import_bounce_report(BOUNCE.format(action="failed", number=number).encode())
     assert row is not None
     assert (str(row.state), row.trouble, row.reply) == ("refused", BounceReason.FULL, "552 5.2.2 Mailbox full")
 
 
-def test_what_a_server_reports_is_nobodys_to_undo(app: Application) -> None:
+def test_a_bounce_report_cannot_be_undone(app: Application) -> None:
     mailing = queue_messages(
         app, build_email(add_recipient(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")
     )
@@ -393,12 +428,13 @@ def test_what_a_server_reports_is_nobodys_to_undo(app: Application) -> None:
     assert due is not None
     app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
     app.outbox.import_bounce_report(BOUNCE.format(action="failed", number=due.number).encode())
+
     with pytest.raises(UserError):
         app.undo()
     assert states(app.outbox.messages(mailing)) == {"Abeille": "refused"}
 
 
-def _refused(app: Application, reply: str) -> int:
+def _record_refused_email(app: Application, reply: str) -> int:
     """Record a refused e-mail to a new member and return the message's id."""
     with app.store.write("Category") as unit:
         category_id = unit.add(Category(name="Entreprises")).id
@@ -418,36 +454,42 @@ def _give_address(app: Application) -> int:
 
 
 def test_a_refused_e_mail_goes_by_post_once_there_is_an_address(app: Application) -> None:
-    message_id = _refused(app, "550 5.1.1 unknown")
+    message_id = _record_refused_email(app, "550 5.1.1 unknown")
     pages = BytesIO()
     with pytest.raises(UserError, match="adresse postale"):
         app.outbox.resend([message_id], by_post=True)
+
     party_id = _give_address(app)
     app.outbox.resend([message_id], by_post=True)
     (mailing,) = app.outbox.mailings()
     assert (mailing.emails, mailing.letters) == ({}, {MessageState.PRINTED: 1})
+
     print_resent_letters(app, mailing.id, pages)
     printed = PdfReader(pages).pages[0].extract_text()
     assert all(phrase in printed for phrase in ("79000 NIORT", "Bonjour Abeille"))
+
     app.outbox.mark_sent(mailing.id)
     assert [row.state for row in app.outbox.party_messages(party_id)] == [MessageState.POSTED, MessageState.REFUSED]
 
 
 @pytest.mark.parametrize(("reply", "is_dead"), [("550 5.1.1 unknown", True), ("552 5.2.2 mailbox full", False)])
-def test_an_address_that_does_not_exist_is_not_used_again_unasked(app: Application, reply: str, is_dead: bool) -> None:
-    _refused(app, reply)
+def test_an_unknown_address_is_excluded_from_later_mailings_or_replaced_by_paper(
+    app: Application, reply: str, is_dead: bool
+) -> None:
+    _record_refused_email(app, reply)
     refused = app.outbox.bounced_addresses()
     (reader,) = (
         app.member_letters.build_letters([app.overview.rows()[0].id]).without_bounced_addresses(refused).addressees
     )
     assert (reader.exclusion_reason is not None, reader.may_be_included) == (is_dead, True)
+
     (reader,) = app.member_letters.build_letters([_give_address(app)]).without_bounced_addresses(refused).addressees
     assert (reader.exclusion_reason, reader.channel) == (None, Channel.PAPER if is_dead else Channel.EMAIL)
 
 
 @pytest.mark.parametrize("reply", ["451 temporarily unavailable", "553 5.1.8 Sender address rejected", "550 no relay"])
-def test_an_address_is_not_dead_for_what_passes_or_blames_the_sender(app: Application, reply: str) -> None:
-    _refused(app, reply)
+def test_a_temporary_or_sender_error_does_not_mark_the_address_as_bounced(app: Application, reply: str) -> None:
+    _record_refused_email(app, reply)
     assert not app.outbox.bounced_addresses()
 
 

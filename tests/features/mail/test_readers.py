@@ -90,6 +90,7 @@ def test_second_parent_unsubscribes_alone(app: Application, child: int) -> None:
     write_to(app, [child])
     newsletter = app.service(NewsletterService)
     assert newsletter.letters().list_parent_copies(newsletter.letters().addressees)
+
     newsletter.process_unsubscribe_reply(f"From: {FATHER}\nSubject: Ne plus recevoir la lettre\n\n".encode())
     letters = newsletter.letters()
     assert [addressee.email for addressee in letters.addressees] == [MOTHER]
@@ -107,9 +108,11 @@ def test_new_address_asks_whether_the_household_moves(app: Application, moves_al
     families = add_families(app)
     with answering(lambda _question: moves_alone):
         app.members.edit_member(EditMember(party_id=families.monique, version=None, street="9 quai Neuf"))
+
     readers = app.members.addressees([families.monique, families.jean_pierre])
     assert readers[families.jean_pierre].address.street == ("7 rue des Lilas" if moves_alone else "9 quai Neuf")
-    assert len({reader.family.home_key for reader in readers.values() if reader.family}) == 1 + moves_alone
+    home_keys = {reader.family.home_key for reader in readers.values() if reader.family}
+    assert len(home_keys) == (2 if moves_alone else 1)
 
 
 @pytest.mark.parametrize("is_new", [False, True])
@@ -118,6 +121,7 @@ def test_nothing_more_goes_to_a_contact_who_left(app: Application, how: str, is_
     firm, contact = add_firm(app, since=app.today if is_new else LONG_AGO)
     app.members.add_contact(AddContact(organisation_id=firm, contact=NewContact(last_name="Poupard", email=CHLOE)))
     write_to(app, [firm])
+
     if how == "removed":
         app.members.remove_contact(contact)
     elif how == "died":
@@ -125,6 +129,7 @@ def test_nothing_more_goes_to_a_contact_who_left(app: Application, how: str, is_
     else:
         other = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Delta"))
         app.merge.change_firm(ChangeFirm(contact_id=contact, organisation_id=other, since=app.today, email="c@d.fr"))
+
     assert send_emails(app) == []
     assert find_email(app, firm) == CHLOE
 
@@ -134,6 +139,7 @@ def test_planned_departure_stops_mail_and_copies_on_its_day(app: Application, cl
     app.members.remove_contact(contact, app.today + timedelta(days=1))
     (sent,) = app.outbox.messages(write_to(app, [firm]))
     assert [email.address for email in send_emails(app)] == [CYRIL]
+
     write_to(app, [firm])
     clock.instant += timedelta(days=1)
     assert send_emails(app) == []
@@ -151,7 +157,7 @@ def test_last_contact_leaving_asks_about_the_address(app: Application, email: st
     assert find_email(app, firm) == expected
 
 
-def test_contact_who_died_as_a_member_reads_nothing_for_the_firm(app: Application) -> None:
+def test_a_deceased_member_no_longer_receives_the_mail_of_the_firm_he_represented(app: Application) -> None:
     cyril = add_person(app, "Cyril Abadie", email=CYRIL)
     firm = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Cirrus", email=CYRIL))
     contact = NewContact(person_id=cyril, last_name="Abadie", roles=(ContactRoleKind.REPRESENTATIVE,))

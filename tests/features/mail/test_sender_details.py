@@ -1,4 +1,4 @@
-"""Letters say who wrote them and how to answer, even in a file whose settings are empty."""
+"""Test that letters say who wrote them and how to answer, even in a file whose settings are empty."""
 
 from datetime import timedelta
 
@@ -21,7 +21,7 @@ from tests.helpers.services.press import contact, release
 ACCOUNT = MailAccount(address="envoi@chorale.example", server="smtp.chorale.example")
 
 
-def read_first(letters: Correspondence, *, by_email: bool = True) -> str:
+def read_first_letter(letters: Correspondence, *, by_email: bool = True) -> str:
     return " ".join(render_letter_text(letters.build_letter(letters.addressees[0], by_email=by_email)).split())
 
 
@@ -29,14 +29,15 @@ def test_newsletter_always_says_how_to_unsubscribe(app: Application) -> None:
     create_club(app)
     add_person(app, "Yves Briand", email="yves@example.org")
     load_letters = app.service(NewsletterService).letters
-    assert "cette lettre, répondez à ce message" in read_first(load_letters())
-    assert "cette lettre, prévenez un responsable" in read_first(load_letters(), by_email=False)
+    assert "cette lettre, répondez à ce message" in read_first_letter(load_letters())
+    assert "cette lettre, prévenez un responsable" in read_first_letter(load_letters(), by_email=False)
+
     app.mail_accounts.save(ACCOUNT)
     letters = load_letters()
     html = render_letter_html(letters.build_letter(letters.addressees[0], by_email=True))
     assert f"mailto:{ACCOUNT.address}?subject=" in html
-    assert ACCOUNT.address in read_first(letters)
-    assert f"cette lettre : {ACCOUNT.address}" in read_first(load_letters(), by_email=False)
+    assert ACCOUNT.address in read_first_letter(letters)
+    assert f"cette lettre : {ACCOUNT.address}" in read_first_letter(load_letters(), by_email=False)
 
 
 @pytest.mark.parametrize(("typed", "added"), [("Nadia Ferrand", f", {ACCOUNT.address}"), ("Nadia, 06 39 98 00 01", "")])
@@ -45,7 +46,7 @@ def test_press_contact_can_be_reached(app: Application, typed: str, added: str) 
     app.mail_accounts.save(ACCOUNT)
     contact(app, "Aube")
     letters = app.service(PressDocumentsService).build_letters(release(app, contact=typed))
-    assert f"Contact presse {typed}{added} Pour ne plus" in read_first(letters)
+    assert f"Contact presse {typed}{added} Pour ne plus" in read_first_letter(letters)
 
 
 def test_reminder_without_a_signatory_is_signed_by_its_writer(app: Application) -> None:
@@ -65,6 +66,7 @@ def test_only_a_queued_email_delays_reminders_beyond_one_interval(
     party_id = create_debtors(app)["Horizon"]
     prepare = app.dues_letters.prepare_reminders
     queue_mailing(app, prepare(), {party_id: (channel,)}, enclosures=(), sender=ACCOUNT.address)
+
     clock.instant += timedelta(days=29)
     assert addressee(prepare(), party_id).exclusion_reason is not None
     clock.instant += timedelta(days=1)

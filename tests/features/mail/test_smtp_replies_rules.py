@@ -1,4 +1,4 @@
-"""Whom the replies of mail servers are about, and which of them mark an address as dead."""
+"""Test classifying SMTP replies: whom they blame, and which of them mark an address as bounced."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ def test_a_real_reply_is_classified(source: str, step: str, scope: str, reason: 
     assert (classify_reply(reply).reason is BounceReason.UNKNOWN) == (reason == "unknown"), source
 
 
-def test_the_step_decides_whom_the_same_words_are_about() -> None:
+def test_the_smtp_step_decides_whether_a_reply_blames_the_sender_or_the_recipient() -> None:
     assert classify_reply("550 5.1.1 User unknown", SmtpStep.MAIL).reason is BounceReason.SENDER
     assert classify_reply("554 5.7.1 Access denied", SmtpStep.RCPT).scope is RefusalScope.SENDER
     assert classify_reply("554 5.7.1 Access denied", SmtpStep.DATA).scope is RefusalScope.RECIPIENT
 
 
-def test_replies_are_the_same_whatever_their_addresses_and_queue_ids() -> None:
+def test_the_fingerprint_of_a_reply_ignores_addresses_and_queue_ids() -> None:
     first = fingerprint_reply("550 5.1.1 g1aPogOQcUQ7x <a@b.fr> refused at mx1.b.fr (51/50). s5sm12197523qke.120")
     assert first == fingerprint_reply("550 5.1.1 gaPogOQcUQxx <c@d.fr> refused at mx2.d.fr (52/50). i8sm1815wrw.36")
     assert first != fingerprint_reply("550 5.2.2 <a@b.fr> refused at mx1.b.fr")
@@ -113,5 +113,7 @@ def test_loose_words_do_not_overrule_a_faulty_content_or_a_full_mailbox(reply: s
         ("4.4.3 Host or domain name not found. Host not found, try again", "other"),
     ],
 )
-def test_missing_domain_is_believed_only_if_final_and_the_recipients(reply: str, reason: str) -> None:
+def test_a_missing_domain_counts_only_if_the_error_is_permanent_and_about_the_recipient(
+    reply: str, reason: str
+) -> None:
     assert classify_reply(reply).reason == reason

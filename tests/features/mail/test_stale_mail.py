@@ -1,4 +1,4 @@
-"""What waits to leave is looked at again before it does: nobody is written what is no longer so."""
+"""Test that queued mail is checked again before sending, and withdrawn if it is out of date."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 
 @pytest.fixture
-def post(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServer]:
+def smtp_server(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServer]:
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
     monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
@@ -54,25 +54,27 @@ def post(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServ
 
 
 @pytest.mark.parametrize("amount", ["1200", "100"])
-def test_who_pays_before_a_reminder_leaves_is_not_reminded(
-    app: Application, post: MailServer, clock: FixedClock, amount: str
+def test_a_reminder_is_withdrawn_if_the_member_pays_before_it_is_sent(
+    app: Application, smtp_server: MailServer, clock: FixedClock, amount: str
 ) -> None:
     members = create_debtors(app)
     text = app.dues_letters.prepare_reminders()
     chosen = {members[name]: (Channel.EMAIL,) for name in ("Horizon", "Awa", "Yann")}
     mailing = queue_mailing(app, text, chosen, enclosures=(), sender=USER)
+
     pay(app, members["Horizon"], amount)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 2
-    assert sorted(post.readers) == ["awa@exemple.fr", "yann@exemple.fr"]
-    (kept,) = [row for row in app.outbox.messages(mailing) if row.party_id == members["Horizon"]]
-    assert (str(kept.state), kept.reply) == ("withdrawn", StaleReason.OWED)
+    assert sorted(smtp_server.readers) == ["awa@exemple.fr", "yann@exemple.fr"]
+    (message,) = [row for row in app.outbox.messages(mailing) if row.party_id == members["Horizon"]]
+    assert (str(message.state), message.reply) == ("withdrawn", StaleReason.OWED)
+
     if amount == "100":  # the rest is asked for anew, with the sum of today
-        late = {
+        exclusions_by_id = {
             addressee.party_id: addressee.exclusion_reason
             for addressee in app.dues_letters.prepare_reminders().addressees
         }
-        assert late[members["Horizon"]] is None
+        assert exclusions_by_id[members["Horizon"]] is None
 
 
 def _convene(app: Application, sample: MeetingSample) -> int:
@@ -83,23 +85,25 @@ def _convene(app: Application, sample: MeetingSample) -> int:
 
 
 def test_nobody_is_convened_to_a_meeting_that_was_cancelled(
-    app: Application, post: MailServer, clock: FixedClock
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     sample = prepare(app)
     mailing = _convene(app, sample)
+
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 0
     assert set(states(app.outbox.messages(mailing)).values()) == {"withdrawn"}
     assert app.meetings.detail(sample.meeting_id).to_send_count == 0
+
     app.undo()
     assert app.meetings.detail(sample.meeting_id).to_send_count == 3
     assert app.deliver().sent > 0
-    assert post.readers
+    assert smtp_server.readers
 
 
-def test_convocations_of_before_do_not_leave_once_the_meeting_is_moved(
-    app: Application, post: MailServer, clock: FixedClock
+def test_queued_convocations_are_withdrawn_when_the_meeting_is_moved(
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     sample = prepare(app)
     mailing = _convene(app, sample)
@@ -107,38 +111,44 @@ def test_convocations_of_before_do_not_leave_once_the_meeting_is_moved(
     later = build_assembly(
         meeting_id=detail.id, version=detail.version, title=detail.title, held_on=HELD_ON + timedelta(days=7)
     )
+
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.meetings.save_meeting(later)
     assert _("The convocations already printed or saved as drafts do not show this change. Create them again.") in (
         commits[-1].notices
     )
+
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 0
-    assert post.readers == []
+    assert smtp_server.readers == []
     assert sorted(states(app.outbox.messages(mailing)).values()) == ["withdrawn", "withdrawn", "withdrawn"]
 
 
-def test_those_who_were_convened_are_told_that_the_meeting_is_off_unless_it_takes_place_again(
-    app: Application, post: MailServer, clock: FixedClock
+def test_a_cancellation_goes_to_those_convened_and_is_withdrawn_if_the_meeting_is_restored(
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     sample = prepare(app)
     _convene(app, sample)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1  # they share an address
+
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     text = app.meetings.convocation_letters(sample.meeting_id)
     assert sorted(addressee.name for addressee in text.addressees) == ["Abeille Data", "Doyenne"]
     assert "Annulation" in text.build_letter(text.addressees[0], by_email=True).subject
+
     mailing = queue_mailing(app, text, {sample.members["Abeille"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1
     assert states(app.outbox.messages(mailing)) == {"Abeille Data": "accepted"}
-    had = {
+
+    exclusions = {
         addressee.name: addressee.exclusion_reason
         for addressee in app.meetings.convocation_letters(sample.meeting_id).addressees
     }
-    assert [name for name, aside in had.items() if aside is None] == ["Doyenne"]
+    assert [name for name, exclusion in exclusions.items() if exclusion is None] == ["Doyenne"]
+
     mailing = queue_mailing(app, text, {sample.members["Doyenne"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
     with app.store.write("It takes place") as unit:
         unit.get(Meeting, sample.meeting_id).state = MeetingState.CONVENED
@@ -147,8 +157,8 @@ def test_those_who_were_convened_are_told_that_the_meeting_is_off_unless_it_take
     assert states(app.outbox.messages(mailing)) == {"Doyenne": "withdrawn"}
 
 
-def test_a_reminder_of_an_event_does_not_leave_with_the_day_of_before(
-    app: Application, post: MailServer, clock: FixedClock
+def test_an_event_reminder_is_withdrawn_when_the_event_is_moved_or_cancelled(
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     add_association(app)
     event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7)))
@@ -166,11 +176,13 @@ def test_a_reminder_of_an_event_does_not_leave_with_the_day_of_before(
     app.events.edit_event(edited(app, event_id, starts_on=TODAY + timedelta(days=8), ends_on=TODAY + timedelta(days=8)))
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 0
-    (kept,) = app.outbox.messages(mailing)
-    assert kept.reply == StaleReason.EVENT
+    (message,) = app.outbox.messages(mailing)
+    assert message.reply == StaleReason.EVENT
+
     remind("event_change", 0)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1
+
     remind("event_reminder", 1)
     clock.instant += timedelta(seconds=10)
     app.events.cancel_event(event_id)
@@ -179,30 +191,35 @@ def test_a_reminder_of_an_event_does_not_leave_with_the_day_of_before(
 
 
 def test_no_convocation_leaves_after_the_day_of_the_meeting(
-    app: Application, post: MailServer, clock: FixedClock
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     _convene(app, prepare(app))
     clock.instant += HELD_ON - date(2027, 6, 1) + timedelta(days=2)
     assert app.deliver().sent == 0
+
     app.outbox.release(app.outbox.mailings()[0].id)
     assert app.deliver().sent == 0
-    assert (post.readers, set(app.outbox.mailings()[0].emails)) == ([], {"withdrawn"})
+    assert (smtp_server.readers, set(app.outbox.mailings()[0].emails)) == ([], {"withdrawn"})
 
 
-def test_a_clock_that_is_days_ahead_drops_no_convocation(app: Application, post: MailServer, clock: FixedClock) -> None:
+def test_a_clock_that_is_days_ahead_holds_convocations_without_withdrawing_them(
+    app: Application, smtp_server: MailServer, clock: FixedClock
+) -> None:
     sample = prepare(app)
     clock.instant += HELD_ON - date(2027, 6, 1) - timedelta(days=2)
     _convene(app, sample)
+
     clock.instant += timedelta(days=4)
     assert app.deliver().until is None
     (mailing,) = app.outbox.mailings()
     assert (mailing.hold, set(mailing.emails)) == ("date", {"waiting"})
+
     clock.instant -= timedelta(days=4)
     assert app.outbox.release(mailing.id) == app.deliver().sent
 
 
-def test_an_address_that_is_corrected_before_an_e_mail_leaves_is_the_one_it_goes_to(
-    app: Application, post: MailServer, clock: FixedClock
+def test_a_queued_email_goes_to_the_address_corrected_since(
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     awa = create_debtors(app)["Awa"]
     queue_mailing(app, app.dues_letters.prepare_reminders(), {awa: (Channel.EMAIL,)}, enclosures=(), sender=USER)
@@ -210,11 +227,11 @@ def test_an_address_that_is_corrected_before_an_e_mail_leaves_is_the_one_it_goes
     app.members.edit_member(EditMember(party_id=awa, version=member.version, email="awa@nouveau.fr"))
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1
-    assert post.readers == ["awa@nouveau.fr"]
+    assert smtp_server.readers == ["awa@nouveau.fr"]
 
 
-def test_who_was_reminded_is_no_longer_to_be_reminded_today(
-    app: Application, post: MailServer, clock: FixedClock
+def test_a_reminded_member_is_not_due_another_reminder_for_thirty_days(
+    app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     members = create_debtors(app)
     chosen = {members["Awa"]: (Channel.EMAIL,)}
@@ -227,19 +244,24 @@ def test_who_was_reminded_is_no_longer_to_be_reminded_today(
 
 
 @pytest.mark.parametrize("bounces", [True, False])
-def test_no_receipt_leaves_for_a_payment_that_was_cancelled(app: Application, post: MailServer, bounces: bool) -> None:
+def test_no_receipt_leaves_for_a_payment_that_was_cancelled(
+    app: Application, smtp_server: MailServer, bounces: bool
+) -> None:
     member = create_debtors(app)["Horizon"]
     pay(app, member, "100")
     payment, version = max((row.id, row.version) for row in app.dues.payments())
     text = app.dues_letters.prepare_receipts([payment])
     queue_mailing(app, text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
+
     pay(app, member, "50")
     if bounces:
         app.dues.cancel_payment(CancelPayment(id=payment, version=version, reason="Impayé"))
     assert app.deliver().sent == (0 if bounces else 1)
 
 
-def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, post: MailServer) -> None:
+def test_a_queued_newsletter_is_not_sent_to_a_reader_who_has_unsubscribed_since(
+    app: Application, smtp_server: MailServer
+) -> None:
     newsletter_sample.add_newsletter_readers(app)
     letter.tender(app)
     text = app.service(NewsletterService).letters()
@@ -249,94 +271,114 @@ def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, 
         f"From: claire@abeille.example\nSubject: {_('No more letters')}\n".encode()
     )
     assert app.deliver().sent == len(chosen) - 1
-    assert "claire@abeille.example" not in post.readers
+    assert "claire@abeille.example" not in smtp_server.readers
 
 
-def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]) -> list[str]:
-    """Why each e-mail of a text stayed here after something happened; nothing for those that left, which come first."""
+def deliver_after_change(app: Application, text: Correspondence, meanwhile: Callable[[], object]) -> list[str]:
+    """Queue the e-mails of ``text``, call ``meanwhile``, deliver, and return why each e-mail was not sent.
+
+    The result is sorted, with an empty string for each e-mail that was sent.
+    """
     chosen = {
         addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.channel is Channel.EMAIL
     }
+
     mailing = queue_mailing(app, text, chosen, enclosures=(), sender=USER, held_s=0)
     meanwhile()
     app.deliver()
     return sorted("" if row.sent_on else row.reply or "waits" for row in app.outbox.messages(mailing))
 
 
-@pytest.mark.usefixtures("post")
-def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Application) -> None:
+@pytest.mark.usefixtures("smtp_server")
+def test_a_request_to_sign_is_withdrawn_if_the_charter_changes_or_is_signed(app: Application) -> None:
     first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
     charter = charters.write(app)
-    ask = app.service(CharterDocumentsService).build_requests
-    assert held(app, ask(charter), lambda: charters.write(app, charter)) == [StaleReason.TEXT] * 2
-    assert held(app, ask(charter), lambda: charters.sign(app, charter, first)) == ["", StaleReason.ANSWERED]
+    build_requests = app.service(CharterDocumentsService).build_requests
+    assert (
+        deliver_after_change(app, build_requests(charter), lambda: charters.write(app, charter))
+        == [StaleReason.TEXT] * 2
+    )
+    assert deliver_after_change(app, build_requests(charter), lambda: charters.sign(app, charter, first)) == [
+        "",
+        StaleReason.ANSWERED,
+    ]
 
 
-@pytest.mark.usefixtures("post")
-def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> None:
+@pytest.mark.usefixtures("smtp_server")
+def test_the_certificate_of_a_withdrawn_signature_is_not_sent(app: Application) -> None:
     first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
     charter = charters.write(app, is_open=True)
     charters.sign(app, charter, first)
     gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
-    back = WithdrawSignature(id=gone, withdrawn_on=app.today)
+    withdrawal = WithdrawSignature(id=gone, withdrawn_on=app.today)
     text = app.service(CharterDocumentsService).build_certificates(charter)
-    assert held(app, text, lambda: app.service(ChartersService).withdraw(back)) == ["", "", StaleReason.SIGNATURE]
+    assert deliver_after_change(app, text, lambda: app.service(ChartersService).withdraw(withdrawal)) == [
+        "",
+        "",
+        StaleReason.SIGNATURE,
+    ]
 
 
-@pytest.mark.usefixtures("post")
+@pytest.mark.usefixtures("smtp_server")
 @pytest.mark.parametrize("changes", [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}])
-def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Application, changes: dict[str, bool]) -> None:
+def test_a_press_release_is_withdrawn_if_it_is_corrected_or_its_recipient_now_refuses_it(
+    app: Application, changes: dict[str, bool]
+) -> None:
     newsletter_sample.add_newsletter_readers(app)
     first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
     release_id = press.release(app)
     letters = app.service(PressDocumentsService).build_letters
     embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
+
     assert (
-        held(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo)) == [StaleReason.TEXT] * 2
+        deliver_after_change(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo))
+        == [StaleReason.TEXT] * 2
     )
-    assert held(app, letters(release_id), lambda: press.contact(app, "Aube", id=first, **changes)) == [
+    assert deliver_after_change(app, letters(release_id), lambda: press.contact(app, "Aube", id=first, **changes)) == [
         "",
         StaleReason.RELEASE,
     ]
 
 
-@pytest.mark.usefixtures("post")
+@pytest.mark.usefixtures("smtp_server")
 @pytest.mark.parametrize("kind", ["welcome", "membership_certificate"])
-def test_who_has_left_since_is_not_told_that_he_is_a_member(app: Application, kind: str) -> None:
+def test_a_welcome_or_certificate_is_withdrawn_if_the_member_has_left(app: Application, kind: str) -> None:
     ids = newsletter_sample.add_newsletter_readers(app)
-    leaves = ChangeState(party_id=ids[newsletter_sample.WOMAN], state=State.RESIGNED, since=app.today)
+    resignation = ChangeState(party_id=ids[newsletter_sample.WOMAN], state=State.RESIGNED, since=app.today)
     text = app.member_letters.build_letters([ids[newsletter_sample.WOMAN], ids[newsletter_sample.MAN]], kind)
-    assert held(app, text, lambda: app.members.change_state(leaves)) == ["", StaleReason.LEFT]
+    assert deliver_after_change(app, text, lambda: app.members.change_state(resignation)) == ["", StaleReason.LEFT]
 
 
-@pytest.mark.usefixtures("post")
+@pytest.mark.usefixtures("smtp_server")
 @pytest.mark.parametrize("kind", ["registration", "event_reminder"])
-def test_who_gave_his_place_up_is_not_told_to_come(app: Application, kind: str) -> None:
+def test_a_confirmation_or_reminder_is_withdrawn_if_the_registration_is_cancelled(app: Application, kind: str) -> None:
     add_association(app)
     event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7)))
     for name in ("Zoé", "Yves"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name, email=f"{name[0]}@ami.example"))
     text = app.event_letters.prepare_mailing(event_id, kind)
-    assert held(app, text, lambda: app.events.cancel_registration(1)) == ["", StaleReason.PLACE]
+    assert deliver_after_change(app, text, lambda: app.events.cancel_registration(1)) == ["", StaleReason.PLACE]
 
 
-@pytest.mark.usefixtures("post")
-def test_who_has_given_his_headcount_since_is_not_asked_for_it(app: Application) -> None:
-    given = SetHeadcount(party_id=create_debtors(app)["Horizon"], count=12, counted_on=app.today)
+@pytest.mark.usefixtures("smtp_server")
+def test_a_headcount_request_is_withdrawn_once_the_headcount_is_given(app: Application) -> None:
+    declaration = SetHeadcount(party_id=create_debtors(app)["Horizon"], count=12, counted_on=app.today)
     with app.store.write("Sample") as unit:
         for headcount in unit.session.query(Headcount).all():
             headcount.counted_on = date(2026, 1, 1)
-    result = held(app, app.dues_letters.prepare_headcount_requests(), lambda: app.members.set_headcount(given))
+    result = deliver_after_change(
+        app, app.dues_letters.prepare_headcount_requests(), lambda: app.members.set_headcount(declaration)
+    )
     assert list(filter(None, result)) == [StaleReason.ANSWERED]
 
 
-@pytest.mark.usefixtures("post")
+@pytest.mark.usefixtures("smtp_server")
 @pytest.mark.parametrize("kind", ["registration", "event_change"])
-def test_who_got_a_place_is_not_told_to_wait(app: Application, kind: str) -> None:
+def test_a_waiting_list_message_is_withdrawn_once_the_participant_has_a_place(app: Application, kind: str) -> None:
     add_association(app)
     event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7), capacity=1))
     for name in ("Zoé", "Yves"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name, email="famille@ami.example"))
     text = app.event_letters.prepare_mailing(event_id, kind)
     larger = edited(app, event_id, capacity=2)
-    assert held(app, text, lambda: app.events.edit_event(larger)) == ["", StaleReason.STANDING]
+    assert deliver_after_change(app, text, lambda: app.events.edit_event(larger)) == ["", StaleReason.STANDING]

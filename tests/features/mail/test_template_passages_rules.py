@@ -1,4 +1,4 @@
-"""A letter is edited as it reads, and its text comes back sign for sign."""
+"""Test parsing a template into editable passages, and writing it back character for character."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from tests.helpers.rules.template_passages import TEMPLATES, TEXTS, unparse_para
 
 pytestmark = pytest.mark.quick
 
-kinds = pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
+for_each_template = pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
 _PIECES = [
     "a ",
     "**b** ",
@@ -53,31 +53,30 @@ _PIECES = [
 
 
 @given(some.lists(some.sampled_from(_PIECES), max_size=14).map("".join))
-def test_any_text_comes_back_as_it_was(text: str) -> None:
+def test_parsing_then_unparsing_returns_any_text_unchanged(text: str) -> None:
     assert unparse_template(parse_template(text)) == text
     assert "".join(unparse_paragraph(paragraph) for paragraph in parse_paragraphs(text)) == text
 
 
-def _walk(kind: TemplateType, nodes: tuple[TemplateNode, ...]) -> None:
+def _assert_all_nodes_labelled(kind: TemplateType, nodes: tuple[TemplateNode, ...]) -> None:
     for node in nodes:
         assert not isinstance(node, TemplateRawNode), node
         if isinstance(node, TemplateConditionalNode):
             for case in node.cases:
                 assert not case.condition or describe_condition(case.condition), case.condition
-                _walk(kind, case.body)
+                _assert_all_nodes_labelled(kind, case.body)
         elif hasattr(node, "name"):
             assert kind.fields[node.name].label, node.name
 
 
-@kinds
-def test_the_delivered_letters_have_no_passage_without_a_name(kind: TemplateType) -> None:
-    """Every condition has its French sentence, every field its tile: no code is ever shown."""
-    _walk(kind, parse_template(load_default_subject(kind.name)))
+@for_each_template
+def test_every_condition_and_field_of_the_default_templates_has_a_label(kind: TemplateType) -> None:
+    _assert_all_nodes_labelled(kind, parse_template(load_default_subject(kind.name)))
     for paragraph in parse_paragraphs(TEXTS[kind.name]):
-        _walk(kind, paragraph.nodes)
+        _assert_all_nodes_labelled(kind, paragraph.nodes)
 
 
-def test_a_field_and_a_place_mean_the_same_in_every_letter() -> None:
+def test_a_field_and_a_placeholder_mean_the_same_in_every_template() -> None:
     for kind in TEMPLATES:
         for name, field in kind.fields.items():
             assert find_merge_field(name) == field, name
@@ -85,41 +84,41 @@ def test_a_field_and_a_place_mean_the_same_in_every_letter() -> None:
             assert parse_placeholder(placeholder.mark) == placeholder
 
 
-@kinds
-def test_every_letter_is_delivered_as_it_may_be_recorded(kind: TemplateType) -> None:
+@for_each_template
+def test_every_default_template_passes_the_template_check(kind: TemplateType) -> None:
     check_template(kind, TEXTS[kind.name], build_example_fields(kind), load_default_subject(kind.name))
 
 
-@kinds
+@for_each_template
 def test_a_paragraph_switched_off_is_not_printed_and_comes_back_identical(kind: TemplateType) -> None:
     text = TEXTS[kind.name]
     values = build_example_fields(kind)
 
-    def printed(template_text: str) -> list[str]:
+    def render(template_text: str) -> list[str]:
         return [
             piece
             for _placeholder, below in CompiledTemplate(kind, template_text).render_sections(values)
             for piece in below
         ]
 
-    whole = printed(text)
-    held = parse_paragraphs(text)
-    for rank, paragraph in enumerate(held):
+    whole = render(text)
+    paragraphs = parse_paragraphs(text)
+    for rank, paragraph in enumerate(paragraphs):
         if paragraph.placeholder:
             continue
         assert paragraph.may_be_off
-        off = (
-            f"{''.join(unparse_paragraph(passage) for passage in held[:rank])}"
-            f"{{#éteint {unparse_template(paragraph.nodes)}#}}{paragraph.gap}"
-        )
-        off += "".join(unparse_paragraph(passage) for passage in held[rank + 1 :])
-        assert len(whole) - len(printed(off)) in (0, 1)
-        again = parse_paragraphs(off)
-        assert [passage.is_off for passage in again] == [at == rank for at in range(len(held))]
-        assert "".join(unparse_template(passage.nodes) + passage.gap for passage in again) == text
+
+        before = "".join(unparse_paragraph(passage) for passage in paragraphs[:rank])
+        after = "".join(unparse_paragraph(passage) for passage in paragraphs[rank + 1 :])
+        switched_off = f"{before}{{#éteint {unparse_template(paragraph.nodes)}#}}{paragraph.gap}{after}"
+        assert len(whole) - len(render(switched_off)) in (0, 1)
+
+        reparsed = parse_paragraphs(switched_off)
+        assert [passage.is_off for passage in reparsed] == [index == rank for index in range(len(paragraphs))]
+        assert "".join(unparse_template(passage.nodes) + passage.gap for passage in reparsed) == text
 
 
-def test_a_condition_is_said_in_a_sentence() -> None:
+def test_a_known_condition_is_described_in_french_and_an_unknown_one_is_not() -> None:
     assert describe_condition("has_quorum") == "les statuts fixent un quorum"
     assert describe_condition("not is_first and second_without_quorum") == (
         "c’est la seconde convocation et que la seconde assemblée se tient sans quorum"
@@ -128,23 +127,23 @@ def test_a_condition_is_said_in_a_sentence() -> None:
     assert describe_condition("is broken (") == ""
 
 
-@kinds
-def test_every_ready_paragraph_can_be_added_to_its_letter(kind: TemplateType) -> None:
+@for_each_template
+def test_every_stock_paragraph_can_be_added_to_its_template(kind: TemplateType) -> None:
     for title, text in load_stock_paragraphs(kind.name).items():
         assert len(parse_paragraphs(text)) == 1, title
         check_template(
             kind, f"{TEXTS[kind.name]}\n\n{text}\n", build_example_fields(kind), load_default_subject(kind.name)
         )
-        _walk(kind, parse_template(text))
+        _assert_all_nodes_labelled(kind, parse_template(text))
 
 
-def test_ready_paragraphs_are_for_letters_that_exist() -> None:
+def test_stock_paragraphs_name_only_existing_templates() -> None:
     heads = [block.strip().splitlines()[0] for block in load_default_template("paragraphs").split("\n\n")]
     assert len(heads) > 10
     assert {name for head in heads for name in head.partition(" : ")[2].split()} <= {*TEXTS, "organisations"}
 
 
-def test_a_variant_says_each_fact_once() -> None:
+def test_the_description_of_a_variant_states_each_fact_once() -> None:
     results = [("has_quorum", True), ("not is_first and has_quorum", True)]
     assert describe_condition_results(results) == "Les statuts fixent un quorum, c’est la seconde convocation"
     results = [("has_quorum", True), ("is_first and has_quorum", False)]

@@ -1,4 +1,4 @@
-"""What is shown beside a model while nobody could get its letter."""
+"""Test the sample shown beside a template that has no real recipient."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.helpers.services.mail_sample import add_association
 pytestmark = pytest.mark.both_databases
 
 
-def test_an_association_without_members_sees_each_letter_on_its_own_paper(app: Application) -> None:
+def test_an_association_without_members_gets_a_sample_of_each_template_with_its_own_name(app: Application) -> None:
     add_association(app)
     for kind in TEMPLATES:
         text = build_template_sample(app, kind.name)
