@@ -34,7 +34,7 @@ QUERIES = "banque relevé facture subvention projet charte presse lettre commiss
 
 
 @pytest.fixture
-def all_off(demo_window: MainWindow) -> MainWindow:
+def window_without_features(demo_window: MainWindow) -> MainWindow:
     for feature in list_optional_features():
         get_app(demo_window).association.set_feature_enabled(feature.name, False)
     settle(demo_window)
@@ -51,49 +51,57 @@ def find_mentions(window: MainWindow, texts: Iterable[tuple[str, str]]) -> list[
                     typed |= {
                         value for value in row if isinstance(value, str) and " " in value and MENTION.search(value)
                     }
+
     mentions = {}
+    longest_first = sorted(typed, key=len, reverse=True)
     for place, whole_text in texts:
         text = ALLOWED.sub("…", whole_text)
-        for value in sorted(typed, key=len, reverse=True) if MENTION.search(text) else ():
+        if not MENTION.search(text):
+            continue
+        for value in longest_first:
             text = text.replace(value, "…")
         if MENTION.search(text):
             mentions.setdefault(text, f"{place}: {text[:200]}")
     return sorted(mentions.values())
 
 
-def test_no_screen_or_menu_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
-    texts = iter_all_screens(all_off, skipped={"bank", "features", "history"})  # « bank » imports a statement
-    assert not "\n".join(find_mentions(all_off, texts))
+def test_no_screen_or_menu_mentions_a_feature_that_is_off(window_without_features: MainWindow) -> None:
+    texts = iter_all_screens(
+        window_without_features, skipped={"bank", "features", "history"}
+    )  # « bank » imports a statement
+    assert not "\n".join(find_mentions(window_without_features, texts))
 
 
-def test_the_same_reading_finds_a_feature_that_is_on(demo_window: MainWindow) -> None:
+def test_mentions_are_found_on_the_screen_of_a_feature_that_is_on(demo_window: MainWindow) -> None:
     show(demo_window, "subsidies")
     assert find_mentions(demo_window, (("subsidies", text) for text in iter_screen_texts(demo_window)))
 
 
-def test_no_help_page_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
-    all_off.show_help()
+def test_no_help_page_mentions_a_feature_that_is_off(window_without_features: MainWindow) -> None:
+    window_without_features.show_help()
     # Like the screen that it explains, one page names the features that can be switched on.
-    pages = (page for page in all_off.help_window.pages.values() if page.name != "fonctionnalites")
+    pages = (page for page in window_without_features.help_window.pages.values() if page.name != "fonctionnalites")
     assert not "\n".join(
-        find_mentions(all_off, ((page.name, line) for page in pages for line in page.text.split("\n")))
+        find_mentions(window_without_features, ((page.name, line) for page in pages for line in page.text.split("\n")))
     )
 
 
-def test_no_search_result_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
+def test_no_search_result_mentions_a_feature_that_is_off(window_without_features: MainWindow) -> None:
     # Attached files are the users' own data, and the demonstration's activity report speaks of every feature.
-    with get_app(all_off).store.write() as unit:
+    with get_app(window_without_features).store.write() as unit:
         for report in unit.session.scalars(select(MeetingDocument).where(MeetingDocument.title.contains("activité"))):
             report.digest = None
-    settle(all_off)
+    settle(window_without_features)
+
     texts = []
     for query in QUERIES.split():
-        all_off.find_everywhere(query)
-        settle(all_off)
-        palette = all_off.search_palette
+        window_without_features.find_everywhere(query)
+        settle(window_without_features)
+        palette = window_without_features.search_palette
         for section in palette.results_view.sections:
             texts += [(query, part.text) for item in section.hits for part in (item.title, item.detail)]
         palette.dismiss()
+
     texts = [(query, text) for query, text in texts if text != query]  # the offer to create a member of that name
     assert texts
-    assert not "\n".join(find_mentions(all_off, texts))
+    assert not "\n".join(find_mentions(window_without_features, texts))

@@ -1,4 +1,4 @@
-"""Ctrl+Z with the cursor in a field that a recording has emptied, in every form that stays open."""
+"""Test Ctrl+Z in a field that saving has just emptied, in every form that stays open."""
 
 from __future__ import annotations
 
@@ -23,38 +23,40 @@ pytestmark = pytest.mark.leaves_home
 Record = Callable[[MainWindow, SimulatedUser], QWidget]
 
 
-def an_application(window: MainWindow) -> Application:
+def get_application(window: MainWindow) -> Application:
     assert window.context.app is not None
     return window.context.app
 
 
-def a_payment(window: MainWindow, user: SimulatedUser) -> QWidget:
+def record_payment(window: MainWindow, user: SimulatedUser) -> QWidget:
     window.go_to(NewPaymentRoute())
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    user.type(an_application(window).dues.debts()[0].name)
+
+    user.type(get_application(window).dues.debts()[0].name)
     user.press("Return")
     user.type("12")
     user.press("Ctrl+Return")
     return page.batch.row.number
 
 
-def an_arrival(window: MainWindow, user: SimulatedUser) -> QWidget:
-    app = an_application(window)
+def record_arrival(window: MainWindow, user: SimulatedUser) -> QWidget:
+    app = get_application(window)
     meeting = next(row for row in app.meetings.meetings() if row.kind == "bureau")
     window.go_to(LiveMeetingRoute(meeting.id))
     settle(window)
     page = window.current_page()
     assert isinstance(page, LiveMeetingPage)
     assert page.live is not None
+
     field = page.presence.check_in.arrival.field
     user.type(page.live.detail.electors[0].name, into=field)
     user.press("Return")
     return field
 
 
-def a_candidate(window: MainWindow, user: SimulatedUser) -> QWidget:
+def record_candidate(window: MainWindow, user: SimulatedUser) -> QWidget:
     window.show_tab("meetings")
     settle(window)
     call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
@@ -63,6 +65,7 @@ def a_candidate(window: MainWindow, user: SimulatedUser) -> QWidget:
     assert isinstance(dialog, ElectionSetupDialog)
     dialog.save()
     settle(window)
+
     call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
     settle(window)
     dialog = find_open_form(window).window()
@@ -72,7 +75,7 @@ def a_candidate(window: MainWindow, user: SimulatedUser) -> QWidget:
     return dialog.person
 
 
-def a_category(window: MainWindow, user: SimulatedUser) -> QWidget:
+def record_college(window: MainWindow, user: SimulatedUser) -> QWidget:
     dialog = window.show_settings("categories")
     settle(window)
     next(button for button in dialog.findChildren(QPushButton) if button.text() == "Ajouter un collège").click()
@@ -81,16 +84,17 @@ def a_category(window: MainWindow, user: SimulatedUser) -> QWidget:
     return find_open_form(window).fields["name"].control
 
 
-@pytest.mark.parametrize("record", [a_payment, an_arrival, a_candidate, a_category])
-def test_what_was_recorded_is_taken_back_from_the_field_where_it_was_typed(
+@pytest.mark.parametrize("record", [record_payment, record_arrival, record_candidate, record_college])
+def test_ctrl_z_in_the_emptied_field_undoes_the_saved_action(
     demo_window: MainWindow, user: SimulatedUser, record: Record
 ) -> None:
-    app = an_application(demo_window)
+    app = get_application(demo_window)
     demo_window.activateWindow()
     field = record(demo_window, user)
     settle(demo_window)
     last = app.history(limit=1)[0]
     assert not last.is_undone
+
     field.setFocus()
     user.press("Ctrl+Z")
     settle(demo_window)
@@ -98,17 +102,19 @@ def test_what_was_recorded_is_taken_back_from_the_field_where_it_was_typed(
     close_dialogs(demo_window)
 
 
-def test_letters_are_taken_back_and_nothing_recorded_however_often_the_key_is_pressed(
+def test_repeated_ctrl_z_after_typing_undoes_the_text_and_no_saved_action(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = an_application(demo_window)
+    app = get_application(demo_window)
     demo_window.activateWindow()
-    a_payment(demo_window, user)
+    record_payment(demo_window, user)
     last = app.history(limit=1)[0].id
     page = demo_window.current_page()
     assert isinstance(page, DuesPage)
+
     user.type("abc", into=page.batch.row.number)
     user.press("Ctrl+Z", "Ctrl+Z", "Ctrl+Z")
     settle(demo_window)
+
     assert page.batch.row.number.text() == ""
     assert app.history(limit=1)[0].id == last

@@ -1,4 +1,4 @@
-"""The fields and forms: what people type, when errors are said, and that nothing typed is lost."""
+"""Test how fields read what is typed, when forms show their errors, and that drafts are kept."""
 
 from __future__ import annotations
 
@@ -34,11 +34,11 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 TODAY = date(2027, 6, 1)
 
 
-def leave(widget: QWidget) -> None:
+def leave_field(widget: QWidget) -> None:
     QApplication.sendEvent(widget, QFocusEvent(QEvent.Type.FocusOut))
 
 
-def test_the_point_of_the_keypad_is_a_comma(qtbot: QtBot, app_theme: Theme) -> None:
+def test_keypad_point_types_a_comma_in_an_amount(qtbot: QtBot, app_theme: Theme) -> None:
     field = MoneyEdit()
     qtbot.addWidget(field)
     qtbot.keyClicks(field, "12")
@@ -54,13 +54,13 @@ def test_an_amount_shown_is_read_back_as_it_was(app_theme: Theme, amount: Decima
     assert MoneyEdit(amount).value() == amount
 
 
-def test_an_amount_is_written_out_when_the_field_is_left(qtbot: QtBot, app_theme: Theme) -> None:
+def test_amount_is_formatted_when_the_field_is_left(qtbot: QtBot, app_theme: Theme) -> None:
     field = MoneyEdit()
     qtbot.addWidget(field)
     field.show()
     field.setFocus()
     qtbot.keyClicks(field, "1250")
-    leave(field)
+    leave_field(field)
     assert field.text() == "1\u202f250,00\u00a0€"
 
 
@@ -73,34 +73,41 @@ def test_an_amount_is_written_out_when_the_field_is_left(qtbot: QtBot, app_theme
         (lambda: DateEdit(DateTense.PAST, today=lambda: TODAY), TODAY),
     ],
 )
-def test_typing_replaces_a_value_that_was_there_or_that_came_under_the_keyboard(
+def test_typing_replaces_a_value_set_before_or_after_the_field_got_the_focus(
     qtbot: QtBot, app_theme: Theme, make: Callable[[], ValueEdit[Any]], shown: object
 ) -> None:
-    """An amount proposed under the cursor became « 300310,00 € »."""
     field = make()
     qtbot.addWidget(field)
     with qtbot.waitActive(field):
         field.show()
-    for comes_first in (field.setFocus, lambda: field.set_value(shown)):
+
+    for first_step in (field.setFocus, lambda: field.set_value(shown)):
         field.clearFocus()
         field.set_value(None)
-        comes_first()
+        first_step()
         field.set_value(shown)
         field.setFocus()
         assert field.selectedText() == field.text() != ""
+
     qtbot.keyClicks(field, "30")
-    field.setText("30")  # read again meanwhile
+    field.setText("30")  # as a reload does while the user types
     qtbot.keyClicks(field, "0")
     assert field.text() == "300"
 
 
-def test_a_wrong_amount_is_refused_in_words_and_francs_have_no_decimals(qtbot: QtBot, app_theme: Theme) -> None:
+def test_amount_that_is_not_a_number_is_refused(qtbot: QtBot, app_theme: Theme) -> None:
     field = MoneyEdit()
     qtbot.addWidget(field)
+
     field.setText("douze")
     assert field.value() is None
     with pytest.raises(UserError):
         field.checked_value()
+
+
+def test_amount_in_francs_is_refused_with_decimals(qtbot: QtBot, app_theme: Theme) -> None:
+    field = MoneyEdit()
+    qtbot.addWidget(field)
     field.set_currency(XPF)
     field.setText("10,5")
     with pytest.raises(UserError):
@@ -117,37 +124,43 @@ def test_a_wrong_amount_is_refused_in_words_and_francs_have_no_decimals(qtbot: Q
         ("31/02/2027", None),
     ],
 )
-def test_days_are_understood_as_people_write_them(qtbot: QtBot, app_theme: Theme, typed: str, day: date | None) -> None:
+def test_date_field_reads_short_and_relative_dates_and_rejects_an_impossible_one(
+    qtbot: QtBot, app_theme: Theme, typed: str, day: date | None
+) -> None:
     field = DateEdit(DateTense.PAST, today=lambda: TODAY)
     qtbot.addWidget(field)
     qtbot.keyClicks(field, typed)
     assert field.value() == day
 
 
-def test_keys_put_today_and_change_the_day(qtbot: QtBot, app_theme: Theme) -> None:
+def test_date_field_keys_enter_today_and_move_by_one_day(qtbot: QtBot, app_theme: Theme) -> None:
     field = DateEdit(DateTense.EITHER, today=lambda: TODAY)
     qtbot.addWidget(field)
     qtbot.keyClick(field, Qt.Key.Key_Semicolon, Qt.KeyboardModifier.ControlModifier)
     assert field.value() == TODAY
+
     qtbot.keyClick(field, Qt.Key.Key_Up)
     assert field.text() == "02/06/2027"
+
     qtbot.keyClick(field, Qt.Key.Key_Down)
     qtbot.keyClick(field, Qt.Key.Key_Down)
     assert field.value() == date(2027, 5, 31)
 
 
-def test_keys_stay_within_the_years_that_may_be_typed(qtbot: QtBot, app_theme: Theme) -> None:
+def test_date_field_arrows_stay_within_the_accepted_years(qtbot: QtBot, app_theme: Theme) -> None:
     today = date(2199, 6, 1)
     field = DateEdit(DateTense.ENTRY, date(2200, 12, 31), today=lambda: today)
     qtbot.addWidget(field)
     qtbot.keyClick(field, Qt.Key.Key_Up)
     assert field.value() == date(2200, 12, 31)
+
     field.set_value(date(1800, 1, 1))
     qtbot.keyClick(field, Qt.Key.Key_Down)
     assert field.value() == date(1800, 1, 1)
+
     field.set_value(date.max)
     qtbot.keyClick(field, Qt.Key.Key_Up)
-    assert field.value() == today, "a day that an old file holds and nobody can mean"
+    assert field.value() == today, "an absurd date from an old file restarts from today"
 
 
 def test_the_calendar_starts_on_monday_and_closes_on_a_choice(qtbot: QtBot, app_theme: Theme) -> None:
@@ -159,15 +172,17 @@ def test_the_calendar_starts_on_monday_and_closes_on_a_choice(qtbot: QtBot, app_
     field.open_calendar()
     month = field.findChild(QCalendarWidget)
     assert month.firstDayOfWeek() == Qt.DayOfWeek.Monday
+
     month.activated.emit(month.selectedDate().addDays(2))
     assert field.value() == date(2027, 6, 3)
 
 
-def test_hours_are_understood_and_move_by_a_quarter(qtbot: QtBot, app_theme: Theme) -> None:
+def test_time_field_reads_a_time_and_moves_by_a_quarter_of_an_hour(qtbot: QtBot, app_theme: Theme) -> None:
     field = TimeEdit()
     qtbot.addWidget(field)
     qtbot.keyClicks(field, "18h30")
     assert field.value() == time(18, 30)
+
     qtbot.keyClick(field, Qt.Key.Key_Up)
     assert field.value() == time(18, 45)
 
@@ -182,7 +197,7 @@ def test_a_postcode_fills_its_only_town(qtbot: QtBot, app_theme: Theme) -> None:
     assert town.text() == "Brioude"
 
 
-def test_a_town_that_is_not_the_postcode_s_makes_room(qtbot: QtBot, app_theme: Theme) -> None:
+def test_town_follows_the_postcode_and_a_mismatch_is_only_a_warning(qtbot: QtBot, app_theme: Theme) -> None:
     form = FormWidget()
     qtbot.addWidget(form)
     form.add("postcode", "Code postal", QLineEdit())
@@ -197,23 +212,28 @@ def test_a_town_that_is_not_the_postcode_s_makes_room(qtbot: QtBot, app_theme: T
     change("79200")
     assert town.text() == ""
     assert "Parthenay" in form.fields["city"].message
+
     change("79300")
     assert town.text() == "Bressuire", "the postcode was mistyped"
+
     town.setText("Parthenay")
     assert form.validate("city"), "people may know better"
     assert form.fields["city"].state == "warning"
+
     town.setText("BRESSUIRE CEDEX")
     form.validate("city")
     assert form.fields["city"].state == ""
 
 
-def test_tags_are_added_once_and_taken_away(qtbot: QtBot, app_theme: Theme) -> None:
+def test_tags_are_added_without_duplicates_and_removed_with_backspace(qtbot: QtBot, app_theme: Theme) -> None:
     field = TagsEdit(["Audit"], name="Domaines")
     qtbot.addWidget(field)
     inner = field.findChild(QLineEdit)
+
     qtbot.keyClicks(inner, "Cyber,audit")
     qtbot.keyClick(inner, Qt.Key.Key_Return)
     assert field.value() == ("Audit", "Cyber")
+
     qtbot.keyClick(inner, Qt.Key.Key_Backspace)
     assert field.value() == ("Audit",)
 
@@ -221,25 +241,32 @@ def test_tags_are_added_once_and_taken_away(qtbot: QtBot, app_theme: Theme) -> N
 def test_escape_empties_a_search_and_the_arrow_leaves_it(qtbot: QtBot, app_theme: Theme) -> None:
     field = SearchField("Nom, SIRET, ville…", key="Ctrl+F")
     qtbot.addWidget(field)
+
     with qtbot.waitSignal(field.searched, check_params_cb=lambda text: text == "cob"):
         qtbot.keyClicks(field, "cob")
+
     with qtbot.waitSignal(field.list_focus_requested):
         qtbot.keyClick(field, Qt.Key.Key_Down)
+
     qtbot.keyClick(field, Qt.Key.Key_Escape)
     assert field.text() == ""
 
 
-def test_a_field_says_one_thing_at_a_time_and_tells_screen_readers(qtbot: QtBot, app_theme: Theme) -> None:
+def test_field_shows_its_error_instead_of_its_help_and_gives_it_to_screen_readers(
+    qtbot: QtBot, app_theme: Theme
+) -> None:
     field = FieldRow("SIRET", QLineEdit(), help="14 chiffres")
     qtbot.addWidget(field)
     assert field.message == "14 chiffres"
+
     field.set_state("error", "Clé de contrôle fausse.")
     assert field.message == field.control.accessibleDescription() == "Clé de contrôle fausse."
+
     field.set_state("")
     assert (field.state, field.message) == ("help", "14 chiffres")
 
 
-def a_form() -> FormWidget:
+def build_form() -> FormWidget:
     form = FormWidget()
     form.add_section("Identité")
     form.add("name", "Raison sociale", QLineEdit(), 9, required=True)
@@ -253,7 +280,7 @@ def a_form() -> FormWidget:
 @pytest.fixture
 def editor(qtbot: QtBot, app_theme: Theme) -> FormPanel:
     form_editor = FormPanel(
-        a_form(),
+        build_form(),
         lambda values: values,
         title="Nouvel adhérent",
         verb="Créer l’adhérent",
@@ -268,40 +295,45 @@ def editor(qtbot: QtBot, app_theme: Theme) -> FormPanel:
     return form_editor
 
 
-def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: FormPanel, qtbot: QtBot) -> None:
+def test_enter_moves_to_the_next_field_and_submits_from_the_last(editor: FormPanel, qtbot: QtBot) -> None:
     fields = editor.form.fields
     editor.activateWindow()
     qtbot.keyClicks(fields["name"].control, "Tramontane IA")
     qtbot.keyClick(fields["name"].control, Qt.Key.Key_Return)
     qtbot.waitUntil(lambda: fields["legal_form"].control.hasFocus())
     qtbot.keyClick(fields["note"].control, Qt.Key.Key_Return)
+
     with qtbot.waitSignal(editor.recorded) as recorded:
         qtbot.keyClick(fields["paid_on"].control, Qt.Key.Key_Return)
     assert recorded.args[0]["name"] == "Tramontane IA"
     assert recorded.args[0]["legal_form"] == "sarl"
 
 
-def test_control_enter_records_from_anywhere(editor: FormPanel, qtbot: QtBot) -> None:
+def test_ctrl_enter_submits_from_a_multiline_field(editor: FormPanel, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["name"].control, "Nacelle")
     with qtbot.waitSignal(editor.recorded):
         qtbot.keyClick(editor.form.fields["note"].control, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
 
-def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: FormPanel, qtbot: QtBot) -> None:
+def test_error_appears_only_after_validation_and_disappears_while_typing(editor: FormPanel, qtbot: QtBot) -> None:
     jobs = editor.form.fields["jobs"]
     jobs.control.setFocus()
     qtbot.keyClicks(jobs.control, "1x")
     assert jobs.state == ""
+
     editor.form.validate("jobs")
     assert (jobs.state, jobs.message) == ("error", "Un nombre.")
+
     qtbot.keyClick(jobs.control, Qt.Key.Key_Backspace)
     assert jobs.state == ""
 
 
-def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: FormPanel, qtbot: QtBot) -> None:
+def test_submitting_an_invalid_form_lists_its_errors_and_records_nothing(editor: FormPanel, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "32/13")
+
     with qtbot.assertNotEmitted(editor.recorded):
         editor.submit()
+
     assert editor.form.invalid_keys() == ("name", "paid_on")
     assert editor.problems.isVisible()
     assert editor.problems.accessibleName().startswith("2 points à corriger")
@@ -309,8 +341,7 @@ def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: FormP
     assert_accessible(editor)
 
 
-def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: FormPanel) -> None:
-    """Beside the buttons it was a column one word wide, cut above and below."""
+def test_long_error_uses_the_full_width_of_a_narrow_panel(editor: FormPanel) -> None:
     editor.resize(430, 600)
     editor.show_error(
         UserError(
@@ -318,21 +349,24 @@ def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: FormPanel) -> No
             "dit dans le procès-verbal, au point qui en parle."
         )
     )
+
     QApplication.processEvents()
     assert editor.problems.width() > editor.width() * 0.8
     assert_no_cut_text(editor)
 
 
-def test_errors_of_the_command_stand_beside_their_fields(qtbot: QtBot, app_theme: Theme) -> None:
+def test_errors_of_the_command_are_shown_beside_their_fields(qtbot: QtBot, app_theme: Theme) -> None:
     def make(values: dict[str, Any]) -> object:
         raise ValidationError({"jobs": UserError("Trop."), "elsewhere": UserError("Ailleurs.")})
 
-    form_editor = FormPanel(a_form(), make, title="Nouvel adhérent", verb="Créer")
+    form_editor = FormPanel(build_form(), make, title="Nouvel adhérent", verb="Créer")
     qtbot.addWidget(form_editor)
     form_editor.show()
     form_editor.begin({"name": "Nacelle"})
+
     form_editor.submit()
     assert form_editor.form.fields["jobs"].message == "Trop."
+
     form_editor.show_error(UserError("Ce numéro est déjà pris."))
     assert form_editor.problems.accessibleName() == "Ce numéro est déjà pris."
 
@@ -341,22 +375,24 @@ def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: FormPanel, q
     qtbot.keyClicks(editor.form.fields["name"].control, "Tramontane")
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "31/5")
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
+
     editor.begin({})
     assert editor.form.value("name") == "Tramontane"
     assert editor.form.value("paid_on") == date(2027, 5, 31)
     assert editor.form_footer.discard_button.isVisible()
+
     editor.close_after_save()
     editor.begin({"name": ""})
     assert editor.form.value("name") == ""
 
 
-def test_drafts_are_handed_over_to_be_kept(app_theme: Theme) -> None:
-    kept: list[dict[str, dict[str, Any]]] = []
-    drafts = FormDrafts(persist=kept.append)
+def test_drafts_are_persisted_only_when_they_change(app_theme: Theme) -> None:
+    saved: list[dict[str, dict[str, Any]]] = []
+    drafts = FormDrafts(persist=saved.append)
     drafts.save("payment", {"amount": "300"})
     drafts.save("payment", {"amount": "300"})
     drafts.discard("payment")
-    assert kept == [{"payment": {"amount": "300"}}, {}]
+    assert saved == [{"payment": {"amount": "300"}}, {}]
 
 
 def test_drafts_survive_a_crash_and_stay_with_their_association(tmp_path: Path) -> None:
@@ -365,12 +401,15 @@ def test_drafts_survive_a_crash_and_stay_with_their_association(tmp_path: Path) 
     drafts = FormDrafts()
     drafts.use_file(mine)
     drafts.save("member:12", {"name": "Œuvre d’été"})
+
     drafts.use_file(other)
     assert drafts.get("member:12") is None
-    again = FormDrafts()
-    again.use_file(mine)
-    assert again.get("member:12") == {"name": "Œuvre d’été"}
-    again.discard("member:12")
+
+    reloaded = FormDrafts()
+    reloaded.use_file(mine)
+    assert reloaded.get("member:12") == {"name": "Œuvre d’été"}
+
+    reloaded.discard("member:12")
     assert not mine.exists()
 
 
@@ -390,12 +429,14 @@ def test_hovering_over_the_last_visible_option_keeps_it_under_the_pointer(qtbot:
     view = field.view()
     view.window().resize(view.window().width(), view.window().height() - 10)  # as when the screen is too low
     QApplication.processEvents()
+
     pointer = QPoint(20, view.viewport().height() - 2)
     hovered = view.indexAt(pointer).row()
     buttons = Qt.MouseButton.NoButton, Qt.MouseButton.NoButton, Qt.KeyboardModifier.NoModifier
     move = QMouseEvent(QEvent.Type.MouseMove, pointer, view.viewport().mapToGlobal(pointer), *buttons)
     QApplication.sendEvent(view.viewport(), move)
     assert view.currentIndex().row() == view.indexAt(pointer).row() == hovered
+
     qtbot.keyClick(view, Qt.Key.Key_End)
     assert view.viewport().rect().contains(view.visualRect(view.currentIndex()).center())
     field.hidePopup()

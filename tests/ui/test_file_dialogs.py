@@ -1,4 +1,4 @@
-"""The dialogs that list the folder of the association leave it alone."""
+"""Test that file dialogs start in the right folder, return the choice and leave the association's locks alone."""
 
 from __future__ import annotations
 
@@ -16,13 +16,14 @@ MODES = (QFileDialog.FileMode.ExistingFile, QFileDialog.FileMode.AnyFile, QFileD
 
 
 @pytest.mark.parametrize("mode", MODES, ids=lambda mode: mode.name)
-def test_a_dialog_on_the_folder_of_the_association_takes_no_lock(
+def test_dialog_on_the_folder_of_the_association_does_not_release_its_locks(
     demo_window: MainWindow, home: Path, qtbot: QtBot, mode: QFileDialog.FileMode
 ) -> None:
     assert demo_window.context.app is not None
     file = home / "demo.secretariat"
     dialog = build_file_dialog(demo_window, "Ouvrir", str(home), [("Fichiers", "*")], mode)
     dialog.show()
+
     listed = dialog.findChild(object, "listView") if mode is not QFileDialog.FileMode.Directory else None
     if listed is not None:
         qtbot.waitUntil(lambda: listed.model().rowCount(listed.rootIndex()) > 0)
@@ -32,13 +33,14 @@ def test_a_dialog_on_the_folder_of_the_association_takes_no_lock(
 
 
 @pytest.mark.parametrize("mode", MODES, ids=lambda mode: mode.name)
-def test_a_dialog_starts_in_a_folder_of_the_user_in_his_language(
+def test_dialog_falls_back_to_the_home_folder_and_is_in_french(
     window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, mode: QFileDialog.FileMode
 ) -> None:
-    """A fresh account has no « Documents », and a stick that was chosen last is gone."""
+    """A new account has no « Documents » folder, and the last folder was on a USB stick that is gone."""
     monkeypatch.setattr("secretariat.ui.dialogs.file_chooser.documents_folder", lambda: home / "Documents")
     monkeypatch.setattr(Path, "home", lambda: home)
     dialog = build_file_dialog(window, "Enregistrer", str(home / "stick" / "liste.pdf"), [("PDF", "*.pdf")], mode)
+
     assert Path(dialog.directory().path()) == home
     text = " ".join(label.text() for label in dialog.findChildren(QLabel))
     assert "Look" not in text
@@ -46,7 +48,7 @@ def test_a_dialog_starts_in_a_folder_of_the_user_in_his_language(
     dialog.deleteLater()
 
 
-def test_giving_a_dialog_up_chooses_nothing(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_cancelled_file_dialog_returns_none(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(QFileDialog, "exec", lambda _dialog: 0)
     assert (ask_open_file(None, "a"), ask_save_file(None, "b", "c.pdf"), ask_folder(None, "d")) == (None, None, None)
 
@@ -55,5 +57,6 @@ def test_a_dialog_gives_the_file_that_was_chosen(qtbot: QtBot, home: Path, monke
     (home / "liste.csv").write_text("a")
     monkeypatch.setattr(QFileDialog, "exec", lambda dialog: dialog.selectFile(str(home / "liste.csv")) or 1)
     assert ask_open_file(None, "a", [("Listes", "*.csv")]) == home / "liste.csv"
+
     monkeypatch.setattr(QFileDialog, "exec", lambda _dialog: 1)
     assert ask_save_file(None, "b", "cartes.pdf", [("PDF", "*.pdf")]) == home / "cartes.pdf"

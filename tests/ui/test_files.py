@@ -1,4 +1,4 @@
-"""« Enregistrer sous »: names that every system takes, with an ending, over nothing that was not agreed to."""
+"""Test that a saved file gets a name valid on every system, has an extension, and replaces no file unasked."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ KINDS = (("Classeur Excel", "*.xlsx"), ("CSV pour Excel", "*.csv *.txt"))
 
 
 @pytest.fixture
-def choose(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
+def dialog_answers(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
     """Stub the file dialog and return the list from which it pops (path, filter) answers."""
     answers: list[tuple[str, str]] = []
     monkeypatch.setattr(file_chooser, "choose_path", lambda *_arguments: answers.pop())
@@ -33,27 +33,29 @@ def choose(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
         ("con.xlsx", "", "_con.xlsx"),
     ],
 )
-def test_the_chosen_name_is_one_that_travels(
-    choose: list[tuple[str, str]], tmp_path: Path, typed: str, kind: str, name: str
+def test_chosen_name_is_made_portable_and_gets_an_extension(
+    dialog_answers: list[tuple[str, str]], tmp_path: Path, typed: str, kind: str, name: str
 ) -> None:
-    choose.append((str(tmp_path / typed), kind))
+    dialog_answers.append((str(tmp_path / typed), kind))
     path = ask_save_file(None, "Exporter", "liste.xlsx", KINDS)
     assert path is not None
     assert path.name == name
 
 
-def test_a_name_that_was_completed_replaces_nothing(choose: list[tuple[str, str]], tmp_path: Path) -> None:
+def test_name_completed_with_an_extension_does_not_replace_an_existing_file(
+    dialog_answers: list[tuple[str, str]], tmp_path: Path
+) -> None:
     (tmp_path / "liste.csv").write_text("kept")
-    choose.append((str(tmp_path / "liste"), "CSV pour Excel (*.csv *.txt)"))
+    dialog_answers.append((str(tmp_path / "liste"), "CSV pour Excel (*.csv *.txt)"))
     assert ask_save_file(None, "Exporter", "liste.csv", KINDS) == tmp_path / "liste (2).csv"
 
 
-def test_giving_up_gives_no_file(choose: list[tuple[str, str]]) -> None:
-    choose.append(("", ""))
+def test_cancelled_save_dialog_returns_none(dialog_answers: list[tuple[str, str]]) -> None:
+    dialog_answers.append(("", ""))
     assert ask_save_file(None, "Exporter", "liste.csv", KINDS) is None
 
 
-def test_the_file_of_an_association_gets_a_name_that_travels(window: MainWindow) -> None:
+def test_file_of_a_new_association_gets_a_portable_name(window: MainWindow) -> None:
     dialog = NewAssociationDialog(window, window.context)
     dialog.name.edit.setText("AG: amis ?")
     assert dialog.file().name == "ag-amis.secretariat"

@@ -28,8 +28,8 @@ pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_ho
 NAME_KEYS = re.compile(
     r"person(_\d+)?|(party|carrier|parent|housemate)_id|guardian|responsible|assignee|who|made_by|funder"
 )
-# What people mean by the day of a field, whatever the program made of it.
-MEANING = {
+# The tense that users expect of each date field, stated independently of the program.
+EXPECTED_TENSES = {
     **dict.fromkeys(
         ("headcount_on", "counted_on", "paid_on", "refunded_on", "changed_on", "given_on", "on"),
         DateTense.PAST,
@@ -79,10 +79,12 @@ def check_keys(picker: NamePicker[object], user: SimulatedUser) -> None:
     picker.window().activateWindow()
     picker.setFocus()
     user.wait()
+
     picker.clear()
     picker.insert("wy zo")
     user.press("Return")
     assert (picker.text(), picker.value(), picker.isVisible()) == ("Zoé Wyx", person.value, True)
+
     if picker.outsiders is not Outsiders.AS_TYPED:
         picker.setFocus()
         picker.clear()
@@ -118,25 +120,30 @@ def check_scanned_card(form: FormWidget, form_source: FormBuilder, user: Simulat
 
 
 def check_date_fields(form: FormWidget, form_source: FormBuilder, this_year: int) -> None:
-    """Check that each date field reads a day by what it means, in December of ``this_year``."""
+    """Check that each date field reads a day according to its expected tense, in December of ``this_year``."""
     for key, field in form.fields.items():
         for edit in (field.control, *field.control.findChildren(QLineEdit)):
             if not isinstance(edit, DateEdit):
                 continue
-            assert key in MEANING, f"{form_source}: say in MEANING what « {field.title.text()} » ({key}) speaks of"
-            meaning = MEANING.get((form_source, key), MEANING[key])
+            assert key in EXPECTED_TENSES, f"{form_source}: add « {field.title.text()} » ({key}) to EXPECTED_TENSES"
+            tense = EXPECTED_TENSES.get((form_source, key), EXPECTED_TENSES[key])
+
             edit.setText("15/01")
-            year = this_year if meaning.is_past else this_year + 1
+            year = this_year if tense.is_past else this_year + 1
             assert edit.value() == date(year, 1, 15), f"{form_source} {key}"
+
             edit.setText("15/01/1926")
-            may_be_old = meaning in (DateTense.ORIGIN, DateTense.ENTRY)
+            may_be_old = tense in (DateTense.ORIGIN, DateTense.ENTRY)
             assert (edit.value() is not None) == may_be_old, f"{form_source} {key}: a century too early"
+
             edit.setText("15/01/2062")
             assert edit.value() is None, f"{form_source} {key}: nobody knows that yet"
 
 
 @pytest.mark.parametrize("tab", ALL_OPENERS)
-def test_every_form_reads_scans_names_and_days_alike(demo_window: MainWindow, user: SimulatedUser, tab: str) -> None:
+def test_every_form_handles_scanned_cards_names_and_dates_in_the_same_way(
+    demo_window: MainWindow, user: SimulatedUser, tab: str
+) -> None:
     app = demo_window.context.opened
     this_year = app.today.year
     app.store.clock = FixedClock(datetime(this_year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))

@@ -1,4 +1,4 @@
-"""What holds in every form that there is, whoever made it: the cursor is seen, and leaving means one thing."""
+"""Test that every form keeps the focused field visible, and closes in the same way by button and by key."""
 
 from __future__ import annotations
 
@@ -22,21 +22,21 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def uppermost(window: MainWindow) -> list[QWidget]:
+def list_topmost_dialogs(window: MainWindow) -> list[QWidget]:
     """Return the visible dialogs that have no visible child dialog."""
     shown = [widget for widget in fronts(window)[1:] if widget.isVisible()]
-    return [widget for widget in shown if not any(widget in holders(other) for other in shown)]
+    return [widget for widget in shown if not any(widget in iter_ancestors(other) for other in shown)]
 
 
-def holders(widget: QWidget) -> Iterator[QWidget]:
-    around = widget.parentWidget()
-    while around is not None:
-        yield around
-        around = around.parentWidget()
+def iter_ancestors(widget: QWidget) -> Iterator[QWidget]:
+    ancestor = widget.parentWidget()
+    while ancestor is not None:
+        yield ancestor
+        ancestor = ancestor.parentWidget()
 
 
 def assert_in_sight(widget: QWidget, message: str) -> None:
-    for area in holders(widget):
+    for area in iter_ancestors(widget):
         if isinstance(area, QScrollArea):
             top = widget.mapTo(area.viewport(), QPoint()).y()
             assert top >= 0, f"{message}: above the edge by {-top}"
@@ -46,15 +46,15 @@ def assert_in_sight(widget: QWidget, message: str) -> None:
 
 def check_cursor_in_sight(form: FormWidget, user: SimulatedUser, name: str) -> None:
     """Check that the form scrolls with the cursor, from its first field to its last."""
-    seen: list[str] = []
+    checked_keys: list[str] = []
     for key, field in form.fields.items():
         if not field.isVisible() or not field.control.isEnabled():
             continue
         form.focus(key)
         user.wait()
         assert_in_sight(field.control, f"{name} {key}")
-        seen.append(key)
-    assert seen, name
+        checked_keys.append(key)
+    assert checked_keys, name
 
 
 def check_dialog_closes(dialog: QWidget, user: SimulatedUser, name: str, *, by_key: bool) -> None:
@@ -70,7 +70,7 @@ def check_dialog_closes(dialog: QWidget, user: SimulatedUser, name: str, *, by_k
 
 
 def find_panel(form: FormWidget) -> FormPanel | None:
-    return next((widget for widget in holders(form) if isinstance(widget, FormPanel)), None)
+    return next((widget for widget in iter_ancestors(form) if isinstance(widget, FormPanel)), None)
 
 
 def check_panel_keeps_draft(
@@ -78,7 +78,7 @@ def check_panel_keeps_draft(
 ) -> None:
     """Check that « Fermer » and « Échap » both keep what was typed in a panel, and that one button drops it."""
     drafts = window.context.drafts
-    kept = []
+    saved_drafts = []
     for by_key in (True, False):
         form = show_form()
         panel = find_panel(form)
@@ -90,17 +90,20 @@ def check_panel_keeps_draft(
         )
         form.focus(key)  # scrolls to the field, so that the click reaches it
         user.type("zz", into=form.fields[key].control)
+
         if by_key:
             user.press("Esc")
         else:
             user.click(panel.form_footer.close_button)
         assert not isValid(panel) or not panel.isVisible(), f"{name} {by_key}"
-        kept.append({draft: drafts.get(draft) for draft in drafts.names()})
+        saved_drafts.append({draft: drafts.get(draft) for draft in drafts.names()})
+
         discard_button = find_panel(show_form()).form_footer.discard_button
         assert discard_button.isVisible(), name
         user.click(discard_button)
         assert not drafts.names(), name
-    assert kept[0] == kept[1] != {}, name
+
+    assert saved_drafts[0] == saved_drafts[1] != {}, name
     put_away(window)
 
 
@@ -114,7 +117,7 @@ def test_a_form_keeps_the_cursor_in_sight_and_closes_alike_by_button_and_key(
         name = str(form_source)
         show_form = partial(open_form, demo_window, tab, opener)
         check_cursor_in_sight(show_form(), user, name)
-        for dialog in uppermost(demo_window):
+        for dialog in list_topmost_dialogs(demo_window):
             check_dialog_closes(dialog, user, name, by_key=False)
         put_away(demo_window)
 
@@ -123,7 +126,7 @@ def test_a_form_keeps_the_cursor_in_sight_and_closes_alike_by_button_and_key(
         focused = form.window().focusWidget()
         assert focused is not None, name
         assert_in_sight(focused, f"{name}, opened again")
-        for dialog in uppermost(demo_window):
+        for dialog in list_topmost_dialogs(demo_window):
             check_dialog_closes(dialog, user, name, by_key=True)
         put_away(demo_window)
 
