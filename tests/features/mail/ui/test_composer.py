@@ -1,4 +1,4 @@
-"""The desk « Écrire » in the hands of a person: who gets the text, which way, and what each will read."""
+"""Test the composer (« Écrire »): its recipients, their channels, and the preview of each message."""
 
 from __future__ import annotations
 
@@ -52,11 +52,11 @@ def composer(demo_window: MainWindow, user: SimulatedUser) -> MailComposerPage:
     return page
 
 
-def names(page: MailComposerPage) -> list[str]:
+def list_selected_names(page: MailComposerPage) -> list[str]:
     return [recipient.addressee.name for recipient in page.recipients.selected()]
 
 
-def test_down_reads_the_message_of_the_next_one(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_the_down_key_previews_the_next_recipients_message(composer: MailComposerPage, user: SimulatedUser) -> None:
     user.press("Down")
     user.wait(200)
     second = composer.list.table.current_row()
@@ -64,40 +64,44 @@ def test_down_reads_the_message_of_the_next_one(composer: MailComposerPage, user
     assert composer.message.position_label.text().startswith("2 sur ")
 
 
-def test_alt_and_an_arrow_read_the_next_one_from_anywhere(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_alt_arrows_change_the_previewed_recipient_from_the_message(
+    composer: MailComposerPage, user: SimulatedUser
+) -> None:
     user.click(composer.message.mail.text)
     user.press("Alt+Right", "Alt+Right", "Alt+Left")
     assert composer.message.position_label.text().startswith("2 sur ")
 
 
-def test_space_leaves_somebody_out_and_one_click_puts_him_back(composer: MailComposerPage, user: SimulatedUser) -> None:
-    first = names(composer)[0]
-    count = len(names(composer))
+def test_space_unticks_a_recipient_and_ticks_him_again(composer: MailComposerPage, user: SimulatedUser) -> None:
+    first = list_selected_names(composer)[0]
+    count = len(list_selected_names(composer))
+
     user.press("Space")
-    assert first not in names(composer)
+    assert first not in list_selected_names(composer)
     assert f"{count - 1}" in composer.list.chips.chip("all").text()
     assert composer.list.table.current_row().addressee.name == first  # he stays where he was
+
     user.press("Space")
-    assert names(composer)[0] == first
+    assert list_selected_names(composer)[0] == first
 
 
-def test_enter_goes_through_the_ways_that_lead_to_somebody(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_return_cycles_through_the_channels_of_a_recipient(composer: MailComposerPage, user: SimulatedUser) -> None:
     reader = composer.list.table.current_row()
     channels = []
-    for _way in range(5):
+    for _press in range(5):
         user.press("Return")
         channels.append(composer.recipients.get_channels(reader))
     assert channels == [(Channel.PAPER,), EMAIL_AND_PAPER, (Channel.REGISTERED,), (Channel.HAND,), (Channel.EMAIL,)]
 
 
-def test_nobody_ticked_reaches_nobody(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_with_no_recipient_ticked_sending_is_disabled(composer: MailComposerPage, user: SimulatedUser) -> None:
     user.press("Ctrl+A")
-    assert not names(composer)
+    assert not list_selected_names(composer)
     assert not composer.foot.send.isEnabled()
     assert composer.message.empty_state.isVisible()
 
 
-def test_a_version_is_read_with_its_first_reader(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_choosing_a_variant_selects_a_recipient_who_gets_it(composer: MailComposerPage, user: SimulatedUser) -> None:
     assert composer.validation is not None
     composer.message.versions.chosen.emit("Sans droit de vote")
     user.wait(200)
@@ -105,68 +109,79 @@ def test_a_version_is_read_with_its_first_reader(composer: MailComposerPage, use
     assert composer.validation.versions[reader.id] == "Sans droit de vote"
 
 
-def test_who_would_read_a_gap_is_left_out_and_named(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_a_recipient_with_an_empty_merge_field_is_excluded_with_the_reason(
+    composer: MailComposerPage, user: SimulatedUser
+) -> None:
     gaps = [excluded for excluded in composer.recipients.exclusions() if excluded.reason[0] == "Il manque le prénom"]
     assert gaps
-    assert all(excluded.recipient.addressee.name not in names(composer) for excluded in gaps)
+    assert all(excluded.recipient.addressee.name not in list_selected_names(composer) for excluded in gaps)
 
 
-def test_who_was_set_aside_can_be_included_where_he_may(composer: MailComposerPage, user: SimulatedUser) -> None:
-    handed = next(excluded for excluded in composer.recipients.exclusions() if "main propre" in excluded.reason[0])
-    composer.list.excluded_panel.remedy_requested.emit(handed)
+def test_an_excluded_recipient_can_be_included_through_the_offered_remedy(
+    composer: MailComposerPage, user: SimulatedUser
+) -> None:
+    hand_delivered = next(
+        excluded for excluded in composer.recipients.exclusions() if "main propre" in excluded.reason[0]
+    )
+    composer.list.excluded_panel.remedy_requested.emit(hand_delivered)
     user.wait()
-    assert handed.recipient.addressee.name in names(composer)
+    assert hand_delivered.recipient.addressee.name in list_selected_names(composer)
 
 
-def test_what_was_changed_is_still_there_after_going_back(
+def test_an_unticked_recipient_stays_unticked_after_leaving_and_returning(
     composer: MailComposerPage, demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    first = names(composer)[0]
+    first = list_selected_names(composer)[0]
     user.press("Space", "Esc")
     assert demo_window.header.isVisible()
+
     demo_window.show_page("writing")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
     user.wait(200)
-    assert first not in names(composer)
+    assert first not in list_selected_names(composer)
 
 
-def test_what_is_attached_is_looked_at_in_the_place_of_the_message(
+def test_clicking_an_attachment_previews_it_in_place_of_the_message(
     composer: MailComposerPage, user: SimulatedUser
 ) -> None:
     tile = composer.message.mail.findChildren(MailAttachmentTile)[0]
     user.click(tile)
     user.wait(200)
     assert composer.message.pages.page_count == 2
+
     user.press("Esc")
     assert composer.message.mail.isVisible()
 
 
-def test_a_letter_is_seen_as_its_page(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_a_paper_letter_is_previewed_as_pages(composer: MailComposerPage, user: SimulatedUser) -> None:
     user.press("Return")
     user.wait(200)
     assert composer.message.pages.isVisible()
 
 
-def test_on_a_small_window_the_options_lie_behind_a_button(
+def test_on_a_small_window_the_options_open_from_a_button(
     composer: MailComposerPage, demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.resize(911, 512)
     user.wait(200)
     assert not composer.options.isVisible()
+
     user.click(composer.message.options)
     assert composer.options.isVisible()
+
     user.press("Esc")
     assert not composer.options.isVisible()
 
 
 def write_to(demo_window: MainWindow, user: SimulatedUser, count: int) -> MailComposerPage:
-    """Tick the first members of the list, then « Écrire », and leave the text for the recipients."""
+    """Open the composer for the first ``count`` members of the list, and close its text editor."""
     demo_window.settings.ui["sender"] = "drafts"
     demo_window.go_to(MembersRoute())
     user.wait()
     page = demo_window.current_page()
     assert isinstance(page, MembersPage)
     page.actions_.write_to(page.view.shown_rows()[:count])
+
     user.wait(200)
     composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
@@ -175,62 +190,70 @@ def write_to(demo_window: MainWindow, user: SimulatedUser, count: int) -> MailCo
     return composer
 
 
-def test_a_letter_is_written_to_members_and_can_be_held_back(
+def test_a_sent_letter_can_be_undone_and_returns_to_the_composer(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
     composer = write_to(demo_window, user, 3)
-    assert len(names(composer)) == 3
+    assert len(list_selected_names(composer)) == 3
     assert not composer.foot.send.isEnabled()  # nothing is written yet
+
     composer.editing.open()
     user.wait(200)
     user.type("Bonjour. ")
+
     before = demo_window.context.opened.outbox.mailings()
     user.press_twice("Ctrl+Return")
     app = demo_window.context.opened
-    assert app.outbox.mailings() == before, "a key struck twice keeps the text and sends nothing"
-    assert "Bonjour" not in app.association.template("letter")  # it was for this once
+    assert app.outbox.mailings() == before, "a key pressed twice accepts the text and sends nothing"
+    assert "Bonjour" not in app.association.template("letter")  # the template is unchanged
+
     user.press("Ctrl+Return")
     user.wait(300)
     for widget in QApplication.topLevelWidgets():
         if isinstance(widget, PrintPreview) and widget.isVisible():
             widget.reject()
     user.wait()
+
     assert isinstance(demo_window.current_page(), MembersPage)
     rows = app.outbox.messages(app.outbox.mailings()[0].id)
     assert len(rows) == 3
     assert len(list(tmp_path.glob("*.eml"))) == sum(row.channel is Channel.EMAIL for row in rows)
+
     user.press("Ctrl+Z")
     user.wait(300)
     assert demo_window.current_page() is composer
-    assert len(names(composer)) == 3
+    assert len(list_selected_names(composer)) == 3
     assert not app.outbox.mailings()
     assert "Bonjour" in composer.message.mail.text.toPlainText()
 
 
-def test_the_message_beside_stays_at_what_is_being_changed(user: SimulatedUser, qtbot: QtBot) -> None:
-    """It went back to its top at every letter, so that the new sentence was never the one shown."""
+def test_the_preview_scrolls_to_the_changed_text_and_back_to_the_top_for_another_recipient(
+    user: SimulatedUser, qtbot: QtBot
+) -> None:
     view = EmailPreview()
     qtbot.addWidget(view)
     view.resize(420, 300)
     view.show()
+
     reader = Addressee(party_id=1, name="Alizé", email="a@alize.fr")
     lines = tuple(map(str, range(60)))
     view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=lines),)), reader)
     user.wait()
     assert view.verticalScrollBar().value() == 0
+
     view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=(*lines, "Fin")),)), reader)
     assert view.verticalScrollBar().value() > 0
+
     view.show_letter(
         Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=lines),)), replace(reader, email="b@b.fr")
     )
     assert view.verticalScrollBar().value() == 0
 
 
-def test_a_filter_reads_the_first_whom_it_leaves_and_ends_with_its_list(
+def test_a_filter_selects_its_first_recipient_and_is_reset_for_the_next_mailing(
     composer: MailComposerPage, user: SimulatedUser
 ) -> None:
-    """« Personne n’est choisi » stood beside 31 ticked people, and the next list was empty."""
     user.press("Return")
     by_email = next(
         recipient for recipient in composer.recipients.selected() if not composer.recipients.gets_letter(recipient)
@@ -240,87 +263,99 @@ def test_a_filter_reads_the_first_whom_it_leaves_and_ends_with_its_list(
     user.wait(200)
     assert composer.recipients.gets_letter(composer.list.table.current_row())
     assert not composer.message.empty_state.isVisible()
+
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
     user.wait(200)
     assert composer.list.chips.current() == "all"
-    assert len(composer.list.table.shown_rows()) >= len(names(composer))
+    assert len(composer.list.table.shown_rows()) >= len(list_selected_names(composer))
 
 
-def test_a_proof_shows_the_letters_that_are_printed(
+def test_the_proof_counts_only_the_paper_letters(
     composer: MailComposerPage, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """With 31 letters chosen it showed 393 pages, those of the e-mails among them."""
     titles: list[str] = []
     monkeypatch.setattr(composer_sending, "preview_print", lambda *_args, title, **_others: titles.append(title))
     user.press("Return")
     count = composer.count_messages()[1]
-    assert 0 < count < len(names(composer))
+    assert 0 < count < len(list_selected_names(composer))
     composer.sending.preview_proof()
     assert str(count) in titles[0].split("\u00a0")[0].split()
 
 
-def test_on_a_small_window_a_second_reader_can_be_added(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_on_a_small_window_the_button_to_add_a_recipient_is_visible(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     demo_window.resize(911, 512)
     assert write_to(demo_window, user, 2).list.add.isVisible()
 
 
-def test_to_one_member_there_is_no_list(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_writing_to_one_member_hides_the_recipient_list(demo_window: MainWindow, user: SimulatedUser) -> None:
     composer = write_to(demo_window, user, 1)
     assert not composer.list.isVisible()
     assert composer.header.title.whole_text().startswith("Écrire à ")
     assert composer.options.channels.isVisible()
 
 
-def test_who_is_added_by_name_is_read_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_a_recipient_added_by_number_is_previewed_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
     composer = write_to(demo_window, user, 2)
     app = demo_window.context.app
     assert app is not None
     other = app.overview.rows()[9]
+
     user.click(composer.list.add)
     user.type(other.number)
     user.press("Return")
     user.wait(300)
-    assert other.name in names(composer)
+
+    assert other.name in list_selected_names(composer)
     assert composer.message.name.whole_text() == other.name
 
 
-def test_who_is_added_just_before_the_text_is_changed_gets_it_too(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """The editor went on with the readers from before: he was ticked, and got nothing."""
+def test_a_recipient_added_just_before_editing_gets_the_edited_text(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     composer = write_to(demo_window, user, 2)
     app = demo_window.context.app
     assert app is not None
     other = app.overview.rows()[9]
+
     composer.list.added.emit(other.id, "")
     composer.editing.open()
     user.wait(200)
     user.type("Bonjour. ")
-    composer.reload()  # and an answer that comes while one types
+    composer.reload()  # a reload that finishes while the user types
     user.wait(600)
     assert "Bonjour" in composer.message.mail.text.toPlainText()
+
     user.press("Ctrl+Return")
     user.wait(200)
     assert composer.correspondence is not None
     assert {recipient.party_id for recipient in composer.correspondence.addressees} == set(composer.recipients.all)
-    assert other.name in names(composer)
+    assert other.name in list_selected_names(composer)
     assert "Bonjour" in composer.correspondence.body
     assert composer.foot.send.isEnabled()
 
 
-def test_a_free_letter_is_kept_as_a_model_by_its_subject(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_a_free_letter_is_saved_as_a_template_named_after_its_subject(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     composer = write_to(demo_window, user, 2)
     composer.editing.open()
     user.wait(200)
     editor = composer.editing.editor
     assert not editor.original.isEnabled()
+
     user.type("Nos bureaux déménagent. ")
     editor.save_template_box.setChecked(True)
     user.press("Ctrl+Return")
     assert editor.fault.isVisible()  # it has no name yet
     assert not composer.message.fault.isVisible()
+
     user.type("Notre nouvelle adresse")
     user.press("Ctrl+Return")
     user.wait(300)
     assert not composer.editing.is_open
+
     app = demo_window.context.app
     assert app is not None
     (kind,) = list_custom_templates(app.association.customised_template_names())
@@ -330,11 +365,14 @@ def test_a_free_letter_is_kept_as_a_model_by_its_subject(demo_window: MainWindow
     assert kind in text.kinds
 
 
-def test_a_new_model_takes_the_place_of_no_other(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_saving_a_template_under_an_existing_name_is_refused(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.opened
     composer = write_to(demo_window, user, 2)
-    theirs = SetTemplate(name=f"{CUSTOM_TEMPLATE_PREFIX}Vœux", subject="Vœux", body="Le texte d’une collègue.")
-    app.association.set_template(theirs)
+    colleagues_template = SetTemplate(
+        name=f"{CUSTOM_TEMPLATE_PREFIX}Vœux", subject="Vœux", body="Le texte d’une collègue."
+    )
+    app.association.set_template(colleagues_template)
+
     composer.editing.open()
     user.wait(200)
     editor = composer.editing.editor
@@ -342,12 +380,13 @@ def test_a_new_model_takes_the_place_of_no_other(demo_window: MainWindow, user: 
     user.wait(600)
     user.click(editor.save_template_box)
     user.press("Ctrl+Return")
+
     assert composer.editing.is_open
     assert editor.fault.isVisible()
-    assert app.association.template(theirs.name) == theirs.body
+    assert app.association.template(colleagues_template.name) == colleagues_template.body
 
 
-def test_nothing_leaves_before_every_text_was_read(composer: MailComposerPage, user: SimulatedUser) -> None:
+def test_sending_is_disabled_while_the_messages_reload(composer: MailComposerPage, user: SimulatedUser) -> None:
     assert composer.foot.send.isEnabled()
     composer.reload()
     assert not composer.foot.send.isEnabled()
@@ -355,7 +394,7 @@ def test_nothing_leaves_before_every_text_was_read(composer: MailComposerPage, u
     assert composer.foot.send.isEnabled()
 
 
-def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
+def test_a_ticked_recipient_missing_from_the_correspondence_blocks_sending(
     composer: MailComposerPage, demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.app
@@ -366,6 +405,7 @@ def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
         composer.correspondence,
         addressees=tuple(recipient for recipient in composer.correspondence.addressees if recipient != lost.addressee),
     )
+
     texts: list[str] = []
     demo_window.context.notices.posted.connect(lambda notice: texts.append(notice.text))
     user.press("Ctrl+Return")
@@ -374,7 +414,7 @@ def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
     assert not app.outbox.mailings()
 
 
-def test_the_first_sending_asks_for_an_address_and_then_goes_on(
+def test_the_first_sending_opens_the_account_dialog_and_then_continues(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(eml_drafts_folder_picker, "documents_folder", lambda: tmp_path)
@@ -382,18 +422,21 @@ def test_the_first_sending_asks_for_an_address_and_then_goes_on(
     demo_window.settings.ui.pop("sender")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
     user.wait(200)
+
     user.press("Ctrl+Return")
     dialog = next(
         widget
         for widget in QApplication.topLevelWidgets()
         if isinstance(widget, MailAccountDialog) and widget.isVisible()
     )
+
     dialog.mode.choose("drafts")
     user.click(dialog.drafts_button)
     user.wait(300)
     for widget in QApplication.topLevelWidgets():
         if isinstance(widget, PrintPreview) and widget.isVisible():
             widget.reject()
+
     app = demo_window.context.app
     assert app is not None
     assert app.outbox.mailings()
@@ -401,7 +444,7 @@ def test_the_first_sending_asks_for_an_address_and_then_goes_on(
     user.wait(200)
 
 
-def test_an_event_that_is_cancelled_while_one_writes_is_not_recalled(
+def test_cancelling_an_event_while_composing_replaces_the_reminder_with_the_change_letter(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.app
@@ -411,25 +454,26 @@ def test_an_event_that_is_cancelled_while_one_writes_is_not_recalled(
         CreateEvent(title="Atelier", starts_on=on, starts=time(8, 30), ends_on=on, ends=time(10), place="Salle")
     )
     app.events.register(RegisterParticipant(event_id=event_id, name="Paul Invité", email="paul@example.org"))
+
     demo_window.go_to(WriteToParticipantsRoute(event_id))
     user.wait(200)
     composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     assert composer.options.kinds.value() == "event_reminder"
+
     app.events.cancel_event(event_id)
     user.wait(300)
     assert composer.options.kinds.value() == "event_change"
     assert composer.options.kinds.count() == 1
 
 
-def test_what_goes_along_is_named_anew_for_another_text(composer: MailComposerPage) -> None:
+def test_an_enclosures_label_is_updated_for_another_letter(composer: MailComposerPage) -> None:
     for name in ("Appel de cotisation", "Relance"):
         composer.options.show_enclosures([Enclosure(key="letter", label=name)], ["letter"])
         assert composer.options._boxes["letter"].text() == name
 
 
-def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, user: SimulatedUser) -> None:
-    """The page takes the width that there is, and is not fitted into the height of the window."""
+def test_the_page_preview_fills_the_available_width(composer: MailComposerPage, user: SimulatedUser) -> None:
     user.press("Return")  # on paper
     user.wait(600)
     pages = composer.message.pages
@@ -437,7 +481,9 @@ def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, user:
     assert pages._canvas.display_size.width() >= min(794, pages.width() - 60) > 500
 
 
-def test_names_are_added_one_after_the_other_or_everybody_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_recipients_are_added_one_by_one_or_all_active_members_at_once(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     demo_window.go_to(ComposerRoute())
     user.wait(200)
     user.press("Esc")
@@ -445,10 +491,12 @@ def test_names_are_added_one_after_the_other_or_everybody_at_once(demo_window: M
     rows = demo_window.context.opened.overview.rows()
     assert isinstance(composer, MailComposerPage)
     active = [row for row in rows if row.state == "active"]
+
     for row in active[3:6]:
         user.type(row.number)
         user.press("Return")
-    assert names(composer) == [row.name for row in active[3:6]]
+    assert list_selected_names(composer) == [row.name for row in active[3:6]]
+
     demo_window.go_to(ComposerRoute())
     user.wait(200)
     user.press("Esc")
@@ -458,7 +506,9 @@ def test_names_are_added_one_after_the_other_or_everybody_at_once(demo_window: M
     assert set(composer.recipients.all) == {row.id for row in active}
 
 
-def test_a_colleagues_change_of_the_model_is_told_while_one_types(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_a_colleagues_change_to_the_template_is_announced_while_editing(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = demo_window.context.opened
     composer = write_to(demo_window, user, 2)
     composer.editing.open()
@@ -466,17 +516,20 @@ def test_a_colleagues_change_of_the_model_is_told_while_one_types(demo_window: M
     editor = composer.editing.editor
     user.type("Le mien. ")
     assert not editor.conflict_strip.isVisible()
+
     app.association.set_template(SetTemplate(name="letter", body="Le texte d’une collègue."))
     user.wait(600)
     assert editor.conflict_strip.text.text().startswith("Camille Morel a modifié ce texte à ")
     assert "Le mien" in editor.texts()[1]
+
     user.click(editor.conflict_strip.see)
     assert (editor.texts()[1].strip(), editor.conflict_strip.isVisible()) == ("Le texte d’une collègue.", False)
+
     user.press("Ctrl+Z")
     assert "Le mien" in editor.texts()[1]
 
 
-def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_does_its_copy(
+def test_a_member_found_by_a_contacts_name_gets_the_letter_and_its_copy_at_that_contact(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     composer = write_to(demo_window, user, 2)
@@ -485,19 +538,23 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm.id, contact=contact))
     user.wait(200)
+
     user.click(composer.list.add)
     user.type("wyzynski")
     user.press("Return")
     user.wait(200)
+
     assert composer.correspondence is not None
     (reader,) = [recipient for recipient in composer.correspondence.addressees if recipient.party_id == firm.id]
     assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")
     assert "WYZYNSKI" in " ".join(reader.address_lines)
+
     mailing = queue_mailing(
         app, composer.correspondence, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"
     )
     copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
     assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"]
+
     with app.store.write("She leaves") as unit:
         unit.get(Contact, reader.contact_id or 0).until = date(2000, 1, 1)
     with pytest.raises(UserError, match="a quitté"):
@@ -513,11 +570,13 @@ def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_ad
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm_id, contact=contact))
     user.wait(200)
+
     user.click(composer.header.add_recipient)
     for typed in ("wyzynski", "mairie@example.org", "ZW@example.org"):
         user.type(typed)
         user.press("Return")
         user.wait(200)
+
     assert composer.correspondence is not None
     channels = dict.fromkeys(composer.recipients.all, (Channel.EMAIL,))
     mailing = queue_mailing(app, composer.correspondence, channels, enclosures=("card",), sender="a@example.org")
@@ -525,6 +584,7 @@ def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_ad
     assert sorted((message.address, message.party_id or 0) for message in messages) == sorted(
         [(usual.addressee.email, firm_id), ("zw@example.org", firm_id), ("mairie@example.org", 0)]
     )
+
     composer.start_composing(composer.route)  # from the draft
     user.wait(200)
     assert len(composer.recipients.selected()) == 3
@@ -541,7 +601,9 @@ def test_attaching_a_file_that_cannot_be_printed_warns_if_letters_are_posted(
     assert "ne sera pas imprimé" in demo_window.overlay.notice.text.text()
 
 
-def test_who_signs_is_chosen_once_for_a_kind_of_letter(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_chosen_signatory_is_remembered_for_that_kind_of_letter(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = demo_window.context.opened
     app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier", is_default=False))
     for is_chosen in (False, True):
@@ -559,21 +621,30 @@ def test_who_signs_is_chosen_once_for_a_kind_of_letter(demo_window: MainWindow, 
         user.press("Esc")
 
 
-def test_whose_letter_has_more_pages_is_named(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_checks_name_the_recipient_whose_letter_has_more_pages(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = demo_window.context.opened
     readers = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
-    three = [recipient for recipient in readers if recipient.address_lines and not recipient.exclusion_reason][:3]
-    long = "{% if member == " + repr(three[1].name) + " %}" + "Un mot de plus. " * 300 + "{% endif %}"
-    app.association.set_template(SetTemplate(name="letter", body=f"Bonjour.\n\n{long}", subject="Un mot"))
-    demo_window.go_to(WriteToMembersRoute(tuple(recipient.party_id for recipient in three)))
+    recipients_with_address = [
+        recipient for recipient in readers if recipient.address_lines and not recipient.exclusion_reason
+    ][:3]
+    long_passage = (
+        "{% if member == " + repr(recipients_with_address[1].name) + " %}" + "Un mot de plus. " * 300 + "{% endif %}"
+    )
+    app.association.set_template(SetTemplate(name="letter", body=f"Bonjour.\n\n{long_passage}", subject="Un mot"))
+
+    demo_window.go_to(WriteToMembersRoute(tuple(recipient.party_id for recipient in recipients_with_address)))
     user.wait(300)
     composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
+
     for reader in composer.recipients.selected():
         composer.list.table.channels_chosen.emit(reader, (Channel.PAPER,))
     user.wait(400)
+
     texts = [label.text() for label in composer.options.pages_check.findChildren(QLabel) if label.isVisible()]
-    assert texts[-2:] == ["Certaines lettres ont plus de pages que les autres", three[1].name]
+    assert texts[-2:] == ["Certaines lettres ont plus de pages que les autres", recipients_with_address[1].name]
 
 
 def test_attachments_too_heavy_for_microsoft_block_sending(
@@ -585,11 +656,13 @@ def test_attachments_too_heavy_for_microsoft_block_sending(
     composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     assert composer.foot.send.isEnabled()
+
     (tmp_path / "plan.docx").write_bytes(bytes(2_500_000))
     composer.attach_file(tmp_path / "plan.docx")
     user.wait(200)
     assert "Microsoft" in composer.foot.send.toolTip()
     assert not composer.foot.send.isEnabled()
+
     composer.options.sender_chosen.emit("drafts")
     assert composer.foot.send.isEnabled()
 
@@ -598,6 +671,7 @@ def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposer
     check = composer.options.streets_check
     text = composer.correspondence
     assert check.isHidden()
+
     addresses = {
         "Anne": ("Anne ROUX", "79000 NIORT"),
         "Atelier": ("Atelier", "M. Luc MARTIN", "79000 NIORT"),
@@ -607,6 +681,7 @@ def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposer
         replace(addressee, name=name, sort_key=name, address_lines=lines, channel=Channel.PAPER)
         for addressee, (name, lines) in zip(text.addressees, addresses.items(), strict=False)
     )
+
     composer.start_composing(ComposerRoute(), lambda *_args: replace(text, addressees=addressees))
     user.wait(200)
     assert not check.isHidden()

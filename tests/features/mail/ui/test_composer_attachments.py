@@ -1,4 +1,4 @@
-"""Files that somebody joins to a text are looked at before they go to everybody."""
+"""Test the checks on a file that is attached to a mailing."""
 
 from __future__ import annotations
 
@@ -20,7 +20,9 @@ from secretariat.features.mail.mail_merge import read_mail_attachment
         (bytes(MAX_ATTACHMENT_SIZE + 1), "dépasse 25"),
     ],
 )
-def test_a_file_that_nobody_could_open_is_not_joined(tmp_path: Path, content: bytes, message: str) -> None:
+def test_an_empty_damaged_or_oversized_file_is_refused_as_an_attachment(
+    tmp_path: Path, content: bytes, message: str
+) -> None:
     file = tmp_path / "Comptes.pdf"
     file.write_bytes(content)
     with pytest.raises(UserError) as refused:
@@ -29,10 +31,14 @@ def test_a_file_that_nobody_could_open_is_not_joined(tmp_path: Path, content: by
     assert "Comptes.pdf" in str(refused.value)
 
 
-def test_a_whole_file_is_joined_as_it_is(tmp_path: Path) -> None:
+def test_a_valid_pdf_is_attached_unchanged(tmp_path: Path) -> None:
     file = tmp_path / "Comptes.pdf"
     pages = PdfWriter()
     pages.add_blank_page(595, 842)
     pages.write(file)
-    joined = read_mail_attachment(file)
-    assert (joined.name, joined.media_type, joined.content) == (file.name, "application/pdf", file.read_bytes())
+    attachment = read_mail_attachment(file)
+    assert (attachment.name, attachment.media_type, attachment.content) == (
+        file.name,
+        "application/pdf",
+        file.read_bytes(),
+    )

@@ -1,4 +1,4 @@
-"""A letter that was begun is found again whole, and never stands ready for somebody else."""
+"""Test that an unfinished letter is kept whole as a draft, and never offered for another recipient."""
 
 from __future__ import annotations
 
@@ -20,21 +20,22 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-class Office:
-    """A window without an account, and two members who read e-mails."""
+class ComposerDriver:
+    """Drives the composer in a window without an account, with two members who get their mail by e-mail."""
 
     def __init__(self, window: MainWindow, user: SimulatedUser, folder: Path) -> None:
         self.window = window
         self.user = user
         self.folder = folder
+        window.settings.ui["sender"] = "drafts"
+
         app = window.context.opened
         everybody = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
-        self.one, self.other = [
+        self.first_member, self.second_member = [
             recipient.party_id
             for recipient in everybody
             if recipient.channel is Channel.EMAIL and not recipient.exclusion_reason
         ][:2]
-        window.settings.ui["sender"] = "drafts"
 
     @property
     def composer(self) -> MailComposerPage:
@@ -46,22 +47,24 @@ class Office:
         self.window.go_to(route)
         self.user.wait(300)
 
-    def write(self, text: str, *, keeps: bool = True) -> None:
-        """Courrier ▸ Écrire, a reader found by name, a file, some words."""
+    def write(self, text: str, *, closes_editor: bool = True) -> None:
+        """Start a letter to the first member, attach a file and type ``text``."""
         self.go(ComposerRoute())
-        self.composer.list.added.emit(self.one, "")
+        self.composer.list.added.emit(self.first_member, "")
         (self.folder / "devis.txt").write_text("12", encoding="utf-8")
         self.composer.attach_file(self.folder / "devis.txt")
         self.user.wait(300)
+
         self.user.type(text)
-        self.user.press(*(["Ctrl+Return"] if keeps else []))
+        if closes_editor:
+            self.user.press("Ctrl+Return")
         self.user.wait(500)
 
     def send(self) -> None:
         self.user.press("Ctrl+Return")
         self.user.wait(300)
 
-    def choose(self, line: int) -> None:
+    def choose_draft_entry(self, line: int) -> None:
         """Trigger the given entry of the drafts menu."""
         self.go(MailRoute())
         button = self.window.current_page().drafts_menu.button
@@ -69,160 +72,174 @@ class Office:
         button.menu().actions()[line].trigger()
         self.user.wait(300)
 
-    def assert_whole(self, text: str) -> None:
+    def assert_draft_restored(self, text: str) -> None:
         assert text in self.composer.correspondence.body
-        assert [recipient.id for recipient in self.composer.recipients.selected()] == [self.one]
+        assert [recipient.id for recipient in self.composer.recipients.selected()] == [self.first_member]
         assert self.composer.enclosure_keys() == ("devis.txt",)
 
 
 @pytest.fixture
-def office(demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Office:
+def driver(
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> ComposerDriver:
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
-    return Office(demo_window, user, tmp_path)
+    return ComposerDriver(demo_window, user, tmp_path)
 
 
-def test_what_was_written_for_one_is_not_offered_for_another_and_is_found_again(office: Office) -> None:
-    office.write("Secret")
-    office.go(WriteToMembersRoute((office.other,)))
-    assert ("Secret" in office.composer.correspondence.body, office.composer.enclosure_keys()) == (False, ())
-    office.choose(0)
-    office.assert_whole("Secret")
+def test_a_draft_for_one_member_is_not_offered_for_another_and_can_be_reopened(driver: ComposerDriver) -> None:
+    driver.write("Secret")
+    driver.go(WriteToMembersRoute((driver.second_member,)))
+    assert ("Secret" in driver.composer.correspondence.body, driver.composer.enclosure_keys()) == (False, ())
+
+    driver.choose_draft_entry(0)
+    driver.assert_draft_restored("Secret")
 
 
-def test_what_was_being_typed_is_found_again_the_next_day(office: Office) -> None:
-    office.write("Demain", keeps=False)
-    office.window.open_target(office.window.context.opened.store.target)
-    office.user.wait()
-    office.choose(0)
-    assert office.composer.editing.is_open
-    office.assert_whole("Demain")
+def test_text_being_typed_is_restored_after_reopening_the_file(driver: ComposerDriver) -> None:
+    driver.write("Demain", closes_editor=False)
+    driver.window.open_target(driver.window.context.opened.store.target)
+    driver.user.wait()
+
+    driver.choose_draft_entry(0)
+    assert driver.composer.editing.is_open
+    driver.assert_draft_restored("Demain")
 
 
-def test_a_letter_that_is_held_back_comes_back_although_the_next_was_begun(office: Office) -> None:
-    office.write("Oups")
-    office.send()
-    office.go(ComposerRoute())
-    assert ("Oups" in office.composer.correspondence.body, office.composer.recipients.all) == (False, {})
-    office.window.undo()
-    office.user.wait(300)
-    office.assert_whole("Oups")
-    assert not list(office.folder.glob("*.eml"))
+def test_undoing_a_mailing_restores_its_draft_even_after_another_was_begun(driver: ComposerDriver) -> None:
+    driver.write("Oups")
+    driver.send()
+    driver.go(ComposerRoute())
+    assert ("Oups" in driver.composer.correspondence.body, driver.composer.recipients.all) == (False, {})
+
+    driver.window.undo()
+    driver.user.wait(300)
+    driver.assert_draft_restored("Oups")
+    assert not list(driver.folder.glob("*.eml"))
 
 
-def test_a_letter_that_is_held_back_from_the_outbox_is_begun_again_and_can_be_discarded(office: Office) -> None:
-    office.write("Oups")
-    office.send()
-    outbox = office.window.context.opened.outbox
+def test_a_mailing_withdrawn_from_the_outbox_becomes_a_draft_that_can_be_discarded(driver: ComposerDriver) -> None:
+    driver.write("Oups")
+    driver.send()
+    outbox = driver.window.context.opened.outbox
     outbox.withdraw(outbox.mailings()[0].id)
-    office.choose(0)
-    office.assert_whole("Oups")
-    office.composer.leave()
-    office.choose(-1)
-    assert not office.window.current_page().drafts_menu.button.isVisible()
+
+    driver.choose_draft_entry(0)
+    driver.assert_draft_restored("Oups")
+
+    driver.composer.leave()
+    driver.choose_draft_entry(-1)
+    assert not driver.window.current_page().drafts_menu.button.isVisible()
 
 
-def test_another_model_changes_the_text_and_ticks_no_file_again(office: Office) -> None:
-    office.write("Libre")
-    office.composer.options._boxes["devis.txt"].setChecked(False)
-    other = office.composer.correspondence.kinds[1].name
-    office.composer.options.kind_chosen.emit(other)
-    office.user.wait(300)
-    assert office.composer.correspondence.kind == other != "letter"
-    assert "devis.txt" not in tuple(office.composer.enclosure_keys())
-    office.composer.attach_file(office.folder / "devis.txt")
-    office.user.wait()
-    assert "devis.txt" in tuple(office.composer.enclosure_keys())
+def test_choosing_another_template_leaves_an_unticked_attachment_unticked(driver: ComposerDriver) -> None:
+    driver.write("Libre")
+    driver.composer.options._boxes["devis.txt"].setChecked(False)
+    other = driver.composer.correspondence.kinds[1].name
+    driver.composer.options.kind_chosen.emit(other)
+    driver.user.wait(300)
+    assert driver.composer.correspondence.kind == other != "letter"
+    assert "devis.txt" not in tuple(driver.composer.enclosure_keys())
+
+    driver.composer.attach_file(driver.folder / "devis.txt")
+    driver.user.wait()
+    assert "devis.txt" in tuple(driver.composer.enclosure_keys())
 
 
-def test_the_drafts_of_two_mailings_do_not_lie_in_one_folder(office: Office) -> None:
+def test_each_mailing_writes_its_eml_files_to_its_own_folder(driver: ComposerDriver) -> None:
     for text in ("Un", "Deux"):
-        office.write(text)
-        office.send()
-    assert len({file.parent for file in office.folder.rglob("*.eml")}) == 2
+        driver.write(text)
+        driver.send()
+    assert len({file.parent for file in driver.folder.rglob("*.eml")}) == 2
 
 
-def test_drafts_that_cannot_be_written_leave_no_mailing(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
-    office.write("Un")
-    monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: office.folder / "devis.txt")
-    office.send()
-    assert not office.window.context.opened.outbox.mailings()
-    office.assert_whole("Un")
-    assert any("e-mails seulement" in label.text() for label in office.composer.options.findChildren(QLabel))
-
-
-def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+def test_drafts_that_cannot_be_written_leave_no_mailing(
+    driver: ComposerDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    office.window.settings.ui["sender"] = "bureau@asso.example"
-    dialog = open_account_dialog(office.window, office.window.context)
+    driver.write("Un")
+    monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: driver.folder / "devis.txt")
+    driver.send()
+    assert not driver.window.context.opened.outbox.mailings()
+    driver.assert_draft_restored("Un")
+    assert any("e-mails seulement" in label.text() for label in driver.composer.options.findChildren(QLabel))
+
+
+def test_choosing_drafts_in_the_account_dialog_needs_a_folder_and_changes_the_sender(
+    driver: ComposerDriver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    driver.window.settings.ui["sender"] = "bureau@asso.example"
+    dialog = open_account_dialog(driver.window, driver.window.context)
     dialog.mode.choose("drafts")
-    (office.folder / "pris").touch()
-    chosen = iter((office.folder / "pris", office.folder))
+    (driver.folder / "pris").touch()
+    chosen = iter((driver.folder / "pris", driver.folder))
     monkeypatch.setattr(eml_drafts_folder_picker, "ask_folder", lambda *_args: next(chosen))
-    office.user.click(dialog.drafts.choose)
-    office.user.click(dialog.drafts_button)
+
+    driver.user.click(dialog.drafts.choose)
+    driver.user.click(dialog.drafts_button)
     assert "pris" in dialog.drafts.fields["folder"].message, "a file is no folder"
-    office.user.click(dialog.drafts.choose)
-    office.user.click(dialog.drafts_button)
-    assert office.window.context.opened.mail_accounts.chosen_sender == "drafts"
+
+    driver.user.click(dialog.drafts.choose)
+    driver.user.click(dialog.drafts_button)
+    assert driver.window.context.opened.mail_accounts.chosen_sender == "drafts"
 
 
-def test_what_leaves_can_be_stopped_although_older_drafts_wait(office: Office) -> None:
-    office.write("Un")
-    office.send()
-    write_to(office.window.context.opened, Channel.EMAIL, title="Urgent")
-    office.go(MailRoute())
-    assert any("Urgent" in label.text() for label in office.window.current_page().card.findChildren(QLabel))
+def test_the_sending_card_shows_the_queued_mailing_although_older_drafts_wait(driver: ComposerDriver) -> None:
+    driver.write("Un")
+    driver.send()
+    write_to(driver.window.context.opened, Channel.EMAIL, title="Urgent")
+    driver.go(MailRoute())
+    assert any("Urgent" in label.text() for label in driver.window.current_page().card.findChildren(QLabel))
 
 
-def test_two_letters_are_begun_side_by_side(office: Office) -> None:
+def test_two_drafts_are_kept_separately(driver: ComposerDriver) -> None:
     for text in ("Premier", "Second"):
-        office.write(text)
-    assert "Premier" not in office.composer.correspondence.body
+        driver.write(text)
+    assert "Premier" not in driver.composer.correspondence.body
     for line, text in enumerate(("Premier", "Second")):
-        office.choose(line)
-        office.assert_whole(text)
+        driver.choose_draft_entry(line)
+        driver.assert_draft_restored(text)
 
 
-def test_letters_begun_for_the_same_reader_are_told_apart_by_their_words(office: Office) -> None:
-    office.write("Le devis du traiteur")
-    office.write("La salle de jeudi", keeps=False)
-    office.go(MailRoute())
-    lines = [action.text() for action in office.window.current_page().drafts_menu.button.menu().actions()]
+def test_drafts_for_the_same_recipient_are_listed_with_their_first_words(driver: ComposerDriver) -> None:
+    driver.write("Le devis du traiteur")
+    driver.write("La salle de jeudi", closes_editor=False)
+    driver.go(MailRoute())
+    lines = [action.text() for action in driver.window.current_page().drafts_menu.button.menu().actions()]
     assert [line.rpartition(" · ")[2] for line in lines[:2]] == ["Le devis du traiteur", "La salle de jeudi"]
 
 
-def test_who_leaves_a_letter_is_told_where_it_waits_and_can_take_it_up(office: Office) -> None:
-    office.write("Premier")
-    office.composer.leave()
-    office.user.wait(300)
-    office.user.click(office.window.overlay.notice.action)
-    office.user.wait(300)
-    office.assert_whole("Premier")
+def test_leaving_a_letter_shows_a_notice_that_reopens_its_draft(driver: ComposerDriver) -> None:
+    driver.write("Premier")
+    driver.composer.leave()
+    driver.user.wait(300)
+    driver.user.click(driver.window.overlay.notice.action)
+    driver.user.wait(300)
+    driver.assert_draft_restored("Premier")
 
 
-def test_ctrl_f_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> None:
-    office.write("Premier")
-    office.user.press("Ctrl+F")
-    assert office.composer.list.search.hasFocus()
-    assert office.composer.list.search.isVisible()
+def test_ctrl_f_shows_and_focuses_the_recipient_search(driver: ComposerDriver) -> None:
+    driver.write("Premier")
+    driver.user.press("Ctrl+F")
+    assert driver.composer.list.search.hasFocus()
+    assert driver.composer.list.search.isVisible()
 
 
-def test_a_click_into_a_message_that_is_still_to_be_written_opens_it(office: Office) -> None:
-    office.go(WriteToMembersRoute((office.one,)))
-    office.user.press("Esc")
-    assert not office.composer.editing.is_open
-    office.user.click(office.composer.message.mail.text.viewport())
-    office.user.wait(300)
-    assert office.composer.editing.is_open
+def test_clicking_an_unwritten_message_opens_the_editor(driver: ComposerDriver) -> None:
+    driver.go(WriteToMembersRoute((driver.first_member,)))
+    driver.user.press("Esc")
+    assert not driver.composer.editing.is_open
+
+    driver.user.click(driver.composer.message.mail.text.viewport())
+    driver.user.wait(300)
+    assert driver.composer.editing.is_open
 
 
-def test_a_mailing_undone_later_takes_its_drafts_along_and_leaves_those_of_another(office: Office) -> None:
-    office.write("Un")
-    office.send()
-    first = set(office.folder.rglob("*.eml"))
-    office.write("Deux")
-    office.send()
-    office.window.context.opened.undo()
-    office.user.wait()
-    assert set(office.folder.rglob("*.eml")) == first != set()
+def test_undoing_a_mailing_deletes_only_its_own_eml_files(driver: ComposerDriver) -> None:
+    driver.write("Un")
+    driver.send()
+    first = set(driver.folder.rglob("*.eml"))
+    driver.write("Deux")
+    driver.send()
+
+    driver.window.context.opened.undo()
+    driver.user.wait()
+    assert set(driver.folder.rglob("*.eml")) == first != set()

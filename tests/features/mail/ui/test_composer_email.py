@@ -1,4 +1,4 @@
-"""An e-mail as the desk shows it."""
+"""Test the composer's preview of an e-mail."""
 
 from __future__ import annotations
 
@@ -10,16 +10,18 @@ from secretariat.features.mail.ui.composer.preview import AttachmentPreview, Ema
 
 
 def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:
-    """It does beside the text that one changes, too."""
+    """Test that a long attachment name fits the narrow preview that is shown beside the editor."""
     view = EmailPreview()
     qtbot.addWidget(view)
     view.resize(PREVIEW_WIDTH, 600)
     view.show()
+
     name = "Convocation à l’assemblée générale extraordinaire et pouvoir de l’année"
     view.show_files(
         [AttachmentPreview(label=name, owner="", is_personal=True, name=f"{name}.pdf", pages=b"", page_count=2)]
     )
     QCoreApplication.processEvents()
+
     assert view.horizontalScrollBar().maximum() == 0
     (tile,) = view.findChildren(MailAttachmentTile)
     assert 200 < tile.width() < PREVIEW_WIDTH

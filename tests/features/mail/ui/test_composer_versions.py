@@ -1,4 +1,4 @@
-"""The choice among the versions of a text, at the desk."""
+"""Test the composer's chooser of the variants of a text."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 @pytest.mark.leaves_home
-def test_the_versions_are_read_whole_at_any_width(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_variant_names_are_never_cut_at_any_window_width(demo_window: MainWindow, user: SimulatedUser) -> None:
     composer: Any = show(demo_window, "desk")
     user.wait(1500)
     versions = composer.message.versions
+
     for width in (911, 1100, 1280, 1366):
         demo_window.resize(width, 600)
         for names in (

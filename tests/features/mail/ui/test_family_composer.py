@@ -48,22 +48,27 @@ def compose(demo_window: MainWindow, user: SimulatedUser, route: Route) -> MailC
     return composer
 
 
-def test_checks_and_counts_describe_the_convocation_of_families(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_checks_counts_and_preview_of_a_convocation_group_families(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = demo_window.context.opened
     app.association.complete_sender(CompleteSender(city="Riom"))
     held_on = app.today + timedelta(days=40)
     meeting = SaveMeeting(
         kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True
     )
+
     composer = compose(demo_window, user, SendConvocationRoute(app.meetings.save_meeting(meeting)))
     check = composer.options.duplicates_check
     assert check.text.text() == "1 famille recevra un seul e-mail pour tous ses membres, avec la convocation de chacun"
     assert (composer.count_messages(), len(composer.recipients.selected())) == ((1, 1), 5)
+
     text = composer.message.mail.text.toPlainText()
     assert text.startswith("Madame, Monsieur, chers adhérents,\nCe message concerne aussi Tom Barbier.")
     assert "Vous êtes convoqués" in text
     tiles = [tile.accessibleName() for tile in composer.message.mail.findChildren(MailAttachmentTile)]
     assert [sum(name in tile for tile in tiles) for name in ("Jean-Pierre", "Monique", "Tom", "agenda")] == [1] * 4
+
     composer.options.all_on_paper.click()
     assert (composer.count_messages()[0], len(composer.recipients.selected())) == (0, 5)
     composer.options.all_on_paper.click()
@@ -77,11 +82,13 @@ def test_quick_message_is_signed_by_its_writer_unless_she_chooses(demo_window: M
     signers = composer.options.signers
     labels = [signers.itemText(index) for index in range(signers.count())]
     assert labels == ["Moi (Camille Morel)", "La présidente (Françoise Allain)", "Personne"]
+
     for index, ending in enumerate(("message.\nCamille Morel", "Françoise Allain\nLa présidente", "message.")):
         signers.setCurrentIndex(index)
         signers.activated.emit(index)
         user.wait(400)
         assert composer.message.mail.text.toPlainText().endswith(ending)
+
     signers = compose(demo_window, user, WriteToMembersRoute(party_ids[:2])).options.signers
     assert signers.currentText() == "Moi (Camille Morel)"
 
@@ -105,10 +112,12 @@ def test_copy_to_the_second_parent_can_be_declined(demo_window: MainWindow, user
     demo_window.resize(1366, 768)
     user.wait(300)
     assert not composer.message.fault.isVisible()
+
     user.click(composer.header.back)
     user.wait(300)
     assert composer.options.parent_copies.isVisible()
     assert "2" in composer.foot.send.text()
+
     composer.options.parent_copies.click()
     assert "2" not in composer.foot.send.text()
     assert not composer.wants_parent_copies()
@@ -136,8 +145,10 @@ def test_a_plain_message_opens_ready_to_type_and_asks_for_recipients_next(
     user.type("Gymnase fermé")
     editor = composer.editing.editor
     assert not editor.fields.isVisible()
+
     user.click(editor.insert)
     assert editor.fields.isVisible()
+
     user.press("Ctrl+Return")
     user.type("monique")
     user.wait(200)

@@ -1,4 +1,4 @@
-"""The sheet of the sending account, against a real server; and the window's postman, who sends by it."""
+"""Test the dialog of the sending account against a real server, and the window's background sender."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ Serve = Callable[..., MailServer]
 
 
 @pytest.fixture(autouse=True)
-def _workstation(monkeypatch: pytest.MonkeyPatch) -> None:
+def _isolate_workstation(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
     monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
@@ -63,7 +63,7 @@ def serve(monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
 
 
 def open_account_dialog(window: MainWindow, user: SimulatedUser) -> MailAccountDialog:
-    """By the address at the right of the tab."""
+    """Open the dialog by clicking the sending address on the mail page."""
     window.show_tab("mail")
     user.wait()
     page = window.current_page()
@@ -90,12 +90,13 @@ def checks_text(dialog: MailAccountDialog) -> str:
     return " · ".join(widget.text() for widget in dialog.checks.findChildren(type(dialog.title)) if widget.isVisible())
 
 
-def test_an_address_and_a_password_are_enough_and_nothing_is_green_before_a_message_has_left(
+def test_an_account_is_tested_with_an_address_and_password_and_saved_only_once_confirmed(
     demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
     dialog = open_account_dialog(demo_window, user)
     assert dialog.form.fields["server"].isHidden()
+
     fill_in(dialog, user)
     assert dialog.form.fields["address"].message == "Messagerie OVHcloud"
     assert server.readers == [USER]
@@ -103,16 +104,17 @@ def test_an_address_and_a_password_are_enough_and_nothing_is_green_before_a_mess
     assert get_app(demo_window).accounts() == ()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
+
     user.click(dialog.use_button)
-    (kept,) = get_app(demo_window).accounts()
-    assert (kept.address, kept.server, kept.port) == (USER, "localhost", server.port)
+    (saved_account,) = get_app(demo_window).accounts()
+    assert (saved_account.address, saved_account.server, saved_account.port) == (USER, "localhost", server.port)
     assert PASSWORD not in repr(demo_window.settings)
     page = demo_window.current_page()
     assert isinstance(page, MailPage)
     assert page.account.text() == USER
 
 
-def test_a_refused_password_is_said_beside_it_and_may_be_typed_again(
+def test_a_refused_password_is_marked_in_its_field_and_can_be_typed_again(
     demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     serve()
@@ -121,13 +123,14 @@ def test_a_refused_password_is_said_beside_it_and_may_be_typed_again(
     assert dialog.form.fields["password"].state == "error"
     assert dialog.form.fields["password"].control.hasFocus()
     assert dialog.use_button.isHidden()
+
     user.type(PASSWORD)
     user.press("Return")
     assert dialog.use_button.isVisible()
     dialog.reject()
 
 
-def test_where_nothing_arrives_the_likeliest_reasons_come_first(
+def test_a_test_email_that_does_not_arrive_gives_advice_and_can_be_resent(
     demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
@@ -135,16 +138,18 @@ def test_where_nothing_arrives_the_likeliest_reasons_come_first(
     fill_in(dialog, user)
     user.click(dialog.not_received_button)
     assert "courrier indésirable" in checks_text(dialog)
-    again = next(
+
+    resend_button = next(
         widget for widget in dialog.checks.findChildren(type(dialog.use_button)) if widget.text() == "Renvoyer"
     )
-    user.click(again)
+    user.click(resend_button)
     assert server.readers == [USER, USER]
+
     dialog.reject()
     assert get_app(demo_window).accounts() == ()
 
 
-def test_an_unknown_host_unfolds_the_settings(
+def test_an_unknown_provider_reveals_the_server_settings(
     demo_window: MainWindow, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: None)
@@ -196,15 +201,18 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         assert find_button(dialog, "Utiliser Brevo")
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
+
         user.click(dialog.test)
         assert dialog.form.invalid_keys() == ("client_id",)
         user.type(CLIENT_ID)
         assert dialog.test.text() == "Se connecter avec Microsoft"
+
         start_signing_in(dialog)
         qtbot.waitUntil(lambda: "copiez le lien" in checks_text(dialog))
         find_button(dialog, "Annuler la connexion").click()
         user.wait()
         assert "dans Outlook" in checks_text(dialog)
+
         microsoft.browse(start_signing_in(dialog))
         user.wait()
         user.click(dialog.use_button)
@@ -216,6 +224,7 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         mailing = write_to(app, EMAIL)
         until(demo_window, lambda: "Reconnectez-vous" in notice.text.text(), qtbot)
         assert set(states(app.outbox.messages(mailing)).values()) == {"waiting"}
+
         user.click(notice.action)
         dialog = MailPageDriver(demo_window, user).dialog(MailAccountDialog)
         microsoft.browse(start_signing_in(dialog))
@@ -238,6 +247,7 @@ def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(
     assert "clé SMTP" in checks_text(dialog)
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
+
     type_address(dialog, user, "chorale@gmail.com")
     assert list_visible_fields(dialog)[:3] == ["address", "method", "password"]
     assert "16" in checks_text(dialog)
@@ -258,12 +268,14 @@ def test_being_offline_blames_no_setting_and_keeps_the_steps(
     user.click(dialog.test)
     assert "Vérifiez votre connexion Internet" in checks_text(dialog)
     assert dialog.form.invalid_keys() == ()
+
     dialog.choose_method("brevo")
     user.type("login")
     user.click(dialog.test)
     assert "Vérifiez votre connexion Internet" in checks_text(dialog)
     assert "clé SMTP" in checks_text(dialog)
     assert_no_cut_text(dialog)
+
     dialog.choose_method("password")
     dialog.expand_server_settings()
     user.type("smtp.office365.com")
@@ -281,9 +293,11 @@ def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
     save_mail_account(driver.app.mail_accounts, account(server), PASSWORD)
     mailing = write_to(driver.app, *[EMAIL] * count)
     user.wait()
+
     demo_window.show_tab("home")
     user.wait(300)
     assert "mail-waiting" in [item.key for item in demo_window.current_page().today.visible_items()]  # type: ignore[attr-defined]
+
     page = driver.open()
     assert "limite le nombre" in page.card.strip.text.text()
     advice, quote = page.card.strip.detail.text().splitlines()
@@ -293,13 +307,16 @@ def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
     assert [
         line.message.next_at for line in page.panel.waiting_emails.findChildren(FailedDeliveryRow) if line.isVisible()
     ] == [None] * count
+
     server.behaviour.rcpt_replies.clear()
     user.click(page.card.retry_button)
     user.wait(300)
     assert set(states(driver.app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_what_waits_leaves_once_there_is_an_address(demo_window: MainWindow, user: SimulatedUser, serve: Serve) -> None:
+def test_queued_emails_are_sent_once_an_account_is_set_up(
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
+) -> None:
     server = serve()
     app = get_app(demo_window)
     mailing = write_to(app, EMAIL, EMAIL)
@@ -307,38 +324,40 @@ def test_what_waits_leaves_once_there_is_an_address(demo_window: MainWindow, use
     page = driver.open()
     assert page.card.isVisible()
     assert "adresse d’envoi sur cet ordinateur" in page.card.strip.text.text()
+
     user.click(page.card._fix_button)
     dialog = driver.dialog(MailAccountDialog)
     assert isinstance(dialog, MailAccountDialog)
     fill_in(dialog, user)
     user.click(dialog.use_button)
     user.wait()
+
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
     assert len(server.readers) == 3
     assert page.card.isHidden()
 
 
-def test_a_suspended_mailing_stays_until_it_is_told_to_go_on(
-    demo_window: MainWindow, user: SimulatedUser, serve: Serve
-) -> None:
+def test_a_paused_mailing_waits_until_it_is_resumed(demo_window: MainWindow, user: SimulatedUser, serve: Serve) -> None:
     serve()
     driver = MailPageDriver(demo_window, user)
     mailing = write_to(driver.app, EMAIL)
     page = driver.open()
     user.click(page.card.pause_button)
     assert page.card.pill.text == "Suspendu"
+
     user.click(page.account)
     dialog = driver.dialog(MailAccountDialog)
     assert isinstance(dialog, MailAccountDialog)
     fill_in(dialog, user)
     user.click(dialog.use_button)
     assert set(states(driver.app.outbox.messages(mailing)).values()) == {"waiting"}
+
     user.click(page.card.pause_button)
     user.wait()
     assert set(states(driver.app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_once_it_does(
+def test_an_interrupted_mailing_resumes_with_a_notice_once_there_is_an_account(
     demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
@@ -347,9 +366,11 @@ def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_onc
     write_to(app, EMAIL, EMAIL)
     user.wait()
     notice.dismiss()
+
     demo_window.context.shared(BackgroundMailSender).start()
     user.wait()
     assert notice.isHidden()  # there is no address to send from yet
+
     save_mail_account(get_app(demo_window).mail_accounts, account(server), PASSWORD)
     demo_window.context.shared(BackgroundMailSender).start()
     user.wait()
@@ -357,7 +378,7 @@ def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_onc
     assert "reprend. Il reste 2 e-mails" in notice.text.text()
 
 
-def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_left(
+def test_bounces_are_read_shortly_after_sending_when_the_option_is_ticked(
     demo_window: MainWindow, user: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve()
@@ -365,6 +386,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
     notice = demo_window.overlay.notice
     box = FakeMailbox()
     save_mail_account(get_app(demo_window).mail_accounts, account(server), PASSWORD)
+
     with mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         dialog = open_account_dialog(demo_window, user)
@@ -375,27 +397,31 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         assert_no_cut_text(dialog)
         user.click(dialog.use_button)
         assert get_app(demo_window).accounts()[0].incoming == "localhost"
+
         mailing = write_to(app, EMAIL)
         user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
+
         box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
         notice.dismiss()
-        watch = demo_window.context.shared(BackgroundMailSender).bounce_watcher
-        assert watch._timer.isActive()
-        assert watch._timer.interval() == _AFTER_SENDING_MS
-        watch.poll()
+        watcher = demo_window.context.shared(BackgroundMailSender).bounce_watcher
+        assert watcher._timer.isActive()
+        assert watcher._timer.interval() == _AFTER_SENDING_MS
+        watcher.poll()
         user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"refused"}
         assert "n’a pas été distribué" in notice.text.text()
+
         box.on_password = "NO IMAP is off"
-        watch.poll()
+        watcher.poll()
         user.wait()
+
     page = demo_window.current_page()
     assert isinstance(page, MailPage)
     assert "n’autorise pas la lecture de cette boîte" in page.account.toolTip()
 
 
-def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_waits(
+def test_a_missing_password_is_asked_for_by_a_notice_when_mail_is_waiting(
     demo_window: MainWindow, user: SimulatedUser, serve: Serve, qtbot: QtBot
 ) -> None:
     server = serve()
@@ -404,12 +430,14 @@ def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_
     save_mail_account(get_app(demo_window).mail_accounts, account(server), "")
     mailing = write_to(app, EMAIL)
     until(demo_window, lambda: f"mot de passe de {USER}" in notice.text.text(), qtbot)
+
     user.click(notice.action)
     dialog = next(
         widget
         for widget in QApplication.topLevelWidgets()
         if isinstance(widget, MailAccountDialog) and widget.isVisible()
     )
+
     assert dialog.password.hasFocus()
     user.type(PASSWORD)
     user.press("Return")
@@ -430,8 +458,10 @@ def test_a_colleagues_account_only_needs_its_password_and_a_stored_one_is_not_of
         dialog.form.fields["password"].message
         == "Le mot de passe sera transmis uniquement à cette messagerie : localhost."
     )
+
     user.click(dialog.test)
     assert server.connection_count == 0
+
     user.type(PASSWORD)
     user.press("Return")
     user.click(dialog.use_button)
@@ -446,9 +476,11 @@ def test_an_address_used_here_for_another_association_brings_its_server_but_not_
     save_mail_account(app.mail_accounts, account_at(4650), PASSWORD)
     demo_window.settings.mail["another association"] = demo_window.settings.mail.popitem()[1]
     app.undo()
+
     dialog = open_account_dialog(demo_window, user)
     type_address(dialog, user, USER)
     assert (dialog.form.value("server"), dialog.form.value("port")) == ("localhost", 4650)
+
     user.click(dialog.test)
     assert dialog.form.invalid_keys() == ("password",)
     dialog.reject()
