@@ -293,6 +293,12 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     return share.name, _("Dues {number}", number=share.number) if share.receivable_id else _("Kept as credit")
 
 
+def format_share_title(share: BankLineShare) -> str:
+    """Return the first of a share's labels, e.g. the member's name."""
+    title, _detail = format_share_labels(share)
+    return title
+
+
 def _format_classed_labels(share: BankLineShare) -> tuple[str, str]:
     name = share.counterpart.name if share.counterpart else ""
     if share.account_kind is not None:
@@ -342,8 +348,8 @@ def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare
     if first.kind is MatchKind.IGNORED:
         return _("Line of {amount} ignored: it stays in the list.", amount=amount)
 
-    titles = [title for title, _detail in map(format_share_labels, shares)]
-    return _("{amount} recorded: {names}.", amount=amount, names=format_list(list(dict.fromkeys(titles))))
+    names = format_list(list(dict.fromkeys(map(format_share_title, shares))))
+    return _("{amount} recorded: {names}.", amount=amount, names=names)
 
 
 def format_accepted_lines(count: int, total: Decimal, currency: str) -> str:

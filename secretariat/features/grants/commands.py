@@ -30,7 +30,10 @@ _MAX_ANSWER_LENGTH = 20_000
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveGrant:
-    """Create a grant application, or update the one with ``id``. An unknown funder or action is created."""
+    """Create a grant application, or update the one with ``id``. An unknown funder or action is created.
+
+    ``year_from`` and ``year_to`` are financial years, each known by the year in which it begins.
+    """
 
     id: int | None = None
     version: int | None = None
@@ -113,9 +116,9 @@ class RecordGrantAgreement:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveGrantInstalment:
-    """Save a planned grant payment (step ``id``), or a received one, which is a transaction of the book.
+    """Save a planned grant payment (step ``id``), or a received one, which is a transaction of the ledger.
 
-    ``transaction_id`` names a payment of this grant, or income of the category of grants that is tied to none yet.
+    ``transaction_id`` names a payment of this grant, or an income in the grants category that belongs to no grant yet.
     """
 
     subsidy_id: int
@@ -139,7 +142,7 @@ class SaveGrantInstalment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveActionBudget:
-    """Set what a grant's action plans to spend in one of its years, by category id. Other categories are kept."""
+    """Set what a grant's action plans to spend in one financial year, by category id. Other categories are kept."""
 
     subsidy_id: int
     version: int | None = None
@@ -156,7 +159,7 @@ class SaveActionBudget:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShareExpenses:
-    """Charge transactions of the book to a grant's action, and maybe to others.
+    """Charge transactions of the ledger to a grant's action, and maybe to others.
 
     ``shares`` holds (action name, whole percent) pairs. A total above 100 is saved with a warning (NET-19). Actions
     that are not named lose their share only if ``replaces`` is set.
@@ -172,6 +175,7 @@ class ShareExpenses:
         check = FieldValidator(self)
         object.__setattr__(self, "shares", tuple((collapse_spaces(name), percent) for name, percent in self.shares))
         names = [name_key(name) for name, _percent in self.shares]
+
         if not all(names) or not all(0 < percent <= 100 for _name, percent in self.shares):
             check.add_error("shares", N_("Enter a name and a share from 1 to 100 for each action."))
         elif len(set(names)) < len(names):

@@ -32,9 +32,9 @@ def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterato
         is_association_step = deadline.kind in (*DOSSIER_STEPS, GrantStepKind.CONVENTION)
         if not is_association_step and deadline.days_left >= 0:
             continue
-        is_red = is_association_step and deadline.days_left <= (
-            NEAR_DAYS if deadline.kind is GrantStepKind.REPORT else _URGENT_DAYS
-        )
+
+        red_days = NEAR_DAYS if deadline.kind is GrantStepKind.REPORT else _URGENT_DAYS
+        is_red = is_association_step and deadline.days_left <= red_days
         yield TodoItem(
             key=f"subsidy:{row.id}:{deadline.kind}:{deadline.due_on}",
             icon="folder",

@@ -114,7 +114,9 @@ class AccountPane(Panel):
             _("See the transactions"), "link", on=self.outstanding_requested.emit, compact=True
         )
 
-        self.model = RowTableModel(build_bank_line_columns(), group=lambda entry: entry.group, parent=self)
+        self.model = RowTableModel(
+            build_bank_line_columns(), group=lambda entry: (entry.group, entry.heading), parent=self
+        )
         self.table = _BankLineTable(self.model, row_height=44, name=_("Bank lines"))
         self.table.handle_key = handle_key
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)

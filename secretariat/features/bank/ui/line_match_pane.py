@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from decimal import Decimal
 from functools import partial
+from itertools import pairwise
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent
-from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QPushButton, QStackedWidget, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
@@ -31,6 +33,7 @@ from secretariat.features.bank.text import (
     format_bank_amount,
     format_match_clue,
     format_share_labels,
+    format_share_title,
     format_shares_summary,
     get_input_currency,
 )
@@ -49,6 +52,7 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
     column,
+    fill_layout,
     icon_button,
     label,
     make_placeholder_edit,
@@ -69,25 +73,23 @@ from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "against": ("x", "text2")}
+_ENTER_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
 def build_share_row(share: BankLineShare, currency: str) -> QWidget:
     """Build a widget showing a share's beneficiary, its amount and the remaining balance of its due."""
-    name, noted = format_share_labels(share)
-    tag = share.number if share.receivable_id else noted
-    left = []
+    name, detail = format_share_labels(share)
+    tag = share.number if share.receivable_id else detail
+    text = join_details(name, detail if share.label and tag != detail else "")
+
+    layout = row(spacing=10)
+    if tag:
+        layout.addWidget(Pill(tag))
+    fill_layout(layout, (ElidedLabel(text), 1), label(format_bank_amount(share.amount, currency), "strong"))
     if share.left is not None:
         left_text = _("{amount} left", amount=format_bank_amount(abs(share.left), currency))
-        left.append(label(left_text, "small", tone="warn" if share.left else "ok"))
-    return wrap_layout(
-        row(
-            *([Pill(tag)] if tag else []),
-            (ElidedLabel(join_details(name, noted if tag != noted and share.label else "")), 1),
-            label(format_bank_amount(share.amount, currency), "strong"),
-            *left,
-            spacing=10,
-        )
-    )
+        layout.addWidget(label(left_text, "small", tone="warn" if share.left else "ok"))
+    return wrap_layout(layout)
 
 
 class ProposalCard(CardPanel):
@@ -99,21 +101,30 @@ class ProposalCard(CardPanel):
         super().__init__(margins=(16, 12, 16, 12))
         self.setProperty("chosen", buttons is not None)
         self.setProperty("is_needed", buttons is not None)  # notices must not cover the clues
-        state = get_confidence_pill(proposal)
+
         self.title = ElidedLabel(_format_title(proposal.shares), "strong")
-        key = [KeyCap(str(rank))] if buttons is None else []
-        body = column(row((self.title, 1), *key, Pill(*state)), spacing=4)
+        head = row((self.title, 1))
+        if buttons is None:
+            head.addWidget(KeyCap(str(rank)))
+        head.addWidget(Pill(*get_confidence_pill(proposal)))
+
+        body = column(head, spacing=4)
         for share in proposal.shares:
             body.addWidget(build_share_row(share, currency))
+
         clues = column(spacing=4)
         for clue in proposal.clues:
             topic_label = label(_(clue.about.label), "small")
             topic_label.setMinimumWidth(theme.current().px(64))
             clue_label = ElidedLabel(format_match_clue(clue, currency), "small")
             clues.addLayout(row(ThemedIcon(*_VERDICT_ICONS[clue.verdict], 14), topic_label, (clue_label, 1)))
-        body.addLayout(row((clues, 1), *([] if buttons is None else [(buttons, Qt.AlignmentFlag.AlignBottom)])))
+
+        foot = row((clues, 1))
         if buttons is None:
             self.setCursor(Qt.CursorShape.PointingHandCursor)
+        else:
+            fill_layout(foot, (buttons, Qt.AlignmentFlag.AlignBottom))
+        body.addLayout(foot)
         self.add(body)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
@@ -131,23 +142,25 @@ def _format_title(shares: Sequence[BankLineShare]) -> str:
         return _("Refund to {name}", name=first.name)
     if all(share.transaction_id for share in shares):
         return _("Already entered (no duplicate will be created)")
-    return " + ".join(dict.fromkeys(format_share_labels(share)[0] for share in shares))
+    return " + ".join(dict.fromkeys(map(format_share_title, shares)))
 
 
 def _list_counterparts(choices: MatchChoices, line: ReconciliationLineRow) -> list[tuple[Counterpart, str]]:
-    """List a line's categories, those of its own side first, and the other accounts, each with its label."""
-    offered = (
-        item
-        for item in choices.counterparts
-        if item.account_id != line.account_id and item.can_be_chosen(line.line.amount)
-    )
-    ranks = {line.line.amount > 0: 0, None: 1}
-    return [
-        (item, format_share_labels(build_category_share(line.line.amount, item))[0])
-        for item in sorted(offered, key=lambda item: ranks.get(item.is_income, 2))
+    """List the categories of a line's own side, the other accounts, then the other categories, each with its label."""
+    amount = line.line.amount
+
+    def rank(item: Counterpart) -> int:
+        if item.is_income is None:
+            return 1
+        return 0 if item.is_income == (amount > 0) else 2
+
+    offered = [
+        item for item in choices.counterparts if item.account_id != line.account_id and item.can_be_chosen(amount)
     ]
+    return [(item, format_share_title(build_category_share(amount, item))) for item in sorted(offered, key=rank)]
 
 
+# The values of the « Nature » field. Any other value is the index of a category or an account.
 _DUES = "dues"
 _OWED = "owed"
 _TYPED = "typed"
@@ -162,23 +175,22 @@ class _ShareEditor(QWidget):
         super().__init__()
         self._initial_share = share
         self._sign = 1 if line.line.amount > 0 else -1
+
         self._counterparts = _list_counterparts(choices, line)
         if share.counterpart and not share.transaction_id and share.counterpart not in dict(self._counterparts):
             self._counterparts.append((share.counterpart, share.counterpart.name))
+
         records = [(record, day) for record, day in choices.records if record.amount * self._sign > 0]
         self._records = [record for record, _day in records]
-        self._options: dict[object, list[tuple[int | None, str]]] = {
+        self._record_options: dict[object, list[tuple[int | None, str]]] = {
             kind: [(None, _("Choose…"))] for kind in (_OWED, _TYPED)
         }
         for index, (record, day) in enumerate(records):
             amount = format_bank_amount(abs(record.amount), line.currency)
             text = f"{format_shares_summary([record])} · {amount} · {format_short_date(day)}"
-            self._options[_OWED if record.receivable_id else _TYPED].append((index, text))
-        options: list[tuple[object, str]] = [(_DUES, _("Payment of dues"))] if self._sign > 0 else []
-        owed = _("Place, invoice or subsidy") if self._sign > 0 else _("Bill or expense claim")
-        options += (item for item in ((_OWED, owed), (_TYPED, _("Already entered"))) if self._options[item[0]][1:])
-        options += enumerate(text for _item, text in self._counterparts)
-        self.kind = with_accessible_name(ComboField(options), _("Nature"), width=190)
+            self._record_options[_OWED if record.receivable_id else _TYPED].append((index, text))
+
+        self.kind = with_accessible_name(ComboField(self._list_kinds()), _("Nature"), width=190)
         self.record = with_accessible_name(ComboField(), _("Related item"))
         self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
         self.member = with_accessible_name(build_payer_picker(), _("Member"))
@@ -189,19 +201,25 @@ class _ShareEditor(QWidget):
             MoneyEdit(abs(share.amount) or None, currency=get_input_currency(line.currency)), _("Amount"), width=120
         )
         self.remove = icon_button("x", _("Remove this part"))
-        self.fields = (
-            self.kind,
-            self.member,
-            self.record,
-            self.description,
-            self.event_field,
-            self.amount,
-            self.remove,
-        )
-        self.setLayout(row(self.kind, *((field, 1) for field in self.fields[1:5]), self.amount, self.remove))
+
+        stretched = (self.member, self.record, self.description, self.event_field)
+        self.fields = (self.kind, *stretched, self.amount, self.remove)
+        self.setLayout(row(self.kind, *((field, 1) for field in stretched), self.amount, self.remove))
+
         self._show_share(share)
         self.kind.currentIndexChanged.connect(lambda _index: self._update_visible_fields())
         self.record.activated.connect(lambda _index: self._take_record_amount())
+
+    def _list_kinds(self) -> list[tuple[object, str]]:
+        """List the choices of the « Nature » field, without the kinds of which there is no record."""
+        kinds: list[tuple[object, str]] = []
+        if self._sign > 0:
+            kinds.append((_DUES, _("Payment of dues")))
+        if any(record.receivable_id for record in self._records):
+            kinds.append((_OWED, _("Place, invoice or subsidy") if self._sign > 0 else _("Bill or expense claim")))
+        if any(not record.receivable_id for record in self._records):
+            kinds.append((_TYPED, _("Already entered")))
+        return [*kinds, *enumerate(text for _item, text in self._counterparts)]
 
     def _show_share(self, share: BankLineShare) -> None:
         ids = [(record.receivable_id, record.transaction_id) for record in self._records]
@@ -212,66 +230,105 @@ class _ShareEditor(QWidget):
             self.kind.set_value([item for item, _text in self._counterparts].index(share.counterpart))
             self.description.setText(share.label)
             self.event_field.set_value(share.event_id)
+
         self._update_visible_fields()
         if is_record:
             self.record.set_value(ids.index((share.receivable_id, share.transaction_id)))
 
     def _get_counterpart(self) -> Counterpart | None:
-        return self._counterparts[self.kind.value()][0] if isinstance(self.kind.value(), int) else None
+        index = self.kind.value()
+        if not isinstance(index, int):
+            return None
+        counterpart, _text = self._counterparts[index]
+        return counterpart
 
     def _update_visible_fields(self) -> None:
         kind = self.kind.value()
         counterpart = self._get_counterpart()
         is_gift = counterpart is not None and counterpart.key is CategoryKey.GIFTS and self._sign > 0
-        self.record.set_options(self._options.get(kind, ()))
-        self.record.setVisible(kind in self._options)
+
+        self.record.set_options(self._record_options.get(kind, ()))
+        self.record.setVisible(kind in self._record_options)
         self.member.setVisible(kind == _DUES or is_gift)
         self.description.setVisible(counterpart is not None and not is_gift)
         has_events = self.event_field.count() > 1
         self.event_field.setVisible(has_events and not is_gift and bool(counterpart and counterpart.category_id))
 
     def _take_record_amount(self) -> None:
-        if (index := self.record.value()) is not None:
-            record = self._records[index]
-            typed = self.amount.value()
-            self.amount.set_value(
-                min(abs(record.amount), typed) if typed and record.receivable_id else abs(record.amount)
-            )
+        """Take the chosen record's amount, unless a smaller one is typed for a receivable."""
+        if (index := self.record.value()) is None:
+            return
+
+        record = self._records[index]
+        amount = abs(record.amount)
+        typed = self.amount.value()
+        if typed and record.receivable_id:
+            amount = min(amount, typed)
+        self.amount.set_value(amount)
 
     def read_share(self) -> BankLineShare | None:
         """Return the entered share, or None without an amount.
 
         For an invalid field, focuses the field and raises ``UserError``.
         """
-        field: QWidget = self.amount
-        try:
-            if not (amount := self.amount.checked_value()):
-                return None
-            if self.kind.value() in self._options:
-                field = self.record
-                if (index := self.record.value()) is None:
-                    raise UserError(N_("Choose the amount owed or the transaction for this part."))
-                return self._records[index]._replace(amount=amount * self._sign)
-            field = self.member
-            party_id = self.member.known_value() if not self.member.isHidden() and self.member.checked_value() else None
-            name = self.member.text().partition(" · ")[0] if party_id else ""
+        with _focus_on_error(self.amount):
+            amount = self.amount.checked_value()
+        if not amount:
+            return None
+
+        if self.kind.value() in self._record_options:
+            with _focus_on_error(self.record):
+                return self._read_record_share(amount)
+
+        with _focus_on_error(self.member):
             if (counterpart := self._get_counterpart()) is not None:
-                share = build_category_share(amount * self._sign, counterpart, self.description.text())
-                if party_id is None and self._initial_share.counterpart and self.member.isHidden():
-                    party_id = self._initial_share.party_id
-                    name = self._initial_share.name
-                event_id = None if self.event_field.isHidden() else self.event_field.value()
-                return share._replace(party_id=party_id, name=name, event_id=event_id)
-            if party_id is None:
-                raise UserError(N_("Choose the member who paid."))
-        except UserError:
-            field.setFocus()
-            raise
+                return self._read_category_share(amount, counterpart)
+            return self._read_dues_share(amount)
+
+    def _read_member(self) -> tuple[int | None, str]:
+        """Return the id and name of the chosen member; ``(None, "")`` if the field is hidden or empty."""
+        if self.member.isHidden() or not self.member.checked_value():
+            return None, ""
+        party_id = self.member.known_value()
+        name, _separator, _details = self.member.text().partition(" · ")
+        return party_id, name if party_id else ""
+
+    def _read_record_share(self, amount: Decimal) -> BankLineShare:
+        index: int | None = self.record.value()
+        if index is None:
+            raise UserError(N_("Choose the amount owed or the transaction for this part."))
+        return self._records[index]._replace(amount=amount * self._sign)
+
+    def _read_category_share(self, amount: Decimal, counterpart: Counterpart) -> BankLineShare:
+        party_id, name = self._read_member()
+        if self._initial_share.counterpart and self.member.isHidden():
+            party_id = self._initial_share.party_id
+            name = self._initial_share.name
+
+        share = build_category_share(amount * self._sign, counterpart, self.description.text())
+        event_id = None if self.event_field.isHidden() else self.event_field.value()
+        return share._replace(party_id=party_id, name=name, event_id=event_id)
+
+    def _read_dues_share(self, amount: Decimal) -> BankLineShare:
+        party_id, name = self._read_member()
+        if party_id is None:
+            raise UserError(N_("Choose the member who paid."))
+
+        # The proposed share keeps its due as long as the member is the same and the amount has not grown.
         initial = self._initial_share
         is_dues = initial.kind is MatchKind.PAYMENT and not initial.label
         if is_dues and party_id == initial.party_id and amount <= initial.amount:
             return initial._replace(amount=amount)
         return BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name)
+
+
+@contextmanager
+def _focus_on_error(field: QWidget) -> Iterator[None]:
+    try:
+        yield
+    except UserError:
+        field.setFocus()
+        raise
 
 
 class LineSplitCard(CardPanel):
@@ -294,6 +351,7 @@ class LineSplitCard(CardPanel):
         self._choices = choices
         self._total = abs(line.line.amount)
         self.parts: list[_ShareEditor] = []
+
         self._rows = column(spacing=6)
         self.rest = label("", "strong")
         self.problem = ResultStrip("bad")
@@ -306,6 +364,7 @@ class LineSplitCard(CardPanel):
             self.problem,
             self._footer,
         )
+
         editable_shares = [
             share for share in shares if share.kind in (MatchKind.PAYMENT, MatchKind.CLASSED, MatchKind.SLIP)
         ]
@@ -326,6 +385,7 @@ class LineSplitCard(CardPanel):
         self.parts.append(part)
         self._rows.addWidget(part)
         set_shown(part, True)
+
         part.amount.value_changed.connect(lambda _amount: self._show_remainder())
         part.remove.clicked.connect(lambda: self._remove(part))
         order = [field for editor in self.parts for field in editor.fields]
@@ -363,16 +423,23 @@ class LineSplitCard(CardPanel):
             self.closed.emit()
         elif is_submit_key(event):
             self.save.click()
-        elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) or event.isAutoRepeat():
+        elif event.key() not in _ENTER_KEYS or event.isAutoRepeat():
             return
         elif focus in (self.add_button, self.save, self._footer.close_button):
             focus.click()
         elif self.parts and focus is self.parts[-1].amount:
-            (self.add_button if self._compute_remainder() > 0 else self.save).click()
-        elif later := [after for part, after in zip(self.parts, self.parts[1:], strict=False) if focus is part.amount]:
-            later[0].kind.setFocus()
+            next_button = self.add_button if self._compute_remainder() > 0 else self.save
+            next_button.click()
         else:
-            self.focusNextChild()
+            self._focus_next_field(focus)
+
+    def _focus_next_field(self, focus: QWidget | None) -> None:
+        """Move to the next field; from an amount, straight to the next part."""
+        for part, next_part in pairwise(self.parts):
+            if focus is part.amount:
+                next_part.kind.setFocus()
+                return
+        self.focusNextChild()
 
 
 _QUICK_CATEGORIES = {
@@ -382,6 +449,9 @@ _QUICK_CATEGORIES = {
     CategoryKey.BANK_FEES: (N_("Bank fees"), "card"),
 }
 _UNSHIFTED = "&é\"'("  # the keys 1 to 5 without Shift on a French keyboard
+# The pages of the key hints. The second shows after N, while the next key chooses a category.
+_MAIN_HINTS = 0
+_CATEGORY_HINTS = 1
 
 
 class LineMatchPane(Panel):
@@ -410,6 +480,7 @@ class LineMatchPane(Panel):
         self._suggested: int | None = None
         self._rank: int | None = None
         self._visible_cards: Sequence[QWidget] = ()
+
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.setAccessibleName(_("Bank line"))
         self.title = label("", "sub")
@@ -418,43 +489,44 @@ class LineMatchPane(Panel):
         self._amount = label("", "fig")
         self.problem = ResultStrip("bad")
         self._cards = column(spacing=10)
+
         summary_panel = Panel("soft", margins=(16, 8, 16, 8))
         summary_panel.add(
             row(ThemedIcon("bank"), (column(self._text, self._subtitle, spacing=0), 1), self._amount, spacing=14)
         )
+
         self._manual_card = self._build_manual_card()
         parts = (self.problem, self._cards, self._manual_card, (QWidget(), 100))
         self._content = wrap_layout(column(*parts, spacing=10, margins=(24, 0)))
         self._scroll = ScrollColumn(self._content)
-        self._keys = pgettext("keys of Grant, Event, Gift, Bank fees, Other", "GEDFO")
-        self._hints = make_stack(
-            build_key_hints(
-                ("↑ ↓", _("line")),
-                ("1–5", _("choose")),
-                ("Return", _("match")),
-                ("N", _("categorise")),
-                ("I", _("ignore")),
-                ("Ctrl+Z", _("undo")),
-            ),
-            build_key_hints(
-                *zip(
-                    self._keys,
-                    (*(_(text) for text, _icon in _QUICK_CATEGORIES.values()), _("Another choice")),
-                    strict=True,
-                )
-            ),
-        )
+
+        self._category_keys = pgettext("keys of Grant, Event, Gift, Bank fees, Other", "GEDFO")
+        self._hints = self._build_hints()
+
         steps = (
-            icon_button(icon, name, on=partial(self.step_requested.emit, by), repeatable=True)
-            for icon, name, by in (("up", _("Previous line"), -1), ("down", _("Next line"), 1))
+            icon_button("up", _("Previous line"), on=partial(self.step_requested.emit, -1), repeatable=True),
+            icon_button("down", _("Next line"), on=partial(self.step_requested.emit, 1), repeatable=True),
         )
         self._head = wrap_layout(row(self.title, None, *steps, margins=(24, 0)))
         self.add(self._head, row(summary_panel, margins=(24, 0)), (self._scroll, 1), row(self._hints, margins=(24, 0)))
+
+    def _build_hints(self) -> QStackedWidget:
+        main_hints = build_key_hints(
+            ("↑ ↓", _("line")),
+            ("1–5", _("choose")),
+            ("Return", _("match")),
+            ("N", _("categorise")),
+            ("I", _("ignore")),
+            ("Ctrl+Z", _("undo")),
+        )
+        categories = [_(text) for text, _icon in _QUICK_CATEGORIES.values()] + [_("Another choice")]
+        return make_stack(main_hints, build_key_hints(*zip(self._category_keys, categories, strict=True)))
 
     def _build_manual_card(self) -> CardPanel:
         self.member = with_accessible_name(build_payer_picker(), _("Another member"))
         self.member.setPlaceholderText(_("Another member: name or number"))
         self.member.value_changed.connect(self._on_member_chosen)
+
         self.description = make_placeholder_edit(_("Description (rent, insurance…)"))
         self.description.returnPressed.connect(self._categorise_as_other)
         self.description.textEdited.connect(self._suggest_counterpart)
@@ -462,11 +534,13 @@ class LineMatchPane(Panel):
         self._other = wrap_layout(
             row((self.description, 1), self.counterpart, button(_("Categorise"), on=self._categorise_as_other))
         )
+
         self.category_buttons = {
             key: button(_(text), icon=icon, on=partial(self._categorise, key), compact=True)
             for key, (text, icon) in _QUICK_CATEGORIES.items()
         }
         buttons = [*self.category_buttons.values(), button(_("Other…"), on=self._show_description_field, compact=True)]
+
         card = CardPanel(spacing=8, margins=(16, 10, 16, 12))
         card.add(
             row(
@@ -504,19 +578,24 @@ class LineMatchPane(Panel):
         before = self.row
         self.row = line
         self.title.setText(title)
-        is_same = before is not None and (before.id, before.shares, before.is_locked) == (
-            line.id,
-            line.shares,
-            line.is_locked,
+
+        is_same = (
+            before is not None
+            and before.id == line.id
+            and before.shares == line.shares
+            and before.is_locked == line.is_locked
         )
-        if before == line or (is_same and (self.split_card is not None or self.member.text())):
+        has_input = self.split_card is not None or self.member.text()
+        if before == line or (is_same and has_input):
             return
+
         if not is_same:
             self.problem.set_result("bad", "")
             self.member.set_value(None)
             self.description.clear()
             self._other.hide()
-            self._hints.setCurrentIndex(0)
+            self._hints.setCurrentIndex(_MAIN_HINTS)
+
         movement = line.line
         for key, category_button in self.category_buttons.items():
             category_button.setVisible(self._find_quick_category(key) is not None)
@@ -529,7 +608,8 @@ class LineMatchPane(Panel):
 
     def show_error(self, error: UserError) -> None:
         """Show an error in the split editor if it is open, otherwise in this pane."""
-        (self.split_card or self).problem.set_result("bad", str(error))
+        strip = self.problem if self.split_card is None else self.split_card.problem
+        strip.set_result("bad", str(error))
 
     @property
     def _is_editable(self) -> bool:
@@ -546,34 +626,43 @@ class LineMatchPane(Panel):
         self.proposals = proposals
         self._rank = rank
         self.split_card = None
-        cards: list[QWidget] = [self._build_matched_card(self.row)] if self.row.shares else []
+
+        cards: list[QWidget] = []
+        if self.row.shares:
+            cards.append(self._build_matched_card(self.row))
         for index, proposal in enumerate(proposals):
-            card = ProposalCard(
-                proposal, self.row.currency, index + 1, self._build_match_button() if index == rank else None
-            )
+            buttons = self._build_match_button() if index == rank else None
+            card = ProposalCard(proposal, self.row.currency, index + 1, buttons)
             card.chosen.connect(partial(self._select_proposal, index))
             cards.append(card)
-        if self.row.is_locked:
-            cards.append(ResultStrip("neutral", _("This line is in a locked period. It cannot be changed.")))
-        elif self.row.counts_on is not None:
-            message = _(
-                "This line is in a locked period. It will be recorded on {day}.", day=format_date(self.row.counts_on)
-            )
-            cards.insert(len(cards) if self.row.shares else 0, ResultStrip("neutral", message))
-        if rank is None and self._is_editable:
-            message = _("This line has no sure match. Choose a suggestion, a member or a category.")
-            if proposals and proposals[0].lacks_payments:
-                message = _(
-                    "The HelloAsso account holds less than this payout. Import your HelloAsso list, or choose the "
-                    "transfer below if you typed these payments or will import them later."
-                )
-            cards.insert(0, ResultStrip("warn", message))
+        self._add_notices(cards, self.row)
+
         self._set_cards(*cards)
         self._manual_card.setVisible(self._is_editable)
         self._scroll.verticalScrollBar().setValue(0)
         if rank:
             self._content.adjustSize()
+            # Counted from the end, since notices may precede the proposals.
             self._scroll.ensureWidgetVisible(cards[rank - len(proposals)])
+
+    def _add_notices(self, cards: list[QWidget], line: ReconciliationLineRow) -> None:
+        """Add to the cards a notice about a locked period, and a warning if no proposal is selected."""
+        if line.is_locked:
+            cards.append(ResultStrip("neutral", _("This line is in a locked period. It cannot be changed.")))
+        elif line.counts_on is not None:
+            message = _(
+                "This line is in a locked period. It will be recorded on {day}.", day=format_date(line.counts_on)
+            )
+            cards.insert(len(cards) if line.shares else 0, ResultStrip("neutral", message))
+
+        if self._rank is None and self._is_editable:
+            message = _("This line has no sure match. Choose a suggestion, a member or a category.")
+            if self.proposals and self.proposals[0].lacks_payments:
+                message = _(
+                    "The HelloAsso account holds less than this payout. Import your HelloAsso list, or choose the "
+                    "transfer below if you typed these payments or will import them later."
+                )
+            cards.insert(0, ResultStrip("warn", message))
 
     def _set_cards(self, *cards: QWidget) -> None:
         if any(widget.isAncestorOf(QApplication.focusWidget() or self) for widget in self._visible_cards):
@@ -595,6 +684,7 @@ class LineMatchPane(Panel):
             _("Recorded on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
         )
         card.add(*(build_share_row(share, line.currency) for share in line.shares))
+
         buttons = []
         if not line.is_locked:
             unmatch = partial(self.unmatch_requested.emit, line)
@@ -634,6 +724,7 @@ class LineMatchPane(Panel):
         """Put the line in a category, but first ask which place or grant it pays if some are awaited."""
         if self.row is None or (counterpart := self._find_quick_category(key)) is None:
             return
+
         amount = self.row.line.amount
         if amount > 0 and key in self._choices.awaited:
             self._edit_shares([BankLineShare(MatchKind.PAYMENT, amount, label=counterpart.name)])
@@ -659,18 +750,20 @@ class LineMatchPane(Panel):
         """Select the category that the description names, else a sundry one, unless the user has chosen another."""
         if self.row is None or self.counterpart.value() != self._suggested:
             return
+
         offered = [item for item, _text in self._counterparts]
         amount = self.row.line.amount
-        key = CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES
-        chosen = find_named_counterpart(offered, text, amount) or next(
-            (item for item in offered if item.key is key), None
-        )
+        sundry_key = CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES
+        sundry = next((item for item in offered if item.key is sundry_key), None)
+        chosen = find_named_counterpart(offered, text, amount) or sundry
+
         self._suggested = offered.index(chosen) if chosen else 0
         self.counterpart.set_value(self._suggested)
 
     def _categorise_as_other(self) -> None:
         if (index := self.counterpart.value()) is not None:
-            self._request_match((self._build_share(self._counterparts[index][0], self.description.text()),))
+            counterpart, _text = self._counterparts[index]
+            self._request_match((self._build_share(counterpart, self.description.text()),))
 
     def _ignore(self) -> None:
         assert self.row is not None
@@ -715,58 +808,60 @@ class LineMatchPane(Panel):
         if self.row is not None:
             self.member.set_value(None)
             self._other.hide()
-            self._hints.setCurrentIndex(0)
+            self._hints.setCurrentIndex(_MAIN_HINTS)
             self._show_proposals(self.row.proposals)
         self.editing_finished.emit()
 
     def handle_key(self, event: QKeyEvent) -> bool:
         """Run the shortcut for a key press and return whether the key was consumed."""
         key = event.key()
-        typed = "\r" if key in (Qt.Key.Key_Return, Qt.Key.Key_Enter) else event.text().upper()
+        typed = "\r" if key in _ENTER_KEYS else event.text().upper()
         if event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier):
             return False
         if key in (Qt.Key.Key_Up, Qt.Key.Key_Down):
             self.step_requested.emit(-1 if key == Qt.Key.Key_Up else 1)
             return True
+
         if not typed or not self._is_editable or key in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab):
             return False
-        is_classing = bool(self._hints.currentIndex())
-        if key == Qt.Key.Key_Escape and not is_classing:
+        is_choosing_category = self._hints.currentIndex() == _CATEGORY_HINTS
+        if key == Qt.Key.Key_Escape and not is_choosing_category:
             return False
         if event.isAutoRepeat() or self.split_card is not None:
             return True
-        self._hints.setCurrentIndex(typed == "N")
-        calls: dict[str, Callable[[], None]] = {
+
+        self._hints.setCurrentIndex(_CATEGORY_HINTS if typed == "N" else _MAIN_HINTS)
+        shortcuts = self._build_category_shortcuts() if is_choosing_category else self._build_main_shortcuts()
+        if typed in shortcuts:
+            shortcuts[typed]()
+        return True
+
+    def _build_main_shortcuts(self) -> dict[str, Callable[[], None]]:
+        shortcuts: dict[str, Callable[[], None]] = {
             "\r": self._accept,
             "I": self._ignore,
             "R": self._open_split_editor,
             "/": partial(self._focus_field, self.member),
         }
         for rank, unshifted in enumerate(_UNSHIFTED):
-            calls |= dict.fromkeys((str(rank + 1), unshifted.upper()), partial(self._select_proposal, rank))
-        if is_classing:
-            calls = dict(
-                zip(
-                    self._keys,
-                    (
-                        *(partial(self._categorise, category) for category in _QUICK_CATEGORIES),
-                        self._show_description_field,
-                    ),
-                    strict=True,
-                )
-            )
-        calls.get(typed, lambda: None)()
-        return True
+            shortcuts |= dict.fromkeys((str(rank + 1), unshifted.upper()), partial(self._select_proposal, rank))
+        return shortcuts
+
+    def _build_category_shortcuts(self) -> dict[str, Callable[[], None]]:
+        actions: list[Callable[[], None]] = [partial(self._categorise, category) for category in _QUICK_CATEGORIES]
+        actions.append(self._show_description_field)
+        return dict(zip(self._category_keys, actions, strict=True))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Click the focused button on Enter, handle Escape in the fields and shortcuts outside them."""
         focus = self.focusWidget()
-        if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+        is_in_field = focus in (self.member, self.description, self.counterpart)
+        if isinstance(focus, QPushButton) and event.key() in _ENTER_KEYS:
             if not event.isAutoRepeat():
                 focus.click()
-        elif focus is self.counterpart and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+        elif focus is self.counterpart and event.key() in _ENTER_KEYS:
             self._categorise_as_other()
-        elif focus in (self.member, self.description, self.counterpart) and event.key() == Qt.Key.Key_Escape:
+        elif is_in_field and event.key() == Qt.Key.Key_Escape:
             self.on_escape()
-        elif focus in (self.member, self.description, self.counterpart) or not self.handle_key(event):
+        elif is_in_field or not self.handle_key(event):
             super().keyPressEvent(event)

@@ -18,6 +18,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
+from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.importing import AmbiguousAccountError, NewAccountError, UnansweredImportQuestionError
@@ -94,13 +95,15 @@ class BankImportPanel(Panel):
         self._context = context
         self.files: dict[str, Path] = {}  # last imported file, by account name
         self.accounts: Sequence[BankAccountRow] = ()
+
         self._file = label("", "small", wrap=True)
         self.question = label("", "sub", wrap=True)
         self._choices = column()
         self.choices: list[QPushButton] = []
         self._lines = label("", wrap=True)
-        # while active, input was meant for the previous screen
+        # While this timer runs, input was meant for the previous screen and is ignored.
         self._input_guard = make_debounce_timer(self, 0, lambda: None)
+
         card = CardPanel(margins=(24, 20))
         card.setMaximumWidth(_WIDTH)
         leave = row(None, button(_("Do not import"), "quiet", on=self.ended.emit))
@@ -179,68 +182,85 @@ class BankImportPanel(Panel):
                     hidden_count,
                 )
             )
+
         message = " ".join((format_bank_import_result(result), *notes, *result.order_advice))
-        count = sum(statement.unread_count for statement in result.statements)
-        if count:
+
+        unread_count = sum(statement.unread_count for statement in result.statements)
+        if unread_count:
             line_number, cell = next(first for statement in result.statements for first in statement.unread)
             message += " " + ngettext(
                 "{count} line could not be read: line {line}, “{cell}”.",
                 "{count} lines could not be read; the first is line {line}, “{cell}”.",
-                count,
+                unread_count,
                 line=line_number,
                 cell=cell,
             )
+
+        needs_attention = unread_count or result.stale_on or result.order_notes or result.order_advice
         self._context.notify(
-            message,
-            undo=bool(result.added_count or result.order_notes),
-            kind="warning" if count or result.stale_on or result.order_notes or result.order_advice else "done",
+            message, undo=bool(result.added_count or result.order_notes), kind="warning" if needs_attention else "done"
         )
         self.files |= {statement.account: file for statement in result.statements}
         self.imported.emit(result)
 
     def _on_import_error(self, file: Path, options: dict[str, Any], error: UserError) -> None:
-        def build_retry(**more: Any) -> Callable[[], None]:
-            return lambda: None if self._input_guard.isActive() else self.import_file(file, **(options | more))
-
-        examples = error.question.sample if isinstance(error, UnansweredImportQuestionError) else ""
         if isinstance(error, UnansweredImportQuestionError):
-            topic = error.question.about
-            answers = options.get("answers", {})
-            choices = [
-                (meaning, build_retry(answers=answers | {topic: answer})) for answer, meaning in error.question.choices
-            ]
+            self._ask_import_question(file, options, error)
         elif isinstance(error, AmbiguousAccountError):
-            choices = [
-                (_("It is {name}", name=account.name), build_retry(account_id=account.id))
-                for account in sorted(self.accounts, key=lambda account: not account.line_count)
-            ]
-            # The first choice is the default, and an account added by mistake counts the bank's balance twice.
-            if isinstance(error, NewAccountError):
-                choices.insert(0, (_("Add this account"), build_retry(adds_account=True)))
-            else:
-                choices.append((_("Add another account"), build_retry(adds_account=True)))
+            self._ask_account(file, options, error)
         elif isinstance(error, UnreadableFileError):
             self._review_columns(file, error)
-            return
         else:
             self._context.notify(str(error), kind="warning")
-            return
-        remembered_notice = _(
-            "Your answer for “{file}” will also apply to this bank’s next statements.", file=file.name
-        )
-        is_remembered = (
-            isinstance(error, UnansweredImportQuestionError) and error.question.about not in PER_FILE_QUESTIONS
-        )
-        self._file.setText(remembered_notice if is_remembered else file.name)
+
+    def _ask_import_question(self, file: Path, options: dict[str, Any], error: UnansweredImportQuestionError) -> None:
+        question = error.question
+        choices = []
+        for answer, meaning in question.choices:
+            answers = options.get("answers", {}) | {question.about: answer}
+            choices.append((meaning, self._build_retry(file, options, answers=answers)))
+
+        heading = file.name
+        if question.about not in PER_FILE_QUESTIONS:
+            heading = _("Your answer for “{file}” will also apply to this bank’s next statements.", file=file.name)
+        self._show_question(heading, str(error), choices, question.sample)
+
+    def _ask_account(self, file: Path, options: dict[str, Any], error: AmbiguousAccountError) -> None:
+        choices = [
+            (_("It is {name}", name=account.name), self._build_retry(file, options, account_id=account.id))
+            for account in sorted(self.accounts, key=lambda account: not account.line_count)
+        ]
+
+        # The first choice is the default, and an account added by mistake counts the bank's balance twice.
+        add_account = self._build_retry(file, options, adds_account=True)
+        if isinstance(error, NewAccountError):
+            choices.insert(0, (_("Add this account"), add_account))
+        else:
+            choices.append((_("Add another account"), add_account))
+        self._show_question(file.name, str(error), choices)
+
+    def _build_retry(self, file: Path, options: dict[str, Any], **more_options: Any) -> Callable[[], None]:
+        def retry() -> None:
+            if not self._input_guard.isActive():
+                self.import_file(file, **(options | more_options))
+
+        return retry
+
+    def _show_question(
+        self, heading: str, question: str, choices: Sequence[tuple[str, Callable[[], None]]], examples: str = ""
+    ) -> None:
+        self._file.setText(heading)
         self._lines.setText(examples)
         self._lines.setVisible(bool(examples))
         self._input_guard.start(QApplication.doubleClickInterval())
-        self.question.setText(str(error))
+        self.question.setText(question)
+
         clear_layout(self._choices)
         self.choices = [button(text, on=call) for text, call in choices]
         for choice_button in self.choices:
             self._choices.addWidget(choice_button)
         show_added_widgets(self._choices)
+
         self.question_shown.emit()
         self.choices[0].setFocus()
 
@@ -263,6 +283,10 @@ def _is_focus_on_tabs() -> bool:
     return focus is not None and any(isinstance(widget, SubTabs) for widget in (focus, focus.parent()))
 
 
+def _filter_membership_lines(rows: Sequence[ReconciliationLineRow]) -> list[ReconciliationLineRow]:
+    return [match_row for match_row in rows if MEMBERSHIP_PATTERN.search(normalize(match_row.line.text))]
+
+
 class BankView(Page):
     """Show an account's lines beside either the certain matches or the selected line."""
 
@@ -274,35 +298,21 @@ class BankView(Page):
         self._account: BankAccountDetail | None = None
         self._excluded_ids: set[int] = set()  # the lines that were unticked when the others were accepted
         self._imported_account = ""  # the account that a file was just imported to
-        self._is_busy = self._is_narrow = self._is_listing = self._is_fresh = self._has_new_lines = False
+        self._has_new_lines = False  # that file added lines
+        self._is_busy = False  # from the start of an action until its result is shown
+        self._has_action_ended = False
+        self._is_narrow = False
+        self._is_listing = False  # the narrow layout shows the account's lines, not the right pane
         self._is_entered = False  # do not steal the focus while arrow keys move across the tabs
+
         self.account_pane = AccountPane(self._handle_key, is_read_only=not context.can_write(Permission.MONEY))
         self.certain = CertainMatchesPane()
         self.line = LineMatchPane(context)
         self.import_panel = BankImportPanel(context)
-        self.next_button = button(_("Accountant’s file"), on=self._go_to_next_step)
-        self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok", has_help=False)
-        self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
-        import_button = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.import_panel.choose_file)
-        about = _(
-            "Download it from your bank’s website (CSV, OFX, CFONB or CAMT). HelloAsso payment exports are "
-            "accepted too."
-        )
-        self.sample = button(_("Try with a sample statement"), on=self.import_panel.import_sample)
-        by_hand = button(_("Choose the columns…"), "quiet", on=self.import_panel.choose_file_and_columns)
-        self.empty = EmptyState(
-            "bank", _("Drop your bank statement here"), about, [import_button, self.sample, by_hand]
-        )
-        self.sample.hide()
-        self.chips = ChipBar()
-        self._summary = label("", "small", wrap=True)
-        for key, text in (
-            ("certain", pgettext("bank lines", "Recognised")),
-            ("open", _("To decide")),
-            ("all", _("Statement")),
-        ):
-            self.chips.add_state(key, text)
-        self._bar = Panel("window", margins=(16, 8))
+        self._empty_page = self._build_empty_page()
+        self._work = self._build_work_page()
+        self._stack = make_stack(Panel(), self._empty_page, self._work, self.import_panel)
+
         self.import_button = button(
             pgettext("verb", "Import"),
             icon="upload",
@@ -310,23 +320,51 @@ class BankView(Page):
             tip="Ctrl+N",
             needs=Permission.MONEY,
         )
-        self._bar_row = row(self.chips, (self._summary, 1))
-        self._bar.add(self._bar_row)
-        self._separator = divider_line(vertical=True)
-        both = row(self.account_pane, self._separator, (self._right, 1), spacing=0)
-        self._work = wrap_layout(column(self._bar, (both, 1), spacing=0))
-        self._empty_page = make_centred_panel(self.empty)
-        self._stack = make_stack(Panel(), self._empty_page, self._work, self.import_panel)
         self.header = PageHeader(_("Bank"), export=self.export_rows)
         self.header.add_main_action(self.import_button)
         self.header.set_actions_shown(False)
         self.setLayout(column(self.header, (self._stack, 1), spacing=0))
+
         self._stack.currentChanged.connect(self._update_header)
         self.setAcceptDrops(True)
         self._input_guard = make_debounce_timer(self, 0, lambda: None)
         self._connect()
         self.live = LiveQuery(self, context, lambda app: app.service(BankService).detail(), self._show)
         self._payers = LiveQuery(self.line, context, lambda app: app.dues.payers(), self.line.set_payers)
+
+    def _build_empty_page(self) -> QWidget:
+        import_button = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.import_panel.choose_file)
+        about = _(
+            "Download it from your bank’s website (CSV, OFX, CFONB or CAMT). HelloAsso payment exports are "
+            "accepted too."
+        )
+        self.sample = button(_("Try with a sample statement"), on=self.import_panel.import_sample)
+        by_hand = button(_("Choose the columns…"), "quiet", on=self.import_panel.choose_file_and_columns)
+
+        self.empty = EmptyState(
+            "bank", _("Drop your bank statement here"), about, [import_button, self.sample, by_hand]
+        )
+        self.sample.hide()
+        return make_centred_panel(self.empty)
+
+    def _build_work_page(self) -> QWidget:
+        """Build the two panes, under the bar of chips that only the narrow layout shows."""
+        self.next_button = button(_("Accountant’s file"), on=self._go_to_next_step)
+        self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok", has_help=False)
+        self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
+
+        self.chips = ChipBar()
+        self._summary = label("", "small", wrap=True)
+        self.chips.add_state("certain", pgettext("bank lines", "Recognised"))
+        self.chips.add_state("open", _("To decide"))
+        self.chips.add_state("all", _("Statement"))
+        self._bar = Panel("window", margins=(16, 8))
+        self._bar_row = row(self.chips, (self._summary, 1))
+        self._bar.add(self._bar_row)
+
+        self._separator = divider_line(vertical=True)
+        panes = row(self.account_pane, self._separator, (self._right, 1), spacing=0)
+        return wrap_layout(column(self._bar, (panes, 1), spacing=0))
 
     def _connect(self) -> None:
         bank = self._context.opened.service(BankService)
@@ -341,6 +379,7 @@ class BankView(Page):
         left.balance_entered.connect(
             lambda id_, amount: self._run_action(lambda: bank.set_balance(id_, amount), _("Statement balance saved"))
         )
+
         self.certain.accepted.connect(self._accept)
         self.certain.ticks_changed.connect(self._fill_table)
         self.line.match_requested.connect(self._on_match_requested)
@@ -354,6 +393,7 @@ class BankView(Page):
                 lambda: bank.forget(match_row.id), _("Payer or text no longer remembered")
             )
         )
+
         self.chips.chosen.connect(self._on_chip_chosen)
         self._right.currentChanged.connect(lambda _index: self._update_layout())
         self.import_panel.question_shown.connect(lambda: self._stack.setCurrentWidget(self.import_panel))
@@ -363,43 +403,48 @@ class BankView(Page):
     # Display
 
     def _show(self, detail: BankOverview) -> None:
-        is_first = self._account is None
+        is_new_account = self._account is None or bool(self._imported_account)
         was_busy = self._is_busy
         has_new_lines = self._has_new_lines
+        if self._has_action_ended:
+            self._is_busy = False
+
         self.detail = detail
-        self._is_busy = self._is_busy and not self._is_fresh
         self.import_panel.accounts = [account for account in detail.importable if not account.is_online]
         self.line.set_choices(detail.choices)
-        name = self._imported_account or (self._account.account.name if self._account else "")
-        ranked = sorted(detail.accounts, key=lambda account: (account.account.name != name, not account.waiting_count))
-        is_new = is_first or bool(self._imported_account)
+        self._account = self._find_account_to_show()
         self._imported_account = ""
-        self._account = next(iter(ranked), None)
+
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
         if self._stack.currentWidget() is not self.import_panel:
             self._show_main_page()
         self.sample.setVisible(detail.is_demonstration)
         if self._account is None:
             return
-        before = self.account_pane.table.current_row()
-        self._fill_table(from_start=is_new)
+
+        previous_entry = self.account_pane.table.current_row()
+        self._fill_table(from_start=is_new_account)
         if was_busy and not self._is_busy:
-            # earlier keys were meant for the previous line
+            # Keys pressed by now were meant for the previous line.
             self._input_guard.start(QApplication.doubleClickInterval())
-        if (is_new and (self._is_entered or has_new_lines or not _is_focus_on_tabs())) or (
-            had_focus and (was_busy or before != self.account_pane.table.current_row()) and self.line.split_card is None
-        ):
+
+        is_starting = is_new_account and (self._is_entered or has_new_lines or not _is_focus_on_tabs())
+        has_moved_on = had_focus and (was_busy or previous_entry != self.account_pane.table.current_row())
+        if is_starting or (has_moved_on and self.line.split_card is None):
             self.take_focus()
-        if (
-            has_new_lines
-            and is_new
-            and any(
-                MEMBERSHIP_PATTERN.search(normalize(match_row.line.text))
-                for match_row in self._account.unknown_payer_lines
-            )
-        ):
+
+        if has_new_lines and is_new_account and _filter_membership_lines(self._account.unknown_payer_lines):
             self._has_new_lines = False
             self._add_members()
+
+    def _find_account_to_show(self) -> BankAccountDetail | None:
+        """Return the account just imported to, else the one shown so far, else the first with lines to match."""
+        name = self._imported_account or (self._account.account.name if self._account else "")
+        return min(
+            self.detail.accounts,
+            key=lambda account: (account.account.name != name, not account.waiting_count),
+            default=None,
+        )
 
     def _update_header(self) -> None:
         self.header.set_actions_shown(self._stack.currentWidget() is self._work)
@@ -414,10 +459,12 @@ class BankView(Page):
         assert account is not None
         previous: BankListEntry | None = None if from_start else table.current_row()
         previous_ids = {entry.id for entry in self._get_pending_entries()}
+
         table.blockSignals(True)
         self.account_pane.show_detail(account, self.detail.accounts)
         can_list = "accounts_tab" in self._context.features and not account.waiting_count
         self.account_pane.outstanding_button.setVisible(can_list and bool(self._list_outstanding_ids()))
+
         certain = [
             match_row
             for match_row in account.unmatched
@@ -425,28 +472,38 @@ class BankView(Page):
         ]
         self.account_pane.model.replace(build_bank_list_entries(account, certain, self.certain.unticked))
         self.certain.show_rows(certain)
-        pending = self._get_pending_entries()
-        reopened = [
-            entry
-            for entry in pending
-            if entry.id not in previous_ids and not (previous and previous.id == CERTAIN_ID == pending[0].id)
-        ]
-        was_pending = previous is not None and previous.id in previous_ids
-        listed = pending if was_pending else self.account_pane.model.rows
-        if previous is not None and any(entry.id == previous.id for entry in listed):
-            chosen = [*(reopened if len(reopened) == 1 and self.line.split_card is None else ()), previous]
-        elif previous and previous.day:
-            later = [entry for entry in pending if entry.day and (entry.day, entry.id) > (previous.day, previous.id)]
-            chosen = later or pending
-        else:
-            chosen = pending
-        if not (chosen and table.select_id(chosen[0].id)):
+
+        entry_id = self._find_id_to_select(previous, previous_ids)
+        if entry_id is None or not table.select_id(entry_id):
             table.selectionModel().clear()
         table.blockSignals(False)
         self._show_selection()
 
+    def _find_id_to_select(self, previous: BankListEntry | None, previous_pending_ids: set[int]) -> int | None:
+        """Return the entry to select in the refilled table, given the one that was selected and those then pending."""
+        pending = self._get_pending_entries()
+        first_pending_id = pending[0].id if pending else None
+        if previous is None:
+            return first_pending_id
+
+        # The selection stays where it is, unless exactly one line has become pending again.
+        listed = pending if previous.id in previous_pending_ids else self.account_pane.model.rows
+        if any(entry.id == previous.id for entry in listed):
+            reopened_ids = [entry.id for entry in pending if entry.id not in previous_pending_ids]
+            is_on_summary = previous.id == CERTAIN_ID == first_pending_id
+            if len(reopened_ids) == 1 and not is_on_summary and self.line.split_card is None:
+                return reopened_ids[0]
+            return previous.id
+
+        # The selected line has been matched: go on to the next one by date.
+        if previous.day:
+            for entry in pending:
+                if entry.day and (entry.day, entry.id) > (previous.day, previous.id):
+                    return entry.id
+        return first_pending_id
+
     def _get_pending_entries(self) -> list[BankListEntry]:
-        return [entry for entry in self.account_pane.model.rows if entry.group[0] <= 1]
+        return [entry for entry in self.account_pane.model.rows if entry.is_pending]
 
     def _show_selection(self) -> None:
         """Update the right pane and the summary bar for the selected row."""
@@ -454,38 +511,50 @@ class BankView(Page):
         entry = self.account_pane.table.current_row()
         if account is None:
             return
-        lines = [pending.id for pending in self._get_pending_entries() if pending.row is not None]
+
+        line_ids = [pending.id for pending in self._get_pending_entries() if pending.row is not None]
         tone, message = describe_balance_check(account)
         self._summary.setText(message if tone == "warn" else format_statement_title(account))
         theme.set_prop(self._summary, tone=tone if tone == "warn" else "")
-        self.chips.set_counts({"certain": len(account.unmatched) - len(lines), "open": len(lines)})
-        self.chips.chip("certain").setVisible(bool(self.certain.model.rows))
-        if self._is_listing:
-            part = "all"
-        elif entry and not entry.row:
-            part = "certain"
-        else:
-            part = "open"
-        self.chips.chip(part).setChecked(True)
+        self._update_chips(account, entry, len(line_ids))
+
         if entry is None:
-            done = (
-                _("Another account has lines to match.") if self.detail.waiting_count else _("All lines are matched.")
-            )
-            title = _("Choose a line") if account.unmatched else done
-            self.done.set_texts(title, message)
-            self.done.tile.set_picture("alert" if tone == "warn" else "checkcircle", tone or "neutral")
-            self.next_button.setText(
-                _("See these lines") if self._find_other_pending_accounts() else _("Accountant’s file")
-            )
-            self._right.setCurrentIndex(0)
+            self._show_no_selection(account, tone, message)
         elif entry.row is None:
             self._right.setCurrentWidget(self.certain)
         else:
-            title = entry.state[0]
-            if entry.id in lines:
-                title = _("Line {rank} of {count}", rank=lines.index(entry.id) + 1, count=len(lines))
+            title = entry.state.text
+            if entry.id in line_ids:
+                title = _("Line {rank} of {count}", rank=line_ids.index(entry.id) + 1, count=len(line_ids))
             self.line.show_row(entry.row, title)
             self._right.setCurrentWidget(self.line)
+
+    def _update_chips(self, account: BankAccountDetail, entry: BankListEntry | None, open_count: int) -> None:
+        self.chips.set_counts({"certain": len(account.unmatched) - open_count, "open": open_count})
+        self.chips.chip("certain").setVisible(bool(self.certain.model.rows))
+
+        if self._is_listing:
+            key = "all"
+        elif entry and not entry.row:
+            key = "certain"
+        else:
+            key = "open"
+        self.chips.chip(key).setChecked(True)
+
+    def _show_no_selection(self, account: BankAccountDetail, tone: OptionalTone, balance_message: str) -> None:
+        if account.unmatched:
+            title = _("Choose a line")
+        elif self.detail.waiting_count:
+            title = _("Another account has lines to match.")
+        else:
+            title = _("All lines are matched.")
+
+        self.done.set_texts(title, balance_message)
+        self.done.tile.set_picture("alert" if tone == "warn" else "checkcircle", tone or "neutral")
+        self.next_button.setText(
+            _("See these lines") if self._find_other_pending_accounts() else _("Accountant’s file")
+        )
+        self._right.setCurrentIndex(0)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Switch between the narrow and wide layouts."""
@@ -497,7 +566,9 @@ class BankView(Page):
 
     def _update_layout(self) -> None:
         """Use a single column when narrow, with chips to select its content."""
-        self._is_listing &= self._is_narrow
+        if not self._is_narrow:
+            self._is_listing = False
+
         self._bar.setVisible(self._is_narrow)
         self._separator.setVisible(not self._is_narrow)
         self.account_pane.setMinimumWidth(0 if self._is_narrow else _LEFT_PANE_WIDTH)
@@ -558,12 +629,8 @@ class BankView(Page):
     def _add_members(self) -> None:
         """Open the member import for unknown HelloAsso payers, so that their lines can match dues."""
         assert self._account is not None
-        lines = [match_row.line for match_row in self._account.unknown_payer_lines]
-        payers = tuple(
-            movement.email
-            for movement in [movement for movement in lines if MEMBERSHIP_PATTERN.search(normalize(movement.text))]
-            or lines
-        )
+        rows = self._account.unknown_payer_lines
+        payers = tuple(match_row.line.email for match_row in _filter_membership_lines(rows) or rows)
         self._context.go_to(MembersImportRoute(self.import_panel.files.get(self._account.account.name), payers))
 
     @needs(Permission.MONEY)
@@ -612,10 +679,10 @@ class BankView(Page):
         if self._is_busy or self._input_guard.isActive():
             return
         self._is_busy = True
-        self._is_fresh = False
+        self._has_action_ended = False
 
         def reload() -> None:
-            self._is_fresh = True
+            self._has_action_ended = True
             self.live.reload()
 
         def on_error(error: UserError) -> None:
@@ -662,11 +729,15 @@ class BankView(Page):
         self._is_entered = True
         if self._stack.currentWidget() is not self._work:
             return
+
         if current_pane is self.certain and not self._is_listing:
             self.certain.table.setFocus()
+        elif not self.account_pane.isHidden():
+            self.account_pane.table.setFocus()
+        elif current_pane is self.line:
+            self.line.setFocus()
         else:
-            narrow = self.line if current_pane is self.line else self.next_button
-            (narrow if self.account_pane.isHidden() else self.account_pane.table).setFocus()
+            self.next_button.setFocus()
 
     @needs(Permission.MONEY)
     def new_record(self) -> None:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import enum
 from collections import Counter
 from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
@@ -22,10 +24,32 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.bank.text import format_bank_amount, format_match_proof, format_share_labels
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
-BankPillState = tuple[str, Tone, str]
-"""The text, tone and icon of a status pill."""
-
 CERTAIN_ID = 0
+"""The id of the row that sums up the certain matches; no bank line has it."""
+
+
+class BankPillState(NamedTuple):
+    """Describe a status pill."""
+
+    text: str
+    tone: Tone
+    sign: str
+
+
+class BankLineGroup(enum.IntEnum):
+    """List the groups of an account's table, in order."""
+
+    CERTAIN = 0
+    TO_DECIDE = 1
+    IGNORED = 2
+    MATCHED = 3
+
+
+class TwoLineText(NamedTuple):
+    """Hold the two lines of a table cell."""
+
+    title: str
+    detail: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,13 +57,18 @@ class BankListEntry:
     """Describe a table row: one bank line or, without ``row``, the summary of all certain matches."""
 
     id: int
-    group: tuple[int, str]
-    texts: tuple[str, str]
+    group: BankLineGroup
+    heading: str
+    texts: TwoLineText
     amount: Decimal
     currency: str
     state: BankPillState
     day: date | None = None
     row: ReconciliationLineRow | None = None
+
+    @property
+    def is_pending(self) -> bool:
+        return self.group in (BankLineGroup.CERTAIN, BankLineGroup.TO_DECIDE)
 
 
 def build_bank_list_entries(
@@ -49,20 +78,35 @@ def build_bank_list_entries(
 
     Ignored and matched lines are listed latest first.
     """
-    sure = {row.id: row for row in certain if row.id not in unticked}
-    ignored = [row for row in detail.matched if row.shares[0].kind is MatchKind.IGNORED]
-    parts = (
-        (_("To decide"), [row for row in detail.unmatched if row.id not in sure]),
-        (pgettext("bank lines", "Ignored"), ignored[::-1]),
-        (
-            _("Recently matched"),
-            [row for row in reversed(detail.matched) if row.shares[0].kind is not MatchKind.IGNORED],
-        ),
-    )
-    line_entries = [
+    ticked = {row.id: row for row in certain if row.id not in unticked}
+    entries = []
+    if certain:
+        summary = BankListEntry(
+            id=CERTAIN_ID,
+            group=BankLineGroup.CERTAIN,
+            heading=pgettext("bank lines", "Recognised"),
+            currency=detail.currency,
+            texts=TwoLineText(format_certain_count(len(ticked)), _("to accept at once")),
+            state=BankPillState(_("Recognised"), "ok", "done"),
+            amount=sum((row.line.amount for row in ticked.values()), Decimal(0)),
+        )
+        entries.append(summary)
+
+    to_decide = [row for row in detail.unmatched if row.id not in ticked]
+    ignored = [row for row in reversed(detail.matched) if row.shares[0].kind is MatchKind.IGNORED]
+    matched = [row for row in reversed(detail.matched) if row.shares[0].kind is not MatchKind.IGNORED]
+    entries += _build_group(BankLineGroup.TO_DECIDE, _("To decide"), to_decide)
+    entries += _build_group(BankLineGroup.IGNORED, pgettext("bank lines", "Ignored"), ignored)
+    entries += _build_group(BankLineGroup.MATCHED, _("Recently matched"), matched)
+    return entries
+
+
+def _build_group(group: BankLineGroup, title: str, rows: Sequence[ReconciliationLineRow]) -> list[BankListEntry]:
+    return [
         BankListEntry(
             id=row.id,
-            group=(rank, f"{title} {len(rows)}"),
+            group=group,
+            heading=f"{title} {len(rows)}",
             texts=split_line_for_display(row),
             amount=row.line.amount,
             currency=row.currency,
@@ -70,20 +114,8 @@ def build_bank_list_entries(
             day=row.line.booked_on,
             row=row,
         )
-        for rank, (title, rows) in enumerate(parts, 1)
         for row in rows
     ]
-    if not certain:
-        return line_entries
-    summary = BankListEntry(
-        id=CERTAIN_ID,
-        group=(0, pgettext("bank lines", "Recognised")),
-        currency=detail.currency,
-        texts=(format_certain_count(len(sure)), _("to accept at once")),
-        state=(_("Recognised"), "ok", "done"),
-        amount=sum((row.line.amount for row in sure.values()), Decimal(0)),
-    )
-    return [summary, *line_entries]
 
 
 def format_certain_count(count: int) -> str:
@@ -92,16 +124,21 @@ def format_certain_count(count: int) -> str:
 
 def format_match_kind_counts(rows: Sequence[ReconciliationLineRow]) -> str:
     """Summarise proposed matches by kind, e.g. « 36 cotisations, 1 remise de chèques »."""
-    counts = Counter(
-        MatchKind.CLASSED if share.label else share.kind for share in (row.proposals[0].shares[0] for row in rows)
-    )
-    dues, deposit_slips, others = (counts[kind] for kind in (MatchKind.PAYMENT, MatchKind.SLIP, MatchKind.CLASSED))
-    labels = (
-        (dues, ngettext("{count} dues payment", "{count} dues payments", dues)),
-        (deposit_slips, ngettext("{count} cheque deposit", "{count} cheque deposits", deposit_slips)),
-        (others, ngettext("{count} other transaction", "{count} other transactions", others)),
-    )
-    kinds = ", ".join(text for count, text in labels if count)
+    counts = Counter[MatchKind]()
+    for row in rows:
+        share = row.proposals[0].shares[0]
+        # A payment with a label is for something else than dues.
+        counts[MatchKind.CLASSED if share.label else share.kind] += 1
+
+    labels = []
+    if count := counts[MatchKind.PAYMENT]:
+        labels.append(ngettext("{count} dues payment", "{count} dues payments", count))
+    if count := counts[MatchKind.SLIP]:
+        labels.append(ngettext("{count} cheque deposit", "{count} cheque deposits", count))
+    if count := counts[MatchKind.CLASSED]:
+        labels.append(ngettext("{count} other transaction", "{count} other transactions", count))
+    kinds = ", ".join(labels)
+
     if not (postponed_dates := [row.counts_on for row in rows if row.counts_on]):
         return kinds
     late = ngettext(
@@ -113,42 +150,54 @@ def format_match_kind_counts(rows: Sequence[ReconciliationLineRow]) -> str:
     return f"{late} · {kinds}"
 
 
-def split_line_for_display(row: ReconciliationLineRow) -> tuple[str, str]:
+def split_line_for_display(row: ReconciliationLineRow) -> TwoLineText:
     """Return two display lines for a bank line: payer and details, or else bank prefix and remaining text."""
     line = row.line
+    if line.payer and line.email:
+        return TwoLineText(line.payer, line.email)
     if line.payer or line.email:
-        return line.payer or line.email, line.email if line.payer and line.email else line.text
-    return split_bank_prefix(line.text)
+        return TwoLineText(line.payer or line.email, line.text)
+    return TwoLineText(*split_bank_prefix(line.text))
+
+
+def _describe_best_proposal(row: ReconciliationLineRow) -> TwoLineText:
+    return TwoLineText(*format_share_labels(row.proposals[0].shares[0]))
 
 
 def get_confidence_pill(proposal: BankMatchProposal) -> BankPillState:
-    """Return the pill ``(text, tone, icon)`` for a proposal's confidence."""
+    """Return the pill for a proposal's confidence."""
     if proposal.is_certain:
-        return _("Recognised"), "ok", "done"
-    return (_("Probable"), "info", "wait") if proposal.score >= PROBABLE_SCORE else (_("To check"), "warn", "part")
+        return BankPillState(_("Recognised"), "ok", "done")
+    if proposal.score >= PROBABLE_SCORE:
+        return BankPillState(_("Probable"), "info", "wait")
+    return BankPillState(_("To check"), "warn", "part")
 
 
 def _get_status_pill(row: ReconciliationLineRow) -> BankPillState:
     if row.shares and row.shares[0].kind is not MatchKind.IGNORED:
-        return pgettext("bank line", "Matched"), "ok", "done"
+        return BankPillState(pgettext("bank line", "Matched"), "ok", "done")
     if row.shares:
-        return pgettext("bank line", "Ignored"), "neutral", "none"
-    first = row.proposals[0] if row.proposals else None
-    if first is None or (
-        first.shares[0].kind is MatchKind.CLASSED
-        and not first.shares[0].transaction_id
-        and first.score < PROBABLE_SCORE
-    ):
-        return _("To categorise"), "neutral", "none"
-    if first.shares[0].kind is MatchKind.BOUNCE:
-        return pgettext("cheque", "Unpaid"), "bad", "act"
-    if any(clue.message == PAID_TWICE_MESSAGE for clue in first.clues):
-        return _("Duplicate?"), "bad", "act"
-    return (_("To split"), "warn", "part") if len(first.shares) > 1 else get_confidence_pill(first)
+        return BankPillState(pgettext("bank line", "Ignored"), "neutral", "none")
+    if not row.proposals or _is_guessed_category(row.proposals[0]):
+        return BankPillState(_("To categorise"), "neutral", "none")
+
+    best = row.proposals[0]
+    if best.shares[0].kind is MatchKind.BOUNCE:
+        return BankPillState(pgettext("cheque", "Unpaid"), "bad", "act")
+    if any(clue.message == PAID_TWICE_MESSAGE for clue in best.clues):
+        return BankPillState(_("Duplicate?"), "bad", "act")
+    if len(best.shares) > 1:
+        return BankPillState(_("To split"), "warn", "part")
+    return get_confidence_pill(best)
+
+
+def _is_guessed_category(proposal: BankMatchProposal) -> bool:
+    share = proposal.shares[0]
+    return share.kind is MatchKind.CLASSED and not share.transaction_id and proposal.score < PROBABLE_SCORE
 
 
 def _format_day_month(day: date | None) -> str:
-    return format_short_date(day)[:5] if day else ""
+    return format_short_date(day)[: len("31/12")] if day else ""
 
 
 def build_bank_line_columns() -> tuple[TableColumn, ...]:
@@ -166,9 +215,9 @@ def build_bank_line_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="text",
             title=lambda: _("Bank line"),
-            text=lambda entry: entry.texts[0],
+            text=lambda entry: entry.texts.title,
             kind="two_lines",
-            second=lambda entry: entry.texts[1],
+            second=lambda entry: entry.texts.detail,
             width=150,
             stretch=1,
             is_sortable=False,
@@ -185,10 +234,10 @@ def build_bank_line_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="state",
             title=lambda: _("State"),
-            text=lambda entry: entry.state[0],
+            text=lambda entry: entry.state.text,
             kind="pill",
-            tone=lambda entry: entry.state[1],
-            sign=lambda entry: entry.state[2],
+            tone=lambda entry: entry.state.tone,
+            sign=lambda entry: entry.state.sign,
             width=116,
             is_sortable=False,
         ),
@@ -210,9 +259,9 @@ def build_certain_match_columns(is_ticked: Callable[[ReconciliationLineRow], boo
         TableColumn(
             key="text",
             title=lambda: _("Bank line"),
-            text=lambda row: split_line_for_display(row)[0],
+            text=lambda row: split_line_for_display(row).title,
             kind="two_lines",
-            second=lambda row: split_line_for_display(row)[1],
+            second=lambda row: split_line_for_display(row).detail,
             tip=lambda row: row.line.text,
             width=170,
             stretch=3,
@@ -223,8 +272,8 @@ def build_certain_match_columns(is_ticked: Callable[[ReconciliationLineRow], boo
             kind="two_lines",
             width=170,
             stretch=1,
-            text=lambda row: format_share_labels(row.proposals[0].shares[0])[0],
-            second=lambda row: format_share_labels(row.proposals[0].shares[0])[1],
+            text=lambda row: _describe_best_proposal(row).title,
+            second=lambda row: _describe_best_proposal(row).detail,
         ),
         TableColumn(
             key="proof",
