@@ -1,4 +1,4 @@
-"""An association of New Caledonia, through every screen and every document of its treasurer: whole francs, no euro."""
+"""Test that the screens and documents of a New Caledonian association show whole francs and no euro."""
 
 from __future__ import annotations
 
@@ -50,19 +50,21 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home
-NO_FRANC = re.compile(r".{0,30}(?:€|\b(?:euros?|EUR|FEC)\b|\d,\d\d(?!\d|\s%)|\d,\d+\sF).{0,30}")
+EURO_OR_DECIMAL = re.compile(r".{0,30}(?:€|\b(?:euros?|EUR|FEC)\b|\d,\d\d(?!\d|\s%)|\d,\d+\sF).{0,30}")
 
 
-def _build(file: Path) -> None:
+def _create_demonstration(file: Path) -> None:
     """Build a New Caledonian demo with a deposit slip, corrected call, TGC invoice, credit note and statement."""
     app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
     build_demo(app, profile="caledonie", members=40)
-    small = min(app.dues.headcount_detail().rows, key=lambda row: row.known or 0)
-    app.dues.record_headcounts(RecordHeadcounts(counts={small.id: 300}))
+
+    smallest = min(app.dues.headcount_detail().rows, key=lambda row: row.known or 0)
+    app.dues.record_headcounts(RecordHeadcounts(counts={smallest.id: 300}))
     app.dues.correct_calls(
         AdjustDuesToHeadcounts(changes={e.due_id: e.change for e in app.dues.headcount_detail().to_correct})
     )
-    due = next(debt for debt in app.dues.debts() if debt.party_id == small.id)
+
+    due = next(debt for debt in app.dues.debts() if debt.party_id == smallest.id)
     cheque = RecordPayment(
         party_id=due.party_id,
         paid_on=app.today,
@@ -73,23 +75,25 @@ def _build(file: Path) -> None:
     )
     app.dues.record_payment(cheque)
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
+
     invoicing = IssueInvoices(due_ids=(due.id,), taxation=Taxation.TGC)
     app.service(InvoicesService).credit_invoice(
         CreditInvoice(id=app.service(InvoicesService).issue_invoices(invoicing)[0], reason="Erreur")
     )
     app.service(InvoicesService).issue_invoices(invoicing)
+
     day = f"{app.today:%d/%m/%Y}"
-    local = f"Journée;Opération;Somme\n{day};VIR {due.name} {due.reference};15 001\n{day};TOF;-1 237\n"
-    app.service(BankService).import_file(local.encode("cp1252"), file_name="bci.csv", answers={"days": "dmy"})
+    statement = f"Journée;Opération;Somme\n{day};VIR {due.name} {due.reference};15 001\n{day};TOF;-1 237\n"
+    app.service(BankService).import_file(statement.encode("cp1252"), file_name="bci.csv", answers={"days": "dmy"})
     app.store.close()
 
 
 @pytest.fixture(scope="module")
 def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return build_file_once(tmp_path_factory, "francs", _build)
+    return build_file_once(tmp_path_factory, "francs", _create_demonstration)
 
 
-def _shown(page: QWidget) -> Iterator[str]:
+def _iter_visible_texts(page: QWidget) -> Iterator[str]:
     for widget in (widget for widget in page.findChildren(QWidget) if widget.isVisible()):
         yield from (widget.toolTip(), widget.accessibleName(), widget.accessibleDescription())
         if isinstance(widget, ElidedLabel):
@@ -100,12 +104,12 @@ def _shown(page: QWidget) -> Iterator[str]:
             yield widget.text()
         elif isinstance(widget, QTableView):
             model = widget.model()
-            cells = ((line, at) for line in range(model.rowCount()) for at in range(model.columnCount()))
+            cells = ((line, column) for line in range(model.rowCount()) for column in range(model.columnCount()))
             yield from (str(model.index(*cell).data() or "") for cell in cells)
 
 
 def assert_francs(name: str, text: str) -> None:
-    assert ("FCFP" in text, NO_FRANC.findall(text)) == (True, []), name
+    assert ("FCFP" in text, EURO_OR_DECIMAL.findall(text)) == (True, []), name
 
 
 def test_no_screen_shows_a_decimal_or_a_euro(demo_window: MainWindow) -> None:
@@ -114,45 +118,47 @@ def test_no_screen_shows_a_decimal_or_a_euro(demo_window: MainWindow) -> None:
         page = show(demo_window, name)
         if isinstance(page, AccountingExportView):
             page.pieces.choose.click()  # in January it shows last year, whose only amounts are in this list
-        texts = [*_shown(page)]
+        texts = [*_iter_visible_texts(page)]
         for table in (widget for widget in page.findChildren(QTableView) if widget.isVisible()):
             table.selectRow(0)
             settle(demo_window)
-            texts += _shown(page)
+            texts += _iter_visible_texts(page)
         assert_francs(name, "\n".join(texts))
 
 
 def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
     year = app.dues.campaign_detail().campaigns[0].year
-    write = app.dues_letters
-    note, invoice = (row.id for row in app.service(InvoicesService).invoices().rows[1:])
+    dues_letters = app.dues_letters
+    credit_note, invoice = (row.id for row in app.service(InvoicesService).invoices().rows[1:])
     for letters in (
-        write.prepare_calls(year),
-        write.prepare_reminders(),
-        write.prepare_formal_notices(),
-        write.prepare_corrections(),
-        write.prepare_certificates(year),
-        write.prepare_receipts([app.dues.payments()[0].id]),
+        dues_letters.prepare_calls(year),
+        dues_letters.prepare_reminders(),
+        dues_letters.prepare_formal_notices(),
+        dues_letters.prepare_corrections(),
+        dues_letters.prepare_certificates(year),
+        dues_letters.prepare_receipts([app.dues.payments()[0].id]),
         app.service(InvoicesService).prepare_invoices([invoice]),
-        app.service(InvoicesService).prepare_invoices([note]),
+        app.service(InvoicesService).prepare_invoices([credit_note]),
     ):
         for reader in letters.addressees[:1]:
             letters.write_pages(file := io.BytesIO(), [reader], ())
-            assert not NO_FRANC.findall(render_letter_text(letters.build_letter(reader, by_email=True)))
+            assert not EURO_OR_DECIMAL.findall(render_letter_text(letters.build_letter(reader, by_email=True)))
             yield letters.template.name, file.getvalue()
+
     app.dues.write_deposit_slip(app.dues.deposit_slips()[0].id, file := io.BytesIO())
     yield "slip", file.getvalue()
 
 
-def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(
+def test_documents_show_whole_francs_and_include_no_transfer_code_or_fec(
     demo_window: MainWindow, tmp_path: Path
 ) -> None:
     app = get_app(demo_window)
     app.closing.export_archive(tmp_path / "a.zip", app.closing.accounts().years[0])
-    held = files_in(tmp_path / "a.zip")
-    del held["Relevés originaux/01 bci.csv"]
-    assert {Path(name).suffix for name in held} == {".pdf", ".xlsx"}
-    for name, content in (*_iter_documents(app), *held.items()):
+    archived_files = files_in(tmp_path / "a.zip")
+    del archived_files["Relevés originaux/01 bci.csv"]
+    assert {Path(name).suffix for name in archived_files} == {".pdf", ".xlsx"}
+
+    for name, content in (*_iter_documents(app), *archived_files.items()):
         if name.endswith(".xlsx"):
             figures = [
                 cell for row in read_worksheet_rows(content)[0] for cell in row.values() if isinstance(cell, float)
@@ -160,8 +166,11 @@ def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(
             assert all(figure.is_integer() for figure in figures), name
         else:
             assert_francs(name, extract_pdf_text(content))
-    how: PaymentInstructions = build_payment_instructions(app.association.detail(), app.dues.debts()[0].balance, "COT")
-    assert not how.code
+
+    instructions: PaymentInstructions = build_payment_instructions(
+        app.association.detail(), app.dues.debts()[0].balance, "COT"
+    )
+    assert not instructions.code
 
 
 @pytest.fixture
@@ -237,7 +246,7 @@ def test_invoiced_place_offers_its_invoice_and_refunds_the_employer(
 
 
 @pytest.mark.parametrize("steps", [tabs, editors])
-def test_screens_are_whole_in_francs(demo_window: MainWindow, steps: Callable[[MainWindow], Iterator[None]]) -> None:
+def test_screens_cut_no_text_in_francs(demo_window: MainWindow, steps: Callable[[MainWindow], Iterator[None]]) -> None:
     demo_window.resize(1366, 688)
-    for _shown in steps(demo_window):
+    for _step in steps(demo_window):
         walk(demo_window)

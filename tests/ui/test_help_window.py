@@ -1,4 +1,4 @@
-"""The guide inside the program: F1, the « ? » buttons, its search, and Ctrl+K."""
+"""Test the guide inside the program: F1, the « ? » buttons, its own search and the global search."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.startup.ui.help_window import HelpWindow
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.base import ModalDialog
-from tests.helpers.club import create_club
+from tests.helpers.club_window import create_club
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle
 
@@ -29,7 +29,7 @@ def get_page_name(guide: HelpWindow) -> str:
 
 
 @pytest.fixture
-def club(window: MainWindow, home: Path) -> MainWindow:
+def club_window(window: MainWindow, home: Path) -> MainWindow:
     """Return the window on a club without members."""
     app = bootstrap.new_association(home / "club.secretariat", window.settings)
     create_club(app)
@@ -40,57 +40,63 @@ def club(window: MainWindow, home: Path) -> MainWindow:
 
 
 @pytest.mark.quick
-def test_f1_and_the_question_mark_open_the_page_of_the_screen(club: MainWindow) -> None:
-    club.menus.actions["show_help"].trigger()
-    guide = club.help_window
+def test_f1_and_the_question_mark_open_the_page_of_the_screen(club_window: MainWindow) -> None:
+    club_window.menus.actions["show_help"].trigger()
+    guide = club_window.help_window
     assert guide.reader.toPlainText().startswith("Se repérer dans la fenêtre")
     assert_accessible(guide)
     assert_no_cut_text(guide)
-    club.show_tab("members")
-    club.header.help.click()
+
+    club_window.show_tab("members")
+    club_window.header.help.click()
     assert "members" in guide.pages[get_page_name(guide)].screens
 
 
-def test_f1_on_a_general_assembly_opens_the_page_of_its_step(club: MainWindow) -> None:
-    app = club.context.opened
+def test_f1_on_a_general_assembly_opens_the_page_of_its_step(club_window: MainWindow) -> None:
+    app = club_window.context.opened
     meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=40), starts=time(18))
-    club.go_to(MeetingRoute(app.meetings.save_meeting(meeting)))
-    settle(club)
-    club.show_help()
-    assert get_page_name(club.help_window) == "ag-preparer"
-    page = club.current_page()
+    club_window.go_to(MeetingRoute(app.meetings.save_meeting(meeting)))
+    settle(club_window)
+    club_window.show_help()
+    assert get_page_name(club_window.help_window) == "ag-preparer"
+
+    page = club_window.current_page()
     for view, name in ((page.proxies, "ag-pouvoirs"), (page.short_minutes, "compte-rendu")):
         page.right.setCurrentWidget(view)
-        club.show_help()
-        assert get_page_name(club.help_window) == name
+        club_window.show_help()
+        assert get_page_name(club_window.help_window) == name
 
 
 def test_f1_from_the_same_screen_returns_to_the_page_being_read(window: MainWindow) -> None:
     window.show_help()
     guide = window.help_window
     assert get_page_name(guide) == "creer-association"
+
     guide.reader.anchorClicked.emit(QUrl("demonstration.md"))
     window.show_help()
     assert get_page_name(guide) == "demonstration"
+
     guide.back.click()
     assert get_page_name(guide) == "creer-association"
+
     window.close()
     assert not guide.isVisible()
 
 
-def test_f1_in_a_dialog_opens_its_page(club: MainWindow) -> None:
-    settings = club.show_settings("backups")
+def test_f1_in_a_dialog_opens_its_page(club_window: MainWindow) -> None:
+    settings = club_window.show_settings("backups")
     QTest.keyClick(settings.focusWidget(), Qt.Key.Key_F1)
-    assert get_page_name(club.help_window) == "sauvegardes"
+    assert get_page_name(club_window.help_window) == "sauvegardes"
     settings.accept()
-    club.go_to(MembersImportRoute())
-    wizard = next(dialog for dialog in club.findChildren(ModalDialog) if dialog.isVisible())
+
+    club_window.go_to(MembersImportRoute())
+    wizard = next(dialog for dialog in club_window.findChildren(ModalDialog) if dialog.isVisible())
     QTest.keyClick(wizard, Qt.Key.Key_F1)
-    assert get_page_name(club.help_window) == "importer-excel"
+    assert get_page_name(club_window.help_window) == "importer-excel"
     wizard.reject()
 
 
-def test_a_dialog_blocks_the_main_window_but_not_the_guide(club: MainWindow) -> None:
+def test_a_dialog_blocks_the_main_window_but_not_the_guide(club_window: MainWindow) -> None:
     blocked = set()
 
     class Watcher(QObject):
@@ -99,35 +105,37 @@ def test_a_dialog_blocks_the_main_window_but_not_the_guide(club: MainWindow) -> 
                 blocked.add(watched)
             return False
 
-    club.show_help()
+    club_window.show_help()
     watcher = Watcher()
-    for window in (club, club.help_window):
+    for window in (club_window, club_window.help_window):
         window.installEventFilter(watcher)
-    club.show_settings().accept()
-    assert blocked == {club}
+    club_window.show_settings().accept()
+    assert blocked == {club_window}
 
 
-def test_an_empty_screen_links_to_its_page(club: MainWindow) -> None:
-    club.go_to(MembersRoute())
-    settle(club)
-    club.current_page().empty.help.click()
-    assert "members" in club.help_window.pages[get_page_name(club.help_window)].screens
+def test_an_empty_screen_links_to_its_page(club_window: MainWindow) -> None:
+    club_window.go_to(MembersRoute())
+    settle(club_window)
+    club_window.current_page().empty.help.click()
+    assert "members" in club_window.help_window.pages[get_page_name(club_window.help_window)].screens
 
 
-def test_the_page_of_a_feature_is_listed_and_found_only_while_it_is_on(club: MainWindow) -> None:
-    club.show_help()
-    guide = club.help_window
+def test_the_page_of_a_feature_is_listed_and_found_only_while_it_is_on(club_window: MainWindow) -> None:
+    club_window.show_help()
+    guide = club_window.help_window
     title = "Importer un relevé bancaire"
     for is_on in (True, False):
-        club.context.opened.association.set_feature_enabled("bank", is_on)
-        settle(club)
+        club_window.context.opened.association.set_feature_enabled("bank", is_on)
+        settle(club_window)
         guide.show_contents()
         assert (title in guide.reader.toPlainText()) is is_on
+
         guide.search.setText("releve")
         assert (title in guide.reader.toPlainText()) is is_on
-        club.find_everywhere("importer un relevé")
-        settle(club)
-        routes = [hit.target.route for hit in club.search_palette.results_view.hits]
+
+        club_window.find_everywhere("importer un relevé")
+        settle(club_window)
+        routes = [hit.target.route for hit in club_window.search_palette.results_view.hits]
         assert (HelpRoute("releve-bancaire") in routes) is is_on
 
 
@@ -137,6 +145,7 @@ def test_enter_opens_the_first_result_and_back_returns_to_the_results(window: Ma
     QTest.keyClicks(guide.search, "raccourcis")
     QTest.keyClick(guide.search, Qt.Key.Key_Return)
     assert (get_page_name(guide), guide.search.text()) == ("raccourcis", "")
+
     guide.go_back()
     assert (get_page_name(guide), guide.search.text()) == ("", "raccourcis")
 
@@ -154,24 +163,25 @@ def test_pictures_follow_the_width_of_the_window(window: MainWindow, qtbot: QtBo
 @pytest.mark.parametrize(
     ("text", "name"), [("changer d'ordinateur", "changer-ordinateur"), ("imprimer les cartes", "cartes")]
 )
-def test_the_search_everywhere_gives_the_page_of_a_task_first(club: MainWindow, text: str, name: str) -> None:
-    club.find_everywhere(text)
-    settle(club)
-    assert not [hit for hit in club.search_palette.results_view.hits if hit.title.text == "Créer un adhérent"]
-    club.search_palette.open_selected()
-    assert get_page_name(club.help_window) == name
+def test_global_search_gives_the_help_page_of_a_task_first(club_window: MainWindow, text: str, name: str) -> None:
+    club_window.find_everywhere(text)
+    settle(club_window)
+    assert not [hit for hit in club_window.search_palette.results_view.hits if hit.title.text == "Créer un adhérent"]
+
+    club_window.search_palette.open_selected()
+    assert get_page_name(club_window.help_window) == name
 
 
-def test_the_search_everywhere_keeps_a_daily_action_before_its_page(club: MainWindow) -> None:
-    club.find_everywhere("ajouter un adhérent")
-    settle(club)
-    routes = [hit.target.route for hit in club.search_palette.results_view.hits]
+def test_global_search_puts_a_daily_action_before_its_help_page(club_window: MainWindow) -> None:
+    club_window.find_everywhere("ajouter un adhérent")
+    settle(club_window)
+    routes = [hit.target.route for hit in club_window.search_palette.results_view.hits]
     assert routes.index(HelpRoute("ajouter-adherent")) > 0
 
 
-def test_f1_opens_the_guide_from_the_global_search(club: MainWindow) -> None:
-    club.find_everywhere()
-    settle(club)
-    QTest.keyClick(club.search_palette.field, Qt.Key.Key_F1)
-    assert club.help_window is not None
-    assert club.help_window.isVisible()
+def test_f1_opens_the_guide_from_the_global_search(club_window: MainWindow) -> None:
+    club_window.find_everywhere()
+    settle(club_window)
+    QTest.keyClick(club_window.search_palette.field, Qt.Key.Key_F1)
+    assert club_window.help_window is not None
+    assert club_window.help_window.isVisible()

@@ -1,4 +1,4 @@
-"""What people typed is shown as they typed it, never as a web page, and nothing that it names is loaded."""
+"""Test that markup typed by users is shown as plain text, and that nothing it refers to is loaded."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ from tests.helpers.ui.screens_steps import WALKS, put_away
 from tests.helpers.ui.windows import settle
 
 MARKUP = '<img src="{picture}"> <b> & '
-# Every text of every table is taken for typed, those to come too, but what the program reads back.
-READ_BACK = re.compile(
+# Markup is added to every text column, except those whose values the program interprets.
+INTERPRETED_COLUMN = re.compile(
     r"(journal_\w+|counter|statute_parameter|seal|signed_paper)\.\w+|meeting\.reference"
     r"|\w+\.(\w*(digest|key|kind|_ids|_table)|time_zone|currency|country|territory|departements?|media_type|fraction"
     r"|email|address|phone|iban|bic|siret|rna|ape|postcode|number|uid|seat|written_in|paper|layout)"
@@ -73,9 +73,10 @@ def demonstration(demonstration: Path, picture: Path, tmp_path_factory: pytest.T
     app = bootstrap.open_association(str(file), Settings(actor="Camille Morel"))
     with closing(app.store):
         ensure_bank_statement(app)
+
     with closing(sqlite3.connect(file)) as connection, connection:
         for column in (column for table in Record.metadata.tables.values() for column in table.columns):
-            if type(column.type) in (String, Text) and not READ_BACK.fullmatch(str(column)):
+            if type(column.type) in (String, Text) and not INTERPRETED_COLUMN.fullmatch(str(column)):
                 name = f'"{column.name}"'
                 connection.execute(
                     f"UPDATE \"{column.table.name}\" SET {name} = ? || {name} WHERE {name} <> ''",
@@ -85,24 +86,24 @@ def demonstration(demonstration: Path, picture: Path, tmp_path_factory: pytest.T
 
 
 def is_plain(label: QLabel) -> bool:
-    """Whether a label shows its text as it is, now and whatever it is given next."""
+    """Return whether a label shows its current and future texts as plain text."""
     return label.textFormat().name == "PlainText" and not label.findChildren(QTextDocument)
 
 
-def tips(widget: QWidget) -> Iterator[QLabel]:
+def iter_tooltips(widget: QWidget) -> Iterator[QLabel]:
     """Yield the tooltips of a widget and, for an item view, of its first two rows."""
     if widget.toolTip():
-        yield from hovered(widget, QPoint(1, 1))
+        yield from iter_tooltip_at(widget, QPoint(1, 1))
     if isinstance(widget, QAbstractItemView) and widget.model() is not None:
         model = widget.model()
         for row in range(min(2, model.rowCount())):
             for column in range(1 if isinstance(model, QAbstractListModel) else model.columnCount()):
                 index = model.index(row, column)
                 if not widget.visualRect(index).isEmpty():
-                    yield from hovered(widget.viewport(), widget.visualRect(index).center())
+                    yield from iter_tooltip_at(widget.viewport(), widget.visualRect(index).center())
 
 
-def hovered(widget: QWidget, point: QPoint) -> Iterator[QLabel]:
+def iter_tooltip_at(widget: QWidget, point: QPoint) -> Iterator[QLabel]:
     QApplication.sendEvent(widget, QHelpEvent(QEvent.Type.ToolTip, point, widget.mapToGlobal(point)))
     if QToolTip.isVisible():
         yield from (
@@ -112,44 +113,45 @@ def hovered(widget: QWidget, point: QPoint) -> Iterator[QLabel]:
         )
 
 
-def shown_in(widget: QWidget) -> Iterator[QWidget]:
-    """Without a look into the pages that are hidden, nor at the last tooltip, which the next one deletes."""
+def iter_visible_widgets(widget: QWidget) -> Iterator[QWidget]:
+    """Yield a widget and its visible descendants, except the last tooltip, which the next one deletes."""
     if widget.isVisible() and not widget.inherits("QTipLabel"):
         yield widget
         for child in widget.children():
             if isinstance(child, QWidget) and not child.isWindow():
-                yield from shown_in(child)
+                yield from iter_visible_widgets(child)
 
 
 def visit_screens(window: MainWindow) -> Iterator[None]:
-    for way in SCREENS.values():
-        way(window)
+    for show_screen in SCREENS.values():
+        show_screen(window)
         yield
         put_away()
 
 
 @pytest.mark.leaves_home
-@pytest.mark.parametrize("part", [*WALKS, visit_screens])
+@pytest.mark.parametrize("walk", [*WALKS, visit_screens])
 def test_markup_in_what_people_typed_is_shown_as_text(
-    demo_window: MainWindow, part: Callable[[MainWindow], Iterator[None]]
+    demo_window: MainWindow, walk: Callable[[MainWindow], Iterator[None]]
 ) -> None:
-    seen = 0
-    for _shown in part(demo_window):
+    markup_count = 0
+    for _shown in walk(demo_window):
         settle(demo_window)
-        for widget in [widget for window in QApplication.topLevelWidgets() for widget in shown_in(window)]:
+        for widget in [widget for window in QApplication.topLevelWidgets() for widget in iter_visible_widgets(window)]:
             if isinstance(widget, QLabel):
                 assert is_plain(widget), widget.text()
-                seen += "<img" in widget.text()
+                markup_count += "<img" in widget.text()
             if isinstance(widget, (QPushButton, QCheckBox, QRadioButton)):
-                # Qt's own text, where a single « & » is the mark of a key.
+                # In Qt's own text, a single « & » marks a shortcut key.
                 assert "&" not in QAbstractButton.text(widget).replace("&&", ""), widget.text()
             if isinstance(widget, QTextEdit):
                 assert not has_picture(widget.document())
-            for tip in tips(widget):
+            for tip in iter_tooltips(widget):
                 assert is_plain(tip), tip.text()
-                seen += "<img" in tip.text()
+                markup_count += "<img" in tip.text()
+
     put_away()
-    assert seen, "no markup was shown at all"
+    assert markup_count, "no markup was shown at all"
 
 
 def test_the_tooltip_of_a_shortened_label_is_plain_text(app_theme: object, picture: Path) -> None:
@@ -158,27 +160,28 @@ def test_the_tooltip_of_a_shortened_label_is_plain_text(app_theme: object, pictu
     shortened.resize(40, 20)
     shortened.show()
     for _hover in range(2):  # Qt creates the tooltip, then reuses it
-        (tip,) = tips(shortened)
+        (tip,) = iter_tooltips(shortened)
         assert (tip.text(), is_plain(tip), tip.height() < 90) == (text, True, True)
     shortened.close()
 
 
 def has_picture(document: QTextDocument) -> bool:
-    at = document.find("\ufffc")
-    while not at.isNull():
-        if at.charFormat().isImageFormat():
+    cursor = document.find("\ufffc")
+    while not cursor.isNull():
+        if cursor.charFormat().isImageFormat():
             return True
-        at = document.find("\ufffc", at)
+        cursor = document.find("\ufffc", cursor)
     return False
 
 
-def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(app_theme: object, picture: Path) -> None:
+def test_minutes_editor_loads_no_image_from_typed_or_pasted_markup(app_theme: object, picture: Path) -> None:
     text = MinutesTextEdit()
     text.show_text(f"![x]({picture}) <img src='{picture}'>", (), ("Titre", "Jour"), is_locked=False)
     assert f"<img src='{picture}'>" in text.toPlainText()
     resource = text.document().resource(QTextDocument.ResourceType.ImageResource.value, QUrl(str(picture)))
     assert isinstance(resource, QImage)
     assert resource.isNull()
+
     page = QMimeData()
     head = f'<head><link rel="stylesheet" href="{picture}"></head>'
     page.setHtml(f'{head}Dit par <b>Claire</b><img src="{picture}"> hier')
@@ -188,7 +191,7 @@ def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(app_theme: obj
 
 
 @pytest.mark.usefixtures("qtbot")
-def test_an_ampersand_in_a_name_is_a_letter() -> None:
+def test_ampersand_in_a_button_or_menu_text_is_not_a_shortcut_mark() -> None:
     name = "Abeille & Fils"
     push_button = button(name)
     menu = PlainMenu()
@@ -196,17 +199,18 @@ def test_an_ampersand_in_a_name_is_a_letter() -> None:
         push_button.setText(shown)
         assert push_button.text() == shown
         assert QAbstractButton.text(push_button) == shown.replace("&", "&&"), "Qt underlines nothing"
+
     assert menu.addAction(name).text() == "Abeille && Fils"
     assert menu.addAction(name, menu.close).text() == "Abeille && Fils"
 
 
-def test_every_menu_shows_names_as_they_are() -> None:
-    """Only the menu bar marks keys."""
+def test_only_the_menu_bar_uses_a_plain_qmenu() -> None:
+    """``PlainMenu`` escapes ampersands; only the menu bar uses them to mark shortcut keys."""
     assert find_modules(r"\bQMenu\(", UI) == {secretariat.startup.ui.main_window_menus}
 
 
-def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
-    """What is painted makes its own tooltips, where the pointer of a walk does not come."""
+def test_only_the_listed_screens_write_html() -> None:
+    """Painted widgets build their own tooltips, which the walk through the screens does not reach."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
     assert find_modules(markup, UI) == {
         secretariat.features.mail.ui.composer.preview,  # reads its own marks of bold

@@ -1,4 +1,4 @@
-"""One window per person: a second start brings it forward, opens the file given, or asks it to close."""
+"""Test that a second start brings the first window forward, passes it a file, or asks it to close."""
 
 from __future__ import annotations
 
@@ -47,14 +47,14 @@ def start(home: Path) -> Iterator[Start]:
 
 @pytest.fixture
 def files(demonstration: Path, home: Path) -> tuple[Path, Path]:
-    """Two associations."""
+    """Return the files of two different associations."""
     path = home / "Été 2027.secretariat"
     shutil.copy(demonstration, path)
     return path, another_association(demonstration, home / "autre.secretariat")
 
 
 @pytest.fixture
-def reachable(demo_window: MainWindow) -> Iterator[SingleInstance]:
+def instance(demo_window: MainWindow) -> Iterator[SingleInstance]:
     """Claim the single-instance lock and listen, as ``run_window`` does."""
     new_instance = SingleInstance()
     assert new_instance.claim()
@@ -63,14 +63,16 @@ def reachable(demo_window: MainWindow) -> Iterator[SingleInstance]:
     new_instance.deleteLater()
 
 
-def test_a_second_start_hands_its_file_to_the_first_and_leaves(
+def test_second_start_passes_its_file_to_the_first_and_exits(
     start: Start, files: tuple[Path, Path], qtbot: QtBot
 ) -> None:
     first = start("open", files[0])
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]))
+
     assert start("open", files[1]).wait(LIMIT_S) == 0
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))
     assert first.poll() is None
+
     assert start("--quit").wait(LIMIT_S) == 0
     assert first.wait(LIMIT_S) == 0
     assert not list(files[1].parent.glob("*-wal"))
@@ -80,17 +82,17 @@ def test_quitting_when_nothing_is_open_succeeds(home: Path) -> None:
     assert main(["--quit"]) == 0
 
 
-def test_a_window_that_stays_open_is_told_to_the_installer(
+def test_quit_option_fails_when_the_window_stays_open(
     home: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    held = SingleInstance()
-    assert held.claim()
+    running_instance = SingleInstance()
+    assert running_instance.claim()
     monkeypatch.setattr(instances.ask_to_quit, "__defaults__", (50,))
     assert main(["--quit"]) == 1
     assert "est encore ouvert" in capsys.readouterr().err
 
 
-def test_a_lock_left_by_a_process_that_died_holds_nobody_up(start: Start, home: Path, qtbot: QtBot) -> None:
+def test_lock_left_by_a_killed_process_is_taken_over(start: Start, home: Path, qtbot: QtBot) -> None:
     first = start()
     qtbot.waitUntil(instance_lock_file().exists)
     first.kill()
@@ -116,13 +118,15 @@ def test_a_lock_that_is_still_being_written_is_not_taken_over(home: Path) -> Non
     assert not SingleInstance().claim()
 
 
-def test_a_seat_that_cannot_hold_a_lock_still_gets_its_window(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_window_opens_even_when_the_lock_file_cannot_be_created(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (home / "notes").write_text("")
     monkeypatch.setenv("SECRETARIAT_HOME", str(home / "notes" / "seat"))
     assert SingleInstance().claim()
 
 
-def test_what_answers_is_quiet_about_nonsense(reachable: SingleInstance, demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_running_instance_ignores_malformed_messages(
+    instance: SingleInstance, demo_window: MainWindow, qtbot: QtBot
+) -> None:
     from PySide6.QtNetwork import QLocalSocket
 
     for payload in (b"hello\n", b"[]\n", b"{}\n", b"x" * 70_000):
@@ -134,41 +138,45 @@ def test_what_answers_is_quiet_about_nonsense(reachable: SingleInstance, demo_wi
     assert demo_window.isVisible()
 
 
-def test_the_file_that_is_open_already_only_comes_forward(
-    reachable: SingleInstance, demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
+def test_file_that_is_already_open_only_brings_the_window_forward(
+    instance: SingleInstance, demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked: list[str] = []
-    monkeypatch.setattr(demo_window, "open_target", asked.append)
+    opened_targets: list[str] = []
+    monkeypatch.setattr(demo_window, "open_target", opened_targets.append)
     demo_window.showMinimized()
     assert demo_window.context.app is not None
-    reachable._show(demo_window.context.app.store.target)
+
+    instance._show(demo_window.context.app.store.target)
     assert not demo_window.isMinimized()
-    assert asked == []
+    assert opened_targets == []
 
 
-def test_a_file_waits_for_the_dialog_that_is_open(
-    reachable: SingleInstance,
+def test_file_is_opened_only_after_the_modal_dialog_closes(
+    instance: SingleInstance,
     demo_window: MainWindow,
     files: tuple[Path, Path],
     monkeypatch: pytest.MonkeyPatch,
     qtbot: QtBot,
 ) -> None:
-    asked: list[str] = []
-    monkeypatch.setattr(demo_window, "open_target", asked.append)
+    opened_targets: list[str] = []
+    monkeypatch.setattr(demo_window, "open_target", opened_targets.append)
     dialog = QDialog(demo_window)
     dialog.setModal(True)
     dialog.show()
-    reachable._show(str(files[0]))
-    assert asked == []
+
+    instance._show(str(files[0]))
+    assert opened_targets == []
+
     dialog.reject()
-    qtbot.waitUntil(lambda: asked == [str(files[0])])
+    qtbot.waitUntil(lambda: opened_targets == [str(files[0])])
 
 
 def test_quitting_keeps_what_is_typed_as_a_draft_without_a_question(
-    reachable: SingleInstance, demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
+    instance: SingleInstance, demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
 ) -> None:
     questions: list[object] = []
     monkeypatch.setattr(demo_window.context, "ask", lambda *args, **_options: questions.append(args))
+
     demo_window.show_tab("members")
     settle(demo_window)
     demo_window.new_record()
@@ -176,17 +184,18 @@ def test_quitting_keeps_what_is_typed_as_a_draft_without_a_question(
     page = demo_window.page("members")
     assert isinstance(page, MembersPage)
     type_in(page, "name", "Brasserie du canal", qtbot)
-    reachable._quit()
+
+    instance._quit()
     qtbot.waitUntil(lambda: not demo_window.isVisible())
     assert questions == []
     assert any("Brasserie du canal" in file.read_text(encoding="utf-8") for file in drafts_folder().glob("*.json"))
 
 
-def test_quitting_closes_a_dialog_first(reachable: SingleInstance, demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_quitting_closes_a_dialog_first(instance: SingleInstance, demo_window: MainWindow, qtbot: QtBot) -> None:
     demo_window.show_settings()
     settle(demo_window)
     assert QApplication.activeModalWidget() is not None
-    reachable._quit()
+    instance._quit()
     qtbot.waitUntil(lambda: not demo_window.isVisible())
 
 
@@ -195,6 +204,7 @@ def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
 ) -> None:
     first = start("open", files[0])
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]))
+
     quitting = start("--quit")
     second = start("open", files[1])
     assert quitting.wait(LIMIT_S) == 0
@@ -203,5 +213,5 @@ def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
         qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))
 
 
-def test_nobody_waits_for_a_window_that_is_not_there(home: Path) -> None:
+def test_ask_to_quit_succeeds_when_no_window_is_open(home: Path) -> None:
     assert ask_to_quit()

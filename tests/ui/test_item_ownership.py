@@ -1,4 +1,4 @@
-"""Python must not keep wrappers of items that Qt deletes (see docs/architecture.md)."""
+"""Test that Python keeps no wrapper of a layout item that Qt deletes."""
 
 from __future__ import annotations
 
@@ -61,9 +61,11 @@ def test_show_added_leaves_no_wrapper_behind_a_deleted_widget(qtbot: QtBot) -> N
     layout = QVBoxLayout(host)
     host.show()
     before = layout_item_wrappers()
+
     layout.addWidget(label)
     show_added_widgets(layout)
     assert label.isVisible()
+
     label.deleteLater()
     QCoreApplication.sendPostedEvents(label, QEvent.Type.DeferredDelete)
     assert len(layout_item_wrappers()) == len(before)
@@ -76,6 +78,7 @@ def test_a_resolution_card_drops_the_wrapper_of_the_link_that_it_moves(qtbot: Qt
     wrappers = [
         item for item in layout_item_wrappers() if id(item) not in before and item.widget() is card.split_button
     ]
+
     card.set_compact(True)
     assert not any(map(Shiboken.isValid, wrappers))
 

@@ -17,7 +17,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def test_question_is_left_like_a_form(window: MainWindow) -> None:
+def test_question_dialog_has_the_same_close_button_as_a_form(window: MainWindow) -> None:
     question = ActionQuestion(title="Annuler aussi ?", text="", proposed="Celle-ci", alternative="Toutes")
     assert ActionQuestionDialog(window, question).cancel.text() == "Fermer"
 
@@ -50,7 +50,9 @@ def test_editing_a_company_starts_on_its_name(demo_window: MainWindow, user: Sim
     assert field.property("text") == "Lagon Web"
 
 
-def test_new_commission_is_ready_for_its_first_name(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_new_commission_is_selected_and_focuses_the_field_for_its_first_member(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     page = show(demo_window, "hours")
     page.parts.choose(GROUP)
     user.wait()

@@ -1,4 +1,4 @@
-"""Jobs, actions, notices, dialogs and the parts that only draw: what they promise to the screens."""
+"""Test the toolkit of the screens: jobs, actions, notices, dialogs and simple widgets."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from tests.helpers.ui.widget_gallery import build_gallery
 
 
 class Listener(QObject):
-    """Remembers what it was told, and in which thread."""
+    """Record the values received, and the threads in which they arrived."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -58,7 +58,7 @@ def context(qapp: QApplication, app_theme: Theme) -> Any:
     ui_context.runner.close()
 
 
-def test_work_runs_elsewhere_and_its_answer_comes_back_here(runner: JobRunner) -> None:
+def test_job_runs_in_another_thread_and_its_result_arrives_in_the_gui_thread(runner: JobRunner) -> None:
     listener = Listener()
     runner.submit(lambda progress: threading.get_ident(), on_done=listener.receive)
     assert runner.wait_idle(5000)
@@ -67,23 +67,24 @@ def test_work_runs_elsewhere_and_its_answer_comes_back_here(runner: JobRunner) -
     assert runner.pending() == 0
 
 
-def test_the_database_lane_does_one_thing_at_a_time(runner: JobRunner) -> None:
-    inside = [0]
-    most = [0]
+def test_database_lane_runs_one_job_at_a_time(runner: JobRunner) -> None:
+    running = 0
+    most_at_once = 0
     lock = threading.Lock()
 
     def work(progress: Progress) -> None:
+        nonlocal running, most_at_once
         with lock:
-            inside[0] += 1
-            most[0] = max(most[0], inside[0])
+            running += 1
+            most_at_once = max(most_at_once, running)
         threading.Event().wait(0.01)
         with lock:
-            inside[0] -= 1
+            running -= 1
 
     for _again in range(4):
         runner.submit(work)
     assert runner.wait_idle(5000)
-    assert most[0] == 1
+    assert most_at_once == 1
 
 
 def test_stopping_ends_a_job_as_cancelled_and_not_as_failed(runner: JobRunner) -> None:
@@ -92,9 +93,9 @@ def test_stopping_ends_a_job_as_cancelled_and_not_as_failed(runner: JobRunner) -
     started = threading.Event()
 
     def work(progress: Progress) -> None:
-        for at in range(10_000):
+        for step in range(10_000):
             started.set()
-            progress.update(at, 10_000)
+            progress.update(step, 10_000)
             threading.Event().wait(0.001)
 
     job = runner.submit(work, lane="files", on_cancelled=listener.receive, on_failed=failed.receive)
@@ -105,7 +106,7 @@ def test_stopping_ends_a_job_as_cancelled_and_not_as_failed(runner: JobRunner) -
     assert failed.received == []
 
 
-def test_closing_waits_for_what_still_runs(runner: JobRunner) -> None:
+def test_closing_the_runner_stops_its_jobs_and_waits_for_them(runner: JobRunner) -> None:
     def work(progress: Progress) -> None:
         while True:
             progress.update(0, 0)
@@ -122,6 +123,7 @@ def test_progress_shows_itself_only_when_a_job_is_slow(runner: JobRunner, qtbot:
     qtbot.addWidget(bar)
     bar.watch(runner)
     release = threading.Event()
+
     runner.submit(lambda progress: None)
     runner.wait_idle()
     assert not bar.isVisible()
@@ -138,30 +140,33 @@ def test_progress_shows_itself_only_when_a_job_is_slow(runner: JobRunner, qtbot:
     qtbot.waitUntil(lambda: bar.detail.text() == "97 sur 186")
     assert bar.title.text() == "Création des convocations"
     assert bar.stop.text() == "Arrêter"
+
     bar.cancel_job()
     assert runner.wait_idle(5000)
     assert not bar.isVisible()
 
 
-def test_a_refusal_is_said_where_asked_or_as_a_warning(context: UiContext) -> None:
-    here = Listener()
-    board = Listener()
-    context.notices.posted.connect(board.receive)
+def test_user_error_goes_to_the_callback_or_else_to_a_notice(context: UiContext) -> None:
+    refusals = Listener()
+    notices_listener = Listener()
+    context.notices.posted.connect(notices_listener.receive)
 
     def fail(progress: Progress) -> None:
         raise UserError("Ce numéro est déjà pris.")
 
-    act(context, fail, on_refused=here.receive)
+    act(context, fail, on_refused=refusals.receive)
     act(context, fail)
     assert context.runner.wait_idle(5000)
-    assert [str(error) for error in here.received] == ["Ce numéro est déjà pris."]
-    assert [(notice.text, notice.kind) for notice in board.received] == [("Ce numéro est déjà pris.", "refused")]
+    assert [str(error) for error in refusals.received] == ["Ce numéro est déjà pris."]
+    assert [(notice.text, notice.kind) for notice in notices_listener.received] == [
+        ("Ce numéro est déjà pris.", "refused")
+    ]
 
 
-def test_a_fault_of_the_computer_can_be_tried_again(context: UiContext) -> None:
-    board = Listener()
+def test_infrastructure_error_shows_a_notice_that_retries_the_action(context: UiContext) -> None:
+    notices_listener = Listener()
     done = Listener()
-    context.notices.posted.connect(board.receive)
+    context.notices.posted.connect(notices_listener.receive)
     tries = []
 
     def work(progress: Progress) -> str:
@@ -172,15 +177,16 @@ def test_a_fault_of_the_computer_can_be_tried_again(context: UiContext) -> None:
 
     act(context, work, on_done=done.receive)
     context.runner.wait_idle(5000)
-    notice: Notice = board.received[0]
+    notice: Notice = notices_listener.received[0]
     assert notice.action == "Réessayer"
     assert notice.on_action is not None
+
     notice.on_action()
     context.runner.wait_idle(5000)
     assert done.received == ["fait"]
 
 
-def test_nothing_is_answered_to_a_page_that_is_gone(context: UiContext) -> None:
+def test_result_is_dropped_when_its_owner_was_deleted(context: UiContext) -> None:
     received: list[object] = []
     page = QWidget()
     act(context, lambda progress: 1, on_done=received.append, owner=page)
@@ -204,6 +210,7 @@ def test_a_bug_is_shown_once_with_a_report_to_save(context: UiContext, qtbot: Qt
     for _again in range(2):
         act(context, broken)
         context.runner.wait_idle(5000)
+
     dialogs = [w for w in QApplication.topLevelWidgets() if isinstance(w, ProblemReportDialog) and w.isVisible()]
     assert len(dialogs) == 1
     assert_accessible(dialogs[0])
@@ -224,19 +231,22 @@ def test_changes_reach_the_window_thread_from_any_thread(qtbot: QtBot, app_theme
     assert listener.threads == {threading.get_ident()}
 
 
-def test_a_notice_leaves_by_itself_and_a_warning_stays(qtbot: QtBot, app_theme: Theme) -> None:
+def test_notice_hides_itself_unless_it_is_a_warning(qtbot: QtBot, app_theme: Theme) -> None:
     bar = NoticeBar()
     qtbot.addWidget(bar)
     bar.resize(600, 44)
-    taken_back: list[str] = []
-    bar.show_message("Paiement enregistré", undo=True, on_action=lambda: taken_back.append("payment"))
+    undone: list[str] = []
+
+    bar.show_message("Paiement enregistré", undo=True, on_action=lambda: undone.append("payment"))
     assert bar.action.text() == "Défaire"
     assert_no_cut_text(bar)
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
-    assert taken_back == ["payment"]
+    assert undone == ["payment"]
+
     bar.show_message("Paiement enregistré", undo=True)
     bar._hide_timer.timeout.emit()
     assert not bar.isVisible()
+
     bar.show_message("Deux lignes illisibles", kind="warning")
     assert not bar._hide_timer.isActive()
     for kind in ("done", "refused"):
@@ -253,41 +263,46 @@ def test_the_next_action_replaces_a_notice_without_a_deadline(qtbot: QtBot, app_
     assert bar.text.text() == "6 lettres postées"
 
 
-def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_theme: Theme) -> None:
+def test_countdown_notice_stays_visible_beside_later_notices_until_it_ends(qtbot: QtBot, app_theme: Theme) -> None:
     bar = NoticeBar()
     qtbot.addWidget(bar)
-    held: list[bool] = []
+    clicks: list[bool] = []
     outgoing_notice = Notice(
         text="",
         action="Retenir",
         seconds=3,
         text_at=lambda left: f"Départ dans {left} s",
-        on_action=lambda: held.append(True),
+        on_action=lambda: clicks.append(True),
     )
+
     bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     assert bar.text.text() == "« lettres.pdf » enregistré\nEnvoi déjà demandé\u00a0: Départ dans 3 s"
+
     bar.show_notice(Notice(text="Paiement enregistré", is_undoable=True))
-    assert not bar.trigger_countdown_action(), "Ctrl+Z takes back what was done last"
+    assert not bar.trigger_countdown_action(), "Ctrl+Z undoes the latest action instead"
     for _second in range(3):
         bar._countdown_timer.timeout.emit()
     assert (bar.text.text(), bar.action.text()) == ("Paiement enregistré", "Défaire")
+
     bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
-    assert held == [True]
+    assert clicks == [True]
     assert not bar.isVisible()
 
 
-def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, app_theme: Theme) -> None:
+def test_bulk_bar_replaces_the_footer_when_several_rows_are_selected(qtbot: QtBot, app_theme: Theme) -> None:
     foot = ListFooterStack(
         StatusFooter(), BulkActionBar([("Cartes", "card", lambda: None)], lambda menu: menu.addAction("Archiver"))
     )
     qtbot.addWidget(foot)
     foot.footer.set_texts("184 adhérents", "2\u202f891 emplois représentés")
     assert foot.footer.left.text() == "184 adhérents · 2\u202f891 emplois représentés"
+
     foot.set_selected(1, "")
     assert foot.currentWidget() is foot.footer
+
     foot.set_selected(4, "4 adhérents sélectionnés")
     assert foot.bulk.count.text() == "4 adhérents sélectionnés"
     assert foot.height() == 64
@@ -311,11 +326,13 @@ def test_the_safe_answer_is_the_default_of_a_question_that_cannot_be_undone(qtbo
     question = ConfirmationDialog(window, title, "Rien ne pourra être rappelé.", verb="Envoyer 152 e-mails")
     question.open()
     qtbot.waitExposed(question)
+
     assert question.safe.isDefault()
     assert not question.act.isDefault()
     assert question.safe.text() == "Fermer"
     assert_no_cut_text(question)
     assert window.geometry().contains(question.geometry())
+
     qtbot.keyClick(question, Qt.Key.Key_Return)
     assert question.result() == ConfirmationDialog.DialogCode.Rejected
 
@@ -330,9 +347,11 @@ def test_one_state_chip_is_always_chosen_and_a_field_chip_is_removed_by_its_cros
     field: Chip = bar.add_field("college", "Collège")
     bar.show()
     assert bar.current() == "all"
+
     with qtbot.waitSignal(bar.chosen, check_params_cb=lambda key: key == "late"):
         qtbot.mouseClick(bar.chip("late"), Qt.MouseButton.LeftButton)
     assert bar.chip("late").text() == "En retard 1\u202f900"
+
     field.set_value("Entreprises")
     QApplication.processEvents()
     with qtbot.waitSignal(field.removed):
@@ -340,61 +359,67 @@ def test_one_state_chip_is_always_chosen_and_a_field_chip_is_removed_by_its_cros
     assert_no_cut_text(bar)
 
 
-def test_arrows_move_in_a_segment(qtbot: QtBot, app_theme: Theme) -> None:
+def test_arrow_key_selects_the_next_segment(qtbot: QtBot, app_theme: Theme) -> None:
     segment = SegmentedControl([("month", "Mois"), ("list", "Liste")], name="Vue")
     qtbot.addWidget(segment)
     with qtbot.waitSignal(segment.chosen, check_params_cb=lambda key: key == "list"):
         qtbot.keyClick(segment, Qt.Key.Key_Right)
 
 
-def test_steps_answer_keys_and_say_where_things_stand(qtbot: QtBot, app_theme: Theme) -> None:
-    rail = ProgressStepper(
+def test_stepper_describes_its_steps_and_is_operated_with_the_keyboard(qtbot: QtBot, app_theme: Theme) -> None:
+    stepper = ProgressStepper(
         [ProgressStep(key="a", name="Préparer", state="done"), ProgressStep(key="b", name="Convoquer", state="current")]
     )
-    qtbot.addWidget(rail)
-    assert rail.accessibleDescription() == "Préparer, faite; Convoquer, étape en cours"
-    with qtbot.waitSignal(rail.chosen, check_params_cb=lambda key: key == "a"):
-        qtbot.keyClick(rail, Qt.Key.Key_Left)
-        qtbot.keyClick(rail, Qt.Key.Key_Return)
+    qtbot.addWidget(stepper)
+    assert stepper.accessibleDescription() == "Préparer, faite; Convoquer, étape en cours"
+    with qtbot.waitSignal(stepper.chosen, check_params_cb=lambda key: key == "a"):
+        qtbot.keyClick(stepper, Qt.Key.Key_Left)
+        qtbot.keyClick(stepper, Qt.Key.Key_Return)
 
 
 def test_a_timeline_shows_four_lines_then_all(qtbot: QtBot, app_theme: Theme) -> None:
-    line = TimelineWidget()
-    qtbot.addWidget(line)
-    line.set_items([TimelineItem(when=f"{day} mars", title="Cotisation encaissée") for day in range(1, 8)])
-    line.show()
-    assert line.more.isVisible()
-    short = line.sizeHint().height()
-    line.show_all()
-    assert not line.more.isVisible()
-    assert line.sizeHint().height() > short
+    timeline = TimelineWidget()
+    qtbot.addWidget(timeline)
+    timeline.set_items([TimelineItem(when=f"{day} mars", title="Cotisation encaissée") for day in range(1, 8)])
+    timeline.show()
+    assert timeline.more.isVisible()
+    short = timeline.sizeHint().height()
+
+    timeline.show_all()
+    assert not timeline.more.isVisible()
+    assert timeline.sizeHint().height() > short
 
 
-def test_the_preview_shows_pages_and_keeps_the_old_one_meanwhile(
+def test_pdf_preview_keeps_the_current_page_while_the_next_one_is_rendered(
     runner: JobRunner, qtbot: QtBot, app_theme: Theme
 ) -> None:
+    from io import BytesIO
+
     import pypdfium2
 
     document = pypdfium2.PdfDocument.new()
     for _page in range(3):
         document.new_page(595, 842)
-    from io import BytesIO
 
     buffer = BytesIO()
     document.save(buffer)
+
     preview = PdfPreview(runner)
     qtbot.addWidget(preview)
     preview.resize(440, 600)
     preview.show()
+
     preview.show_pdf(buffer.getvalue())
     assert runner.wait_idle(5000)
     assert (preview.page, preview.page_count) == (1, 3)
+
     first: QImage = preview._canvas.image  # type: ignore[assignment]
     preview.turn(1)
     assert preview._canvas.image is first
     assert runner.wait_idle(5000)
     assert preview.page == 2
     assert preview.position_label.text() == "page 2 sur 3"
+
     preview.go_to(99)
     runner.wait_idle(5000)
     assert preview.page == 3
@@ -419,7 +444,7 @@ def test_every_component_is_named_and_none_cuts_its_text(scheme: str, app_theme:
     assert_accessible(page)
 
 
-def test_looking_finds_a_cut_text_and_a_nameless_button(qtbot: QtBot, app_theme: Theme) -> None:
+def test_screen_checks_detect_a_cut_text_and_a_button_without_a_name(qtbot: QtBot, app_theme: Theme) -> None:
     holder = QWidget()
     qtbot.addWidget(holder)
     push_button = QPushButton("Créer l’adhérent", holder)
@@ -427,12 +452,13 @@ def test_looking_finds_a_cut_text_and_a_nameless_button(qtbot: QtBot, app_theme:
     holder.show()
     with pytest.raises(AssertionError, match="Créer"):
         assert_no_cut_text(holder)
+
     push_button.setText("")
     with pytest.raises(AssertionError, match="QPushButton"):
         assert_accessible(holder)
 
 
-def test_a_bar_says_its_figures_in_words(app_theme: Theme, qtbot: QtBot) -> None:
+def test_stacked_bar_uses_its_sentence_as_accessible_name_and_tooltip(app_theme: Theme, qtbot: QtBot) -> None:
     from secretariat.ui.widgets.charts import StackBar
 
     bar = StackBar([BarPart(value=3, token="ok_fill")], sentence="3 sur 4", total=4)
@@ -459,6 +485,7 @@ def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(app_theme: Theme
 
     read()
     assert guards.gui_thread_statements == []
+
     screen = compile("read()", str(Path(secretariat.ui.__path__[0]) / "page.py"), "exec")
     exec(screen, {"read": read})
     assert len(guards.gui_thread_statements) == 1

@@ -1,4 +1,4 @@
-"""« Exporter » and « Imprimer » give what is on the screen: its columns, its order, its filters, on every screen."""
+"""Test that every screen exports and prints its lists with the columns, order and filter that it shows."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ from tests.helpers.ui.windows import preview_shown, settle
 pytestmark = pytest.mark.leaves_home
 
 
-def _tables(screen: QWidget) -> list[RowTableView]:
+def _list_visible_tables(screen: QWidget) -> list[RowTableView]:
     return [table for table in screen.findChildren(RowTableView) if table.isVisible() and table.shown_columns()]
 
 
-def _turn_round(view: RowTableView) -> None:
-    """Another order than the one in which the rows came, and a filter."""
+def _sort_and_filter(view: RowTableView) -> None:
+    """Sort a table in descending order, and filter it on the start of its first row."""
     column = next(
         (list_column for list_column in view.shown_columns() if list_column.is_sortable and list_column.title()), None
     )
@@ -58,18 +58,19 @@ def _cell_text(value: Any) -> str:
     return " ".join(str(value).split())
 
 
-def _read(cell: str) -> str:
-    """Numbers and days in one writing, whatever that of the format."""
+def _normalise_cell(cell: str) -> str:
+    """Write numbers and dates in one way, whatever the file format."""
     cell = " ".join(cell.split())
     if re.fullmatch(r"-?\d+[.,]\d+", cell):
         return cell.replace(".", ",").rstrip("0").rstrip(",")
     return re.sub(r"^(\d{4})-(\d\d)-(\d\d)", r"\3/\2/\1", cell)
 
 
-def _written(columns: Sequence[TableColumn]) -> list[TableColumn]:
+def _list_exported_columns(columns: Sequence[TableColumn]) -> list[TableColumn]:
     by_key: dict[str, TableColumn] = {}
-    for list_column in (list_column for column in columns for list_column in column.export_columns or (column,)):
-        by_key.setdefault(list_column.key, list_column)
+    for column in columns:
+        for list_column in column.export_columns or (column,):
+            by_key.setdefault(list_column.key, list_column)
     by_key |= {list_column.key: list_column for column in columns for list_column in column.build_detail_columns()}
     return [list_column for list_column in by_key.values() if list_column.title()]
 
@@ -78,13 +79,13 @@ def _assert_shown_list_is_exportable(page: QWidget, name: str) -> None:
     """Assert that the export and print shortcuts take the list that a screen shows."""
     if name in ("home", "minutes", "scales"):
         return
-    # The month is no table; on the day of an event there is one beside it, and beside the list.
+    # The calendar is not a table. On the day of an event, another table appears beside the calendar and the list.
     if name == "events":
         tables = []
     elif name == "event list":
         tables = [page.list]
     else:
-        tables = _tables(page)
+        tables = _list_visible_tables(page)
     if not isinstance(page, Page) or not tables:
         return
     shown: ExportableList | None = page.get_exportable_list()
@@ -95,45 +96,49 @@ def _assert_shown_list_is_exportable(page: QWidget, name: str) -> None:
     assert list(shown.rows) == list(tables[0].shown_rows())
 
 
+def _assert_file_matches_list(file: Path, columns: Sequence[TableColumn], rows: Sequence[Any]) -> None:
+    table = read_table(file)
+    for column in columns:
+        if column.second is not None and not column.export_columns:
+            second_line = _cell_text(column.second(rows[0]))
+            assert second_line in ("", *map(_cell_text, table.rows[0].cells)), "the second line is exported too"
+
+    exported_columns = _list_exported_columns(columns)
+    assert list(table.headers) == [_cell_text(column.title()) for column in exported_columns]
+    assert [[_normalise_cell(cell) for cell in row.cells] for row in table.rows] == [
+        [_normalise_cell(_cell_text((column.value or column.text)(row))) for column in exported_columns] for row in rows
+    ], file.suffix
+
+
 @pytest.mark.parametrize("name", SCREENS)
 def test_every_list_is_offered_and_written_as_it_is_shown(
     demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     printed: list[PrintedList] = []
     write = list_export.write_listing
-    monkeypatch.setattr(
-        list_export,
-        "write_listing",
-        lambda target, listing, **more: (printed.append(listing), write(target, listing, **more))[1],
-    )
+
+    def record_and_write(target: Any, listing: PrintedList, **options: Any) -> Any:
+        printed.append(listing)
+        return write(target, listing, **options)
+
+    monkeypatch.setattr(list_export, "write_listing", record_and_write)
     screen = show(demo_window, name)
     _assert_shown_list_is_exportable(screen, name)
-    for view in _tables(screen):
-        _turn_round(view)
+
+    for view in _list_visible_tables(screen):
+        _sort_and_filter(view)
         settle(demo_window)
         rows = view.shown_rows()
         columns = view.shown_columns()
+
         for extension in (".xlsx", ".ods", ".csv"):
             target = home / f"{name}{extension}"
             demo_window.context.ask_save = lambda *_args, target=target, **_more: target
             export_list_to_file(demo_window.context, demo_window, build_exportable_list(view))
             settle(demo_window)
-            if not rows:
-                continue
-            table = read_table(target)
-            for list_column in (
-                list_column
-                for list_column in columns
-                if list_column.second is not None and not list_column.export_columns
-            ):
-                assert _cell_text(list_column.second(rows[0])) in ("", *map(_cell_text, table.rows[0].cells)), (
-                    "its second line too"
-                )
-            assert list(table.headers) == [_cell_text(list_column.title()) for list_column in _written(columns)]
-            assert [[_read(cell) for cell in row.cells] for row in table.rows] == [
-                [_read(_cell_text((list_column.value or list_column.text)(row))) for list_column in _written(columns)]
-                for row in rows
-            ], extension
+            if rows:
+                _assert_file_matches_list(target, columns, rows)
+
         preview_list_print(demo_window.context, demo_window, build_exportable_list(view))
         settle(demo_window)
         preview_shown().reject()

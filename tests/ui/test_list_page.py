@@ -1,4 +1,4 @@
-"""The smallest page built with the kit lists, edits, deletes and undoes records."""
+"""Test that the smallest page built with the toolkit lists, edits, deletes and restores records."""
 
 from __future__ import annotations
 
@@ -69,6 +69,7 @@ def test_a_record_is_added_selected_changed_deleted_and_restored(demo_window: Ma
     page.new_record()
     submit_name(demo_window, page, "Écoles du soir")
     assert (page.pane.form(), page.inspector.title.text(), page.list.search.text()) == (None, "Écoles du soir", "")
+
     page.edit_record()
     submit_name(demo_window, page, "Lycées")
     assert {row.name for row in page.rows} == before | {"Lycées"}
@@ -76,9 +77,11 @@ def test_a_record_is_added_selected_changed_deleted_and_restored(demo_window: Ma
         ["Modifier", "Supprimer"],
         False,
     )
+
     page.inspector.buttons[1].click()
     settle(demo_window)
     assert {row.name for row in page.rows} == before
+
     demo_window.undo()
     settle(demo_window)
     assert {row.name for row in page.rows} == before | {"Lycées"}
@@ -90,5 +93,6 @@ def test_a_refusal_of_the_service_stays_in_the_form_until_escape(demo_window: Ma
     panel = page.pane.form()
     assert panel is not None
     assert "existe déjà" in panel.problems.accessibleName()
+
     page.on_escape()
     assert page.pane.form() is None

@@ -1,4 +1,4 @@
-"""A view asks its question, and asks it again when a table changes that the answer came from."""
+"""Test that a view runs its query again when a table that the result came from changes."""
 
 from __future__ import annotations
 
@@ -48,91 +48,102 @@ def settle(runner: JobRunner) -> Settle:
 
 
 class View(QWidget):
-    """Shows the names of the categories."""
+    """Record each result of a query for the names of the categories."""
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self.answers: list[list[str]] = []
-        self.live = LiveQuery(self, context, _names, self.answers.append)
+        self.results: list[list[str]] = []
+        self.live = LiveQuery(self, context, _load_category_names, self.results.append)
 
 
-def _names(app: Application) -> list[str]:
+def _load_category_names(app: Application) -> list[str]:
     return [category.name for category in app.members.categories()]
 
 
-def _add(app: Application, name: str) -> None:
+def _add_category(app: Application, name: str) -> None:
     app.members.save_category(SaveCategory(name=name, position=9))
 
 
-def test_a_view_asks_when_it_is_first_shown_and_not_before(context: UiContext, settle: Settle) -> None:
+def test_query_first_runs_when_the_view_is_shown(context: UiContext, settle: Settle) -> None:
     view = View(context)
     settle()
-    assert not view.answers
+    assert not view.results
+
     view.show()
     settle()
-    assert len(view.answers) == 1
+    assert len(view.results) == 1
+
     view.hide()
     view.show()
     settle()
-    assert len(view.answers) == 1, "nothing had changed"
+    assert len(view.results) == 1, "nothing had changed"
 
 
-def test_what_is_shown_follows_its_tables_and_no_others(app: Application, context: UiContext, settle: Settle) -> None:
+def test_query_runs_again_only_when_one_of_its_tables_changes(
+    app: Application, context: UiContext, settle: Settle
+) -> None:
     view = View(context)
     view.show()
     settle()
+
     app.members.save_college(SaveCollege(name="Collège à part", position=9))
     settle()
-    assert len(view.answers) == 1
-    _add(app, "Nouvelle")
+    assert len(view.results) == 1
+
+    _add_category(app, "Nouvelle")
     settle()
-    assert "Nouvelle" in view.answers[-1]
+    assert "Nouvelle" in view.results[-1]
+
     app.undo()
     settle()
-    assert "Nouvelle" not in view.answers[-1]
+    assert "Nouvelle" not in view.results[-1]
 
 
-def test_a_hidden_view_waits_until_it_is_shown(app: Application, context: UiContext, settle: Settle) -> None:
+def test_hidden_view_is_refreshed_only_when_it_is_shown_again(
+    app: Application, context: UiContext, settle: Settle
+) -> None:
     view = View(context)
     view.show()
     settle()
+
     view.hide()
-    _add(app, "Nouvelle")
+    _add_category(app, "Nouvelle")
     settle()
-    assert len(view.answers) == 1
+    assert len(view.results) == 1
+
     view.show()
     settle()
-    assert len(view.answers) == 2
-    assert "Nouvelle" in view.answers[-1]
+    assert len(view.results) == 2
+    assert "Nouvelle" in view.results[-1]
 
 
-def test_the_answer_to_an_older_question_is_dropped(context: UiContext, settle: Settle) -> None:
+def test_result_of_a_replaced_query_is_dropped(context: UiContext, settle: Settle) -> None:
     view = View(context)
-    heard = list[str]()
-    view.live.set_query(lambda _app: "old", heard.append)
-    view.live.set_query(lambda _app: "new", heard.append)
+    received = list[str]()
+    view.live.set_query(lambda _app: "old", received.append)
+    view.live.set_query(lambda _app: "new", received.append)
     settle()
-    assert heard == ["new"]
+    assert received == ["new"]
 
 
-def test_what_changes_while_an_answer_is_on_its_way_is_asked_for_again(
+def test_query_runs_again_when_its_table_changes_while_it_is_running(
     app: Application, context: UiContext, settle: Settle
 ) -> None:
     view = View(context)
     view.show()
 
-    def read(asked: Application) -> list[str]:
-        names = _names(asked)
+    def read(opened: Application) -> list[str]:
+        names = _load_category_names(opened)
         if "Nouvelle" not in names:
-            _add(asked, "Nouvelle")  # as another seat does, just after the reading
+            _add_category(opened, "Nouvelle")  # as another workstation might, just after the read
         return names
 
-    view.live.set_query(read, view.answers.append)
+    view.live.set_query(read, view.results.append)
     settle()
-    assert "Nouvelle" in view.answers[-1]
+    assert "Nouvelle" in view.results[-1]
 
 
-def test_nobody_waits_for_the_answer_of_a_page_that_was_left(context: UiContext, settle: Settle) -> None:
+def test_query_is_interrupted_when_its_view_is_hidden(context: UiContext, settle: Settle) -> None:
     view = View(context)
     steps = list[str]()
     is_left = threading.Event()
@@ -144,106 +155,117 @@ def test_nobody_waits_for_the_answer_of_a_page_that_was_left(context: UiContext,
             is_left.wait(60)
             app.members.categories()
 
-    view.live.set_query(read, view.answers.append)
+    view.live.set_query(read, view.results.append)
     view.hide()
     is_left.set()
     settle()
     assert steps != ["first", "second", "third"]
-    assert not view.answers
+    assert not view.results
+
     view.show()
     settle()
-    assert len(view.answers) == 1
+    assert len(view.results) == 1
 
 
-def test_a_smaller_question_never_follows_one_that_failed(app: Application, context: UiContext, settle: Settle) -> None:
-    """It would bring only the last change over what was old."""
+def test_failed_incremental_query_is_followed_by_a_full_query(
+    app: Application, context: UiContext, settle: Settle
+) -> None:
+    """Another incremental query would apply only the latest change to a stale result."""
     view = View(context)
     asked = list[str]()
 
     def fail(_app: Application) -> None:
         raise InfrastructureError("busy")
 
-    def shorter(_changes: Changes) -> Callable[[Application], list[str]]:
+    def find_incremental_query(_changes: Changes) -> Callable[[Application], list[str]]:
         asked.append("shorter")
-        return _names
+        return _load_category_names
 
     view.show()
     settle()
+
     view.live.find_incremental_query = lambda _changes: fail
-    _add(app, "Partenaires")
+    _add_category(app, "Partenaires")
     settle()
-    view.live.find_incremental_query = shorter
-    _add(app, "Amis")
+
+    view.live.find_incremental_query = find_incremental_query
+    _add_category(app, "Amis")
     settle()
     assert asked == []
-    assert {"Partenaires", "Amis"} <= set(view.answers[-1])
-    _add(app, "Voisins")
+    assert {"Partenaires", "Amis"} <= set(view.results[-1])
+
+    _add_category(app, "Voisins")
     settle()
     assert asked == ["shorter"]
 
 
-def test_a_new_day_concerns_every_answer() -> None:
-    a_day = Changes(entry_id=0, message="", tables={})
+def test_changes_invalidate_the_queries_of_their_tables_and_a_new_day_invalidates_all() -> None:
+    new_day = Changes(entry_id=0, message="", tables={})
     payment = Changes(entry_id=1, message="Received", tables={"payment": frozenset({1})})
     unnamed = Changes(entry_id=2, message="", tables={"message": frozenset({1})})
-    assert a_day.invalidates({"party"})
+    assert new_day.invalidates({"party"})
     assert payment.invalidates({"payment", "party"})
     assert not payment.invalidates({"party"})
-    assert payment.invalidates({"journal_entry"}), "every action with a name is a line of the history"
-    assert not unnamed.invalidates({"journal_entry"}), "what the program notes by itself is none"
+    assert payment.invalidates({"journal_entry"}), "an action with a message is a line of the history"
+    assert not unnamed.invalidates({"journal_entry"}), "a write without a message is not"
 
 
-def test_a_wish_waits_for_an_answer_and_not_for_a_refusal(context: UiContext, settle: Settle) -> None:
+def test_call_when_loaded_runs_after_a_result_but_not_after_an_error(context: UiContext, settle: Settle) -> None:
     view = View(context)
-    wishes = list[str]()
+    calls = list[str]()
 
     def fail(_app: Application) -> None:
         raise UserError("gone")
 
-    view.live.set_query(fail, view.answers.append, on_refused=lambda _error: None)
-    view.live.call_when_loaded(lambda: wishes.append("refused"))
+    view.live.set_query(fail, view.results.append, on_refused=lambda _error: None)
+    view.live.call_when_loaded(lambda: calls.append("refused"))
     settle()
-    view.live.set_query(_names, view.answers.append)
-    view.live.call_when_loaded(lambda: wishes.append("answered"))
+
+    view.live.set_query(_load_category_names, view.results.append)
+    view.live.call_when_loaded(lambda: calls.append("answered"))
     settle()
-    assert wishes == ["answered"]
+    assert calls == ["answered"]
 
 
-def test_what_comes_last_is_answered_after_the_list(app: Application, context: UiContext, settle: Settle) -> None:
+def test_low_priority_query_is_answered_after_the_others(app: Application, context: UiContext, settle: Settle) -> None:
     view = QWidget()
     answered = []
-    LiveQuery(view, context, _names, lambda _result: answered.append("count")).set_low_priority()
-    LiveQuery(view, context, _names, lambda _result: answered.append("list"))
+    LiveQuery(view, context, _load_category_names, lambda _result: answered.append("count")).set_low_priority()
+    LiveQuery(view, context, _load_category_names, lambda _result: answered.append("list"))
     view.show()
     settle()
     answered.clear()
-    _add(app, "Nouvelle")
+
+    _add_category(app, "Nouvelle")
     settle()
     assert answered == ["list", "count"]
 
 
-def test_what_a_view_has_shown_by_itself_may_lead_to_other_tables(
+def test_query_follows_a_table_that_it_would_read_only_after_an_already_shown_change(
     app: Application, context: UiContext, settle: Settle
 ) -> None:
     view = View(context)
     view.show()
     view.live.set_query(
-        lambda app: _names(app) and [college.name for college in app.members.colleges()], view.answers.append
+        lambda app: _load_category_names(app) and [college.name for college in app.members.colleges()],
+        view.results.append,
     )
     view.live.is_already_shown = lambda changes: "category" in changes.tables
     settle()
-    _add(app, "Écoles")
+
+    _add_category(app, "Écoles")
     app.members.save_college(SaveCollege(name="Territoires"))
     settle()
-    assert view.answers[-1][-1:] == ["Territoires"]
+    assert view.results[-1][-1:] == ["Territoires"]
 
 
 def test_a_result_that_arrives_after_the_association_was_left_is_not_shown(context: UiContext, settle: Settle) -> None:
     view = View(context)
     view.show()
     assert view.live.is_loading
+
     app = context.app
     context.app = None
     settle()
     context.app = app
-    assert not view.answers
+    assert not view.results

@@ -1,4 +1,4 @@
-"""Small things that people see: edges, stray windows, cut words, two hours for one moment."""
+"""Test visual details: borders, stray windows, cut texts and time zones."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.windows import settle
 
 
-class Strays(QObject):
-    """Notes each widget that is shown as a window of its own and was never meant to be one."""
+class StrayWindowWatcher(QObject):
+    """Record each widget that is shown as a window of its own by mistake."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -40,8 +40,8 @@ class Strays(QObject):
 
 
 @pytest.fixture
-def strays(window: MainWindow) -> Iterator[Strays]:
-    watcher = Strays()
+def stray_windows(window: MainWindow) -> Iterator[StrayWindowWatcher]:
+    watcher = StrayWindowWatcher()
     app = QApplication.instance()
     assert app is not None
     app.installEventFilter(watcher)
@@ -49,27 +49,27 @@ def strays(window: MainWindow) -> Iterator[Strays]:
     app.removeEventFilter(watcher)
 
 
-def test_no_page_flashes_windows_while_it_is_built(strays: Strays, demo_window: MainWindow) -> None:
-    """Ten tiny ones stood at the top left when the meetings first opened."""
+def test_no_page_flashes_windows_while_it_is_built(stray_windows: StrayWindowWatcher, demo_window: MainWindow) -> None:
     for part in (screens_steps.tabs, screens_steps.meeting, screens_steps.editors, screens_steps.settings):
         for _shown in part(demo_window):
             settle(demo_window)
-    assert strays.seen == []
+    assert stray_windows.seen == []
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_lists_that_open_have_an_edge(app_theme: Theme, window: MainWindow, scheme: str) -> None:
-    """They melted into the form below them."""
+def test_combo_and_completion_popups_have_a_border(app_theme: Theme, window: MainWindow, scheme: str) -> None:
     app_theme.choose(scheme=scheme)
     combo = ComboField([(1, "Un"), (2, "Deux")])
     combo.setParent(window)
     combo.show()
     combo.showPopup()
+
     popup = make_completer(["Un", "Deux"], window).popup()
     assert popup is not None
     popup.resize(120, 60)
     popup.show()
     popup.setFocus()
+
     for view in (combo.view(), popup):
         QApplication.processEvents()
         picture = view.grab().toImage()
@@ -79,21 +79,18 @@ def test_lists_that_open_have_an_edge(app_theme: Theme, window: MainWindow, sche
     combo.hidePopup()
 
 
-def test_every_completion_looks_the_same() -> None:
-    """Those of names had no edge."""
-    making = re.compile(r"\bQCompleter\(|\(QCompleter\)")
-    assert find_modules(making, UI) == {secretariat.ui.widgets.autocomplete}
+def test_only_the_autocomplete_module_creates_completers() -> None:
+    completer_creation = re.compile(r"\bQCompleter\(|\(QCompleter\)")
+    assert find_modules(completer_creation, UI) == {secretariat.ui.widgets.autocomplete}
 
 
-def test_the_header_says_the_whole_year_of_a_short_name(demo_window: MainWindow) -> None:
-    """« Exercice » without its year."""
+def test_header_does_not_cut_the_year_under_a_short_association_name(demo_window: MainWindow) -> None:
     demo_window.header.show_association("ACA", "Exercice 2026-2027", is_demonstration=False)
     settle(demo_window)
     assert_no_cut_text(demo_window.header, allow_elided=True)
 
 
-def test_the_actions_of_several_members_are_whole_beside_an_open_form(demo_window: MainWindow) -> None:
-    """« Étiquett | E-ma | res actions »."""
+def test_bulk_actions_are_not_cut_beside_an_open_form(demo_window: MainWindow) -> None:
     demo_window.show_tab("members")
     settle(demo_window)
     page = demo_window.page("members")
@@ -103,14 +100,15 @@ def test_the_actions_of_several_members_are_whole_beside_an_open_form(demo_windo
         settle(demo_window)
         page.view.selectAll()  # type: ignore[attr-defined]
         settle(demo_window)
+
         bulk = page.bulk  # type: ignore[attr-defined]
         assert bulk.isVisible()
         assert_no_cut_text(bulk)
         assert bulk.parentWidget().rect().contains(bulk.geometry())
+
         page.on_escape()  # type: ignore[attr-defined]
         settle(demo_window)
 
 
-def test_every_hour_is_that_of_the_association() -> None:
-    """« Enregistré à 3 h 28 » beside « 4 h 28 », where the computer keeps another time."""
+def test_no_screen_converts_a_time_to_the_time_zone_of_the_computer() -> None:
     assert not find_modules(r"\.astimezone\(\)", UI)

@@ -86,6 +86,7 @@ def test_every_menu_has_at_most_eight_entries_and_none_is_disabled(either_demons
             for entry in entries
             if not entry.isEnabled() and not entry.text().endswith("lignes sélectionnées")
         }
+
     faults |= {f"{place}: {length} entries" for place, length in lengths.items() if length > MAX_ENTRIES}
     assert {"Fichier", "members, row", "members, selection", "dues, row", "prepare, button"} <= lengths.keys()
     assert not faults, "\n".join(sorted(faults))
@@ -101,6 +102,7 @@ def read_main_menus(window: MainWindow) -> dict[str, list[str]]:
 def test_the_main_menu_offers_only_what_the_page_can_do(demo_window: MainWindow) -> None:
     show(demo_window, "members")
     assert "Dupliquer…" not in read_main_menus(demo_window)["Édition"]
+
     show(demo_window, "events")
     assert demo_window.menus.actions["repeat_record"].isEnabled(), "its shortcut works without opening the menu"
     assert "Dupliquer…" in read_main_menus(demo_window)["Édition"]

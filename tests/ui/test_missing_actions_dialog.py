@@ -1,4 +1,4 @@
-"""The window says which actions a replaced file lacks, and that another computer has taken the file over."""
+"""Test how the window reports the actions missing from a replaced file, and a takeover by another computer."""
 
 from __future__ import annotations
 
@@ -50,13 +50,15 @@ def dialog(window: MainWindow, file: Path) -> MissingActionsDialog:
     return shown
 
 
-def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
+def test_missing_actions_are_shown_at_opening_and_their_banner_stays_until_acknowledged(
     window: MainWindow, dialog: MissingActionsDialog
 ) -> None:
     assert dialog.title.text() == "2 actions faites sur cet ordinateur ne sont pas dans ce fichier"
     assert "Même numéro donné à deux documents" in dialog.reader.toPlainText()
+
     dialog.copy_button.click()
     assert "Marie · Paiement de 112,00" in QGuiApplication.clipboard().text()
+
     dialog.view_button.click()
     (banner,) = find_shown(window, MissingActionsBanner)
     (viewer,) = window.backup_viewers
@@ -64,20 +66,23 @@ def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
     assert viewer.context.opened.store.is_read_only
     settle(viewer)
     viewer.close()
+
     banner.list_button.click()
     find_shown(window, MissingActionsDialog)[0].done_button.click()
     assert find_shown(window, MissingActionsBanner) == []
 
 
-def test_the_list_names_who_else_worked_and_marks_what_was_entered_again(
+def test_dialog_names_the_colleague_and_marks_the_actions_that_were_entered_again(
     window: MainWindow, dialog: MissingActionsDialog, file: Path
 ) -> None:
     assert any(label.text().startswith("Paul a travaillé en même temps") for label in dialog.findChildren(QLabel))
     assert "déjà été saisi" not in dialog.reader.toPlainText()
     dialog.reject()
+
     window.close_association()
     settle(window)
     pay_and_close("Marie", file, 112)
+
     window.open_target(str(file))
     (dialog,) = find_shown(window, MissingActionsDialog)
     lines = dialog.reader.toPlainText().splitlines()
@@ -85,39 +90,44 @@ def test_the_list_names_who_else_worked_and_marks_what_was_entered_again(
     assert ["112,00" in line for line in lines if "déjà été saisi de nouveau" in line] == [True]
 
 
-def test_the_list_starts_with_the_cheaper_way_and_the_clashes_and_copies_a_value(dialog: MissingActionsDialog) -> None:
+def test_dialog_starts_with_the_fastest_remedy_and_the_duplicate_numbers_and_copies_a_value(
+    dialog: MissingActionsDialog,
+) -> None:
     assert "1 nouvelle action, et l’autre version en contient 2" in dialog.subtitle.text()
     assert dialog.advice.text().startswith("Le plus rapide est de revenir")
     assert dialog.restore_button.y() < dialog.reader.y()
     assert dialog.reader.toPlainText().startswith("Même numéro")
+
     dialog.reader.anchorClicked.emit(QUrl("#0"))
     assert f": {QGuiApplication.clipboard().text()}   Copier" in dialog.reader.toPlainText()
     dialog.reject()
 
 
-def test_the_list_grows_with_a_window_that_was_small(window: MainWindow, dialog: MissingActionsDialog) -> None:
+def test_dialog_grows_with_the_window(window: MainWindow, dialog: MissingActionsDialog) -> None:
     dialog.hide()
     window.resize(window.minimumSize())
     dialog.show()
     height = dialog.height()
+
     window.resize(1366, 768)
     settle(window)
     assert dialog.height() > height
     dialog.reject()
 
 
-def test_the_colleague_is_told_who_has_work_to_enter_again(window: MainWindow, file: Path) -> None:
+def test_banner_names_the_colleague_who_has_actions_to_enter_again(window: MainWindow, file: Path) -> None:
     shutil.copy(make_colleague_version(file, 222, 223), file.with_stem("asso (conflit)"))
     window.open_target(str(file))
     (banner,) = find_shown(window, MissingActionsBanner)
     assert banner.text.text() == "Paul a 2 actions à ressaisir"
     assert find_shown(window, MissingActionsDialog) == []
+
     banner.list_button.click()
     find_shown(window, MissingActionsDialog)[0].hide_button.click()
     assert find_shown(window, MissingActionsBanner) == []
 
 
-def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_deleted(
+def test_restoring_the_other_version_keeps_the_replaced_one_in_the_settings_until_it_is_deleted(
     window: MainWindow, dialog: MissingActionsDialog, file: Path
 ) -> None:
     window.context.ask = lambda *_question, **_options: True
@@ -126,9 +136,11 @@ def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_delet
     assert "112" in window.context.opened.history()[0].sentence
     (report,) = list_other_versions(file)
     assert [action.actor for action in report.actions] == ["Paul"]
+
     window.show_settings("backups")
     (section,) = find_shown(window, BackupsSection)
     assert section.versions_button.isVisible()
+
     section.show_version(report)
     find_shown(window, MissingActionsDialog)[0].delete_button.click()
     settle(window)
@@ -136,17 +148,19 @@ def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_delet
     section.window().close()
 
 
-def test_a_window_whose_file_is_taken_over_can_only_look_until_the_other_has_closed(
+def test_window_whose_file_is_taken_over_is_read_only_until_the_other_computer_closes_it(
     window: MainWindow, file: Path
 ) -> None:
     window.open_target(str(file))
     settle(window)
+
     with on_other_computer():
         paul = open_as("Paul", file, takes_over=True)
     window._poll_changes()
     (banner,) = find_shown(window, ReadOnlyBanner)
     assert banner.text.text().startswith("Paul travaille dans ce fichier depuis")
     assert banner.take_over_button.isVisible()
+
     with on_other_computer():
         paul.close()
         # Here both share one process, where a connection of the window that lingers keeps the note in place.
@@ -154,6 +168,7 @@ def test_a_window_whose_file_is_taken_over_can_only_look_until_the_other_has_clo
     banner.refresh()
     settle(window)
     assert banner.work_button.isVisible()
+
     banner.work_button.click()
     assert find_shown(window, ReadOnlyBanner) == []
     assert not window.context.opened.store.is_read_only

@@ -1,4 +1,4 @@
-"""What says that something lacks leads to the field where it is typed."""
+"""Test that a warning about missing information leads to the field where it is entered."""
 
 from __future__ import annotations
 
@@ -19,25 +19,32 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def test_a_convocation_that_nobody_signs_leads_to_the_signatories(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_convocation_without_a_signatory_leads_to_the_signatory_fields(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     association = get_app(demo_window).association
     for signatory in association.signatories():
         association.remove_signatory(signatory.id)
+
     composer: Any = show(demo_window, "desk")
     user.wait(1000)
     first_dialog: Any = QApplication.activeModalWidget()
     first_dialog.reject()
     user.wait()
     assert composer.message.change.text() == "Compléter"
+
     user.click(composer.message.change)
     dialog: Any = QApplication.activeModalWidget()
     assert list(dialog.form.fields) == ["signatory", "title"]
     dialog.reject()
 
 
-def test_a_convocation_without_a_seat_leads_to_the_address(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_convocation_without_the_address_of_the_association_asks_for_it(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     with get_app(demo_window).store.write("Sample") as unit:
         unit.get(Association, 1).city = ""
+
     composer: Any = show(demo_window, "desk")
     user.wait(1000)
     assert not composer.foot.send.isEnabled()
@@ -51,6 +58,7 @@ def test_a_convocation_without_a_place_leads_back_to_its_meeting(demo_window: Ma
     with get_app(demo_window).store.write("Sample") as unit:
         meeting = unit.get(Meeting, meeting_id)
         meeting.room = meeting.street = meeting.city = meeting.video_link = ""
+
     demo_window.go_to(MeetingRoute(meeting_id))
     user.wait()
     before = demo_window.current_page()
@@ -58,19 +66,21 @@ def test_a_convocation_without_a_place_leads_back_to_its_meeting(demo_window: Ma
     user.wait(1000)
     composer: Any = demo_window.current_page()
     assert "compléter" in composer.message.change.text()
+
     user.click(composer.message.change)
     assert demo_window.current_page() is before is not composer
 
 
-def test_the_profession_of_who_was_elected_is_typed_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_officer_details_open_with_the_profession_focused(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = get_app(demo_window)
     today = app.today
     with app.store.read() as unit:
-        who = next(iter(load_contacts(unit.session, today)))
-    demo_window.go_to(OfficerDetailsRoute(who.organisation_id, who.person_id))
+        contact = next(iter(load_contacts(unit.session, today)))
+
+    demo_window.go_to(OfficerDetailsRoute(contact.organisation_id, contact.person_id))
     user.wait(1000)
     dialog: Any = QApplication.activeModalWidget()
     user.press("Ctrl+A")
     user.type("Potier")
-    assert (dialog.windowTitle(), dialog.form.value("profession")) == (who.name, "Potier")
+    assert (dialog.windowTitle(), dialog.form.value("profession")) == (contact.name, "Potier")
     dialog.reject()

@@ -1,4 +1,4 @@
-"""Every name field is the same picker, and its keys mean the same everywhere."""
+"""Test the keys and the list of the picker that every name field uses."""
 
 from __future__ import annotations
 
@@ -71,6 +71,7 @@ def test_new_choices_open_no_list_under_a_field_emptied_for_the_next_name(
     form.focus("REFUSED")
     user.type("alice urv")
     user.press("Return")
+
     form.focus("REFUSED")
     picker.clear()
     picker.set_choices(PEOPLE)
@@ -85,10 +86,11 @@ def test_enter_goes_to_the_next_field_once_somebody_is_chosen(form: FormWidget, 
     assert (form.value("REFUSED"), form.value("ADDED")) == (1, 2)
 
 
-def test_a_draft_keeps_an_outsider_whose_name_begins_a_members(form: FormWidget, user: SimulatedUser) -> None:
+def test_draft_keeps_an_outsider_whose_name_is_a_prefix_of_a_member_name(form: FormWidget, user: SimulatedUser) -> None:
     form.focus("ADDED")
     user.type("Alice Lecler")
     user.press("Down", "Down", "Return")
+
     draft = form.build_draft()
     form.set_values({"ADDED": None})
     form.restore_draft(draft)
