@@ -3,22 +3,14 @@
 from __future__ import annotations
 
 import hashlib
-import json
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from tests.helpers.cli.runner import Run
+from tests.helpers.cli.scales import run_json
 from tests.helpers.proofreading import extract_pdf_text
-
-
-def run_json(run: Run, demo: Path, *arguments: object) -> Any:
-    """Run a command on the demonstration, check that it succeeds and return its JSON output."""
-    result = run("--db", demo, *arguments, "--json")
-    assert result.code == 0, result.err
-    return json.loads(result.out)
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""Who pays is not always who owes; a cheque may be kept, and a due be paid in parts."""
+"""Test payments made for others or by non-members, held cheques, due lines and instalments."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def pay(app: Application, amount: str, **more: Any) -> int:
     return app.dues.record_payment(RecordPayment(paid_on=TODAY, amount=Decimal(amount), **more))
 
 
-def latest(app: Application) -> PaymentRow:
+def get_latest_payment(app: Application) -> PaymentRow:
     return app.dues.payments()[0]
 
 
@@ -44,15 +44,20 @@ def test_one_cheque_pays_for_several_companies(app: Application) -> None:
     members = prepare_with_dues(app)
     parts = {due_of(app, members["Brume"]).id: Decimal(600), due_of(app, members["Caillou"]).id: Decimal(300)}
     pay(app, "900", party_id=members["Nacelle"], allocation=parts)
+
     assert [row.name for row in app.dues.debts()] == ["Nacelle"]
-    assert (latest(app).name, latest(app).allocated_to) == ("Nacelle", "COT-2027-0001, COT-2027-0002")
+    assert (get_latest_payment(app).name, get_latest_payment(app).allocated_to) == (
+        "Nacelle",
+        "COT-2027-0001, COT-2027-0002",
+    )
     certified = app.dues_letters.prepare_certificates(2027)
     assert {row.name: [certified.certificates[row.party_id].due.name] for row in certified.addressees} == {
         "Atelier Brume": ["Atelier Brume"],
         "Caillou & Fils": ["Caillou & Fils"],
     }
-    (receipt,) = app.dues_letters.prepare_receipts([latest(app).id]).payers.values()
+    (receipt,) = app.dues_letters.prepare_receipts([get_latest_payment(app).id]).payers.values()
     assert (receipt.reader.name, [due.name for due in receipt.dues]) == ("Nacelle", ["Atelier Brume", "Caillou & Fils"])
+
     before = app.dues.debts()
     app.undo()
     assert len(app.dues.debts()) == 3
@@ -60,31 +65,35 @@ def test_one_cheque_pays_for_several_companies(app: Application) -> None:
     assert app.dues.debts() == before
 
 
-def test_money_of_somebody_unknown_waits_until_it_is_given_to_dues(app: Application) -> None:
+def test_a_non_members_payment_stays_a_credit_until_allocated_to_dues(app: Application) -> None:
     members = prepare_with_dues(app)
     with pytest.raises(ValidationError) as refused:
         pay(app, "300")
     assert set(refused.value.errors) == {"party_id"}
+
     pay(app, "350", payer="SARL Untel")
-    row = latest(app)
+    row = get_latest_payment(app)
     assert (row.name, row.party_id, row.credit) == ("SARL Untel", None, 350)
     assert app.dues_letters.prepare_receipts([row.id]).payers == {}
-    wanted = AllocatePaymentCredit(
+
+    command = AllocatePaymentCredit(
         id=row.id, version=row.version, allocation={due_of(app, members["Caillou"]).id: Decimal(300)}
     )
-    assert_undoable(app, lambda: app.dues.allocate_payment_credit(wanted))
-    assert (latest(app).credit, latest(app).allocated_to) == (50, "COT-2027-0002")
+    assert_undoable(app, lambda: app.dues.allocate_payment_credit(command))
+    assert (get_latest_payment(app).credit, get_latest_payment(app).allocated_to) == (50, "COT-2027-0002")
     assert due_of(app, members["Caillou"]).standing is DuesStatus.UP_TO_DATE
+
     with pytest.raises(ValidationError) as refused:
         app.dues.allocate_payment_credit(
-            AllocatePaymentCredit(id=row.id, version=latest(app).version, allocation=wanted.allocation)
+            AllocatePaymentCredit(id=row.id, version=get_latest_payment(app).version, allocation=command.allocation)
         )
     assert set(refused.value.errors) == {"allocation"}
+
     with pytest.raises(DuplicatePaymentError):
         pay(app, "350", payer="SARL Untel")
 
 
-def test_two_strangers_who_pay_as_much_on_one_day_are_no_double(app: Application) -> None:
+def test_equal_payments_of_non_members_on_one_day_are_duplicates_only_for_the_same_name(app: Application) -> None:
     pay(app, "50", payer="SARL Untel")
     pay(app, "50", payer="Mme Dupont")
     with pytest.raises(DuplicatePaymentError):
@@ -93,20 +102,23 @@ def test_two_strangers_who_pay_as_much_on_one_day_are_no_double(app: Application
         pay(app, "50", payer="UNTEL Sarl")
 
 
-def test_a_cheque_that_is_kept_pays_nothing_once_it_is_given_to_dues(app: Application, clock: FixedClock) -> None:
+def test_a_held_cheque_allocated_to_a_due_pays_it_only_once_deposited(app: Application, clock: FixedClock) -> None:
     due = due_of(app, prepare_with_dues(app)["Caillou"])
     pay(app, "300", payer="SARL Untel", method=PaymentMethod.CHEQUE, deposit_from=KEPT_UNTIL)
-    row = latest(app)
+    row = get_latest_payment(app)
     app.dues.allocate_payment_credit(
         AllocatePaymentCredit(id=row.id, version=row.version, allocation={due.id: Decimal(300)})
     )
     assert due_of(app, due.party_id).balance == 300
+
     clock.instant = JULY
-    app.dues.mark_cheque_deposited(RecordChequeDeposit(id=row.id, version=latest(app).version, banked_on=KEPT_UNTIL))
+    app.dues.mark_cheque_deposited(
+        RecordChequeDeposit(id=row.id, version=get_latest_payment(app).version, banked_on=KEPT_UNTIL)
+    )
     assert due_of(app, due.party_id).balance == 0
 
 
-def test_an_operation_is_recorded_once(app: Application) -> None:
+def test_a_payment_with_a_known_operation_key_is_not_recorded_again(app: Application) -> None:
     members = prepare_with_dues(app)
     first = pay(app, "100", party_id=members["Nacelle"], operation="HA-77")
     before = dump_tables(app.store)
@@ -115,54 +127,63 @@ def test_an_operation_is_recorded_once(app: Application) -> None:
     assert pay(app, "100", party_id=members["Nacelle"], operation="HA-78", is_another=True) != first
 
 
-def test_a_cheque_that_is_kept_is_received_once_it_is_at_the_bank(app: Application, clock: FixedClock) -> None:
+def test_a_held_cheque_counts_as_received_from_its_deposit(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     company = members["Caillou"]
     with pytest.raises(ValidationError):
         pay(app, "300", party_id=company, deposit_from=KEPT_UNTIL)
+
     cheque = {"method": PaymentMethod.CHEQUE, "cheque_number": "0042", "deposit_from": KEPT_UNTIL}
     pay(app, "300", party_id=company, **cheque)
     due = due_of(app, company)
-    row = latest(app)
+    row = get_latest_payment(app)
     assert (due.paid, due.kept_until, company in find_parties_to_remind(app)) == (0, KEPT_UNTIL, False)
     assert (row.kept_until, row.is_received, row.allocated_to) == (KEPT_UNTIL, False, "COT-2027-0002")
-    banking = RecordChequeDeposit(id=row.id, version=row.version, banked_on=TODAY)
+
+    deposit = RecordChequeDeposit(id=row.id, version=row.version, banked_on=TODAY)
     with pytest.raises(ValidationError) as refused:
-        app.dues.mark_cheque_deposited(banking)
+        app.dues.mark_cheque_deposited(deposit)
     assert set(refused.value.errors) == {"banked_on"}
+
     clock.instant = JULY
-    banking = RecordChequeDeposit(id=row.id, version=row.version, banked_on=date(2027, 7, 2))
-    assert_undoable(app, lambda: app.dues.mark_cheque_deposited(banking))
+    deposit = RecordChequeDeposit(id=row.id, version=row.version, banked_on=date(2027, 7, 2))
+    assert_undoable(app, lambda: app.dues.mark_cheque_deposited(deposit))
     assert due_of(app, company).balance == 0
     assert [row.balance for row in app.dues.debts(date(2027, 7, 1)) if row.party_id == company] == [300]
+
     with pytest.raises(NoFundsAvailableError):
         app.dues.mark_cheque_deposited(
-            RecordChequeDeposit(id=row.id, version=latest(app).version, banked_on=date(2027, 7, 2))
+            RecordChequeDeposit(id=row.id, version=get_latest_payment(app).version, banked_on=date(2027, 7, 2))
         )
 
 
-def test_what_was_paid_otherwise_meanwhile_leaves_a_credit(app: Application, clock: FixedClock) -> None:
+def test_a_held_cheque_leaves_a_credit_for_what_was_paid_otherwise_meanwhile(
+    app: Application, clock: FixedClock
+) -> None:
     members = prepare_with_dues(app)
     company = members["Caillou"]
     pay(app, "300", party_id=company, method=PaymentMethod.CHEQUE, deposit_from=KEPT_UNTIL)
-    kept = latest(app)
+    held_cheque = get_latest_payment(app)
     pay(app, "200", party_id=company, is_another=True)
+
     clock.instant = JULY
-    app.dues.mark_cheque_deposited(RecordChequeDeposit(id=kept.id, version=kept.version, banked_on=JULY.date()))
+    app.dues.mark_cheque_deposited(
+        RecordChequeDeposit(id=held_cheque.id, version=held_cheque.version, banked_on=JULY.date())
+    )
     assert due_of(app, company).balance == 0
     assert app.dues.payment_draft(company).credit == 200
 
 
-def test_a_cheque_that_was_kept_and_given_back_was_never_received(app: Application) -> None:
+def test_a_held_cheque_that_is_given_back_pays_nothing_and_reminders_resume(app: Application) -> None:
     members = prepare_with_dues(app)
     pay(app, "300", party_id=members["Caillou"], method=PaymentMethod.CHEQUE, deposit_from=KEPT_UNTIL)
-    row = latest(app)
+    row = get_latest_payment(app)
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Rendu"))
     due = due_of(app, members["Caillou"])
     assert (due.paid, due.kept_until, due.party_id in find_parties_to_remind(app)) == (0, None, True)
 
 
-def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:
+def test_fees_reductions_and_vat_are_added_to_a_due_but_cannot_lower_it_below_what_was_paid(app: Application) -> None:
     members = prepare_with_dues(app)
     due = due_of(app, members["Brume"])
     amounts = {AdjustmentKind.ENTRY_FEE: Decimal(100), AdjustmentKind.REDUCTION: Decimal(220)}
@@ -177,43 +198,52 @@ def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:
         (AdjustmentKind.REDUCTION, -220),
         (AdjustmentKind.VAT, 96),
     ]
+
     pay(app, "500", party_id=members["Brume"])
     due = due_of(app, members["Brume"])
     with pytest.raises(DuePaidError):
         app.dues.add_due_lines(
             AddDueLines(id=due.id, version=due.version, amounts={AdjustmentKind.REDUCTION: Decimal(100)})
         )
+
     for wrong in ({}, {AdjustmentKind.REDUCTION: Decimal(-5)}):
         with pytest.raises(ValidationError):
             AddDueLines(id=due.id, version=due.version, amounts=wrong)
 
 
-def test_a_due_that_is_paid_in_parts_is_late_for_one_of_them_only(app: Application, clock: FixedClock) -> None:
+def test_a_due_in_instalments_is_late_only_for_the_instalment_that_is_overdue(
+    app: Application, clock: FixedClock
+) -> None:
     members = prepare_with_dues(app)
     company = members["Brume"]
     due = due_of(app, members["Brume"])
     agreed = tuple(
         ScheduledInstalment(due_on=day, amount=Decimal(300)) for day in (date(2027, 6, 15), date(2027, 9, 15))
     )
+
     with pytest.raises(ValidationError) as refused:
         app.dues.agree_instalments(AgreeInstalments(id=due.id, version=due.version, parts=agreed[:1]))
     assert set(refused.value.errors) == {"parts"}
+
     assert_undoable(
         app, lambda: app.dues.agree_instalments(AgreeInstalments(id=due.id, version=due.version, parts=agreed))
     )
     assert (due_of(app, company).standing, due_of(app, company).due_on) == (DuesStatus.DUE, date(2027, 6, 15))
     assert app.dues.dues_status(company).is_up_to_date
     assert not app.dues.dues_status(company, date(2027, 5, 31)).is_up_to_date, "it was late before that was agreed"
+
     clock.instant = JULY
     due = due_of(app, company)
     assert (due.standing, due.balance, due.overdue) == (DuesStatus.LATE, 600, 300)
     figures = app.dues.campaign_detail().figures
     assert (figures.late.amount, figures.to_come.amount) == (1800, 300)
-    asked = app.dues_letters.prepare_reminders().debtors[company]
-    assert (asked.owed, asked.dues[0].called) == (300, 300)
+    debtor = app.dues_letters.prepare_reminders().debtors[company]
+    assert (debtor.owed, debtor.dues[0].called) == (300, 300)
+
     pay(app, "300", party_id=company)
     assert due_of(app, company).due_on == date(2027, 9, 15)
     assert app.dues.dues_status(company).is_up_to_date
+
     due = due_of(app, company)
     app.dues.agree_instalments(AgreeInstalments(id=due.id, version=due.version))
     assert due_of(app, company).standing is DuesStatus.LATE

@@ -1,4 +1,4 @@
-"""What a payment is expected to be, what the adding machine says of a pile, and its total in words."""
+"""Test the expected amount of a payment, the control total of a batch, and amounts in words."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ pytestmark = pytest.mark.quick
 TODAY = date(2027, 6, 1)
 
 
-def test_all_that_is_late_or_due_today_is_expected_and_nothing_that_is_to_come() -> None:
+def test_overdue_and_due_amounts_are_expected_and_later_ones_only_if_there_are_none() -> None:
     dues = [charge(1, 30_000, 10_000), charge(2, 60_000, due_on=TODAY), charge(3, 90_000, due_on=date(2028, 2, 28))]
     assert compute_expected_amounts(dues, {}, TODAY) == {1: 200, 2: 600}
     assert compute_expected_amounts(dues[2:], {}, TODAY) == {3: 900}
@@ -50,13 +50,12 @@ def test_where_nothing_is_late_the_next_instalment_is_expected() -> None:
         (1412, 300, ControlTotalStatus.UNDER_WAY),
     ],
 )
-def test_a_difference_with_the_adding_machine_is_explained(
+def test_a_difference_from_the_control_total_is_explained(
     total: int, typing: int | None, expected: ControlTotalStatus
 ) -> None:
-    assert (
-        compare_control_total(Decimal(total), [Decimal(300), Decimal(1100)], Decimal(typing) if typing else None)
-        is expected
-    )
+    entered = [Decimal(300), Decimal(1100)]
+    being_typed = Decimal(typing) if typing else None
+    assert compare_control_total(Decimal(total), entered, being_typed) is expected
 
 
 @pytest.mark.parametrize(
@@ -88,7 +87,7 @@ def test_an_amount_is_written_in_french_words(amount: str, words: str) -> None:
     assert spell_amount(Decimal(amount), EUR) == words
 
 
-def test_francs_are_spelled_out_in_french_whatever_the_screens() -> None:
+def test_francs_are_spelled_in_french_whatever_the_interface_language() -> None:
     assert spell_amount(Decimal(57_279), XPF) == "cinquante-sept mille deux cent soixante-dix-neuf francs CFP"
     assert spell_amount(Decimal(2_000_000), XPF) == "deux millions de francs CFP"
     with english_screens():

@@ -77,7 +77,7 @@ def test_a_higher_amount_turns_a_later_payment_into_an_advance(app: Application,
     assert (read_owed(app, PAID_ON), app.dues.payments(ids=[later_id])[0].credit) == ([], 15)
 
 
-def test_what_the_bank_takes_back_from_a_credited_slip_is_proposed_and_is_no_expense(
+def test_the_banks_correction_of_a_credited_slip_is_proposed_and_is_not_an_expense(
     app: Application, club: RenewingClub
 ) -> None:
     payment_id = deposit_cheque(app, club.paul)
@@ -95,13 +95,13 @@ def test_what_the_bank_takes_back_from_a_credited_slip_is_proposed_and_is_no_exp
     assert (club.balances(club.paul), read_bank_and_cheques(app)) == ({2026: 15}, [25, 0])
 
 
-def test_a_cheque_that_was_cash_leaves_its_slip(app: Application, club: RenewingClub) -> None:
+def test_changing_a_cheque_to_cash_removes_it_from_its_slip(app: Application, club: RenewingClub) -> None:
     assert edit(app, deposit_cheque(app, club.paul), method=PaymentMethod.CASH).slip_id is None
     assert app.dues.deposit_slips()[0].cancelled_on is not None
     assert (club.balances(club.paul), read_bank_and_cheques(app)) == ({2026: 0}, [0, 0])
 
 
-def test_a_corrected_date_counts_from_then_but_not_after_the_deposit(app: Application, club: RenewingClub) -> None:
+def test_a_corrected_payment_date_applies_but_cannot_follow_the_deposit(app: Application, club: RenewingClub) -> None:
     payment_id = deposit_cheque(app, club.paul)
     edit(app, payment_id, paid_on=date(2026, 9, 20))
 
@@ -130,7 +130,9 @@ def test_a_matched_payment_keeps_its_line_until_its_amount_changes(app: Applicat
     assert len(app.service(BankService).unmatched_lines()) == 1
 
 
-def test_a_held_cheque_takes_another_date_and_number_but_no_known_one(app: Application, club: RenewingClub) -> None:
+def test_a_held_cheque_can_change_its_date_and_number_but_not_to_a_used_number(
+    app: Application, club: RenewingClub
+) -> None:
     cheque: dict[str, Any] = {"method": PaymentMethod.CHEQUE, "bank": "CIC"}
     pay(app, club.paul, 10, cheque_number="11", **cheque)
     payment_id = pay(app, club.paul, 30, cheque_number="12", deposit_from=date(2027, 7, 1), **cheque)
@@ -154,7 +156,9 @@ def test_a_newcomer_moves_to_the_right_season_with_her_payment(
     assert club.balances(newcomer) == balances
 
 
-def test_an_older_member_owes_the_season_that_her_payment_leaves(app: Application, club: RenewingClub) -> None:
+def test_moving_a_payment_to_the_next_season_leaves_an_existing_member_owing_this_one(
+    app: Application, club: RenewingClub
+) -> None:
     payment_id = pay(app, club.paul, 40)
     edit(app, payment_id, year=2027)
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
@@ -177,14 +181,14 @@ def test_a_locked_amount_is_corrected_on_the_first_open_day(app: Application, cl
     assert (read_bank_and_cheques(app, date(2027, 1, 1)), read_owed(app, date(2027, 1, 1))) == ([25, 0], [15])
 
 
-def test_a_locked_payment_takes_no_other_locked_date(app: Application, club: RenewingClub) -> None:
+def test_a_locked_payment_cannot_move_to_another_locked_date(app: Application, club: RenewingClub) -> None:
     payment_id = pay(app, club.paul, 40, PAID_ON)
     app.closing.lock(YEAR_END)
     with pytest.raises(ValidationError, match="verrouillée"):
         edit(app, payment_id, paid_on=DEPOSITED_ON)
 
 
-def test_a_payment_stays_above_and_before_its_refund(app: Application, club: RenewingClub) -> None:
+def test_a_payment_cannot_be_lowered_below_its_refund_or_dated_after_it(app: Application, club: RenewingClub) -> None:
     (row,) = app.dues.payments(ids=[pay(app, club.paul, 70, PAID_ON, keep_credit=True)])
     app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(30), refunded_on=YEAR_END))
 

@@ -1,4 +1,4 @@
-"""Test that a treasurer who catches up a past season can repair a family's cheque, a season or a place."""
+"""Test that a treasurer who catches up a past season can repair a family's cheque, a season or a ticket."""
 
 from datetime import date
 from decimal import Decimal
@@ -60,7 +60,9 @@ def test_a_raised_payment_pays_the_child_before_the_next_season(
     assert club.balances(club.paul) == {2026: 0, 2027: 40}
 
 
-def test_an_advance_pays_the_child_only_on_a_yes(app: Application, club: RenewingClub, child: int) -> None:
+def test_a_parents_credit_pays_the_childs_due_only_if_confirmed(
+    app: Application, club: RenewingClub, child: int
+) -> None:
     set_amount(app, pay(app, club.paul, 40, PAID_ON), 90)
     assert (app.dues.use_credit(club.paul), club.balances(child)) == (0, {2026: 40})
 
@@ -89,7 +91,7 @@ def test_moving_a_payment_says_what_is_owed_again(app: Application, club: Renewi
     assert " ".join(notice.split()) == "Paul Fabre doit maintenant 40,00 € pour 2027-2028."
 
 
-def test_the_excess_paid_for_a_place_follows_its_corrected_price(app: Application, club: RenewingClub) -> None:
+def test_an_overpayment_for_a_ticket_pays_its_corrected_price(app: Application, club: RenewingClub) -> None:
     app.dues.enrol([club.anne], 2027)
     dinner = app.events.create_event(draft("Repas", DINNER_ON, member_price=Decimal(20)))
     app.events.register(RegisterParticipant(event_id=dinner, person_id=club.anne))
@@ -118,7 +120,7 @@ def test_a_paid_enrolment_is_not_removed(app: Application, club: RenewingClub) -
         remove_enrolment(app, club.anne)
 
 
-def test_an_advance_that_a_wrong_due_gave_back_keeps_its_date(app: Application, club: RenewingClub) -> None:
+def test_a_credit_freed_by_correcting_a_due_keeps_its_date(app: Application, club: RenewingClub) -> None:
     pay(app, club.anne, 5, DINNER_ON, keep_credit=True)
     add_sale(app, description="Gourde", amount=5, party_id=club.anne)
     app.dues.enrol([club.anne], 2027)

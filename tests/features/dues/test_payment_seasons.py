@@ -1,4 +1,4 @@
-"""Test which season a payment goes to, whom it enrols, and what is left when it is taken back."""
+"""Test which season a payment goes to, whom it enrols, and what is left when it is undone or cancelled."""
 
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -35,12 +35,15 @@ def pay(app: Application, party_id: int, amount: int, **options: Any) -> int:
     )
 
 
-def test_the_next_season_is_paid_only_when_named_and_no_later_one(app: Application, club: RenewingClub) -> None:
+def test_the_next_season_is_paid_only_when_named_and_a_later_season_is_refused(
+    app: Application, club: RenewingClub
+) -> None:
     club.open_next_season()
     with pytest.raises(OverpaidError):
         pay(app, club.anne, 40)
     with pytest.raises(UserError, match="2028-2029"):
         pay(app, club.anne, 40, year=2028, keep_credit=True)
+
     pay(app, club.paul, 40, year=2027)
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
 
@@ -52,6 +55,7 @@ def test_the_next_season_is_paid_in_part_with_a_receipt_then_by_a_held_cheque(
     values = letters.build_extra_values(letters.addressees[0])
     assert "2027-2028" in values["dues"]
     assert (values["owed"].split(), values["credit"]) == (["25,00", "€"], "")
+
     pay(app, club.anne, 25, year=2027, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 10, 1))
     assert [due.held for due in app.dues.payment_draft(club.anne, 2027).dues] == [25]
     assert not app.dues.preview_mark_paid([club.anne], 2027).charges
@@ -62,6 +66,7 @@ def test_the_running_season_is_paid_before_an_earlier_debt(app: Application, clu
     draft = app.dues.payment_draft(club.paul)
     assert [(due.charge.year, due.is_proposed) for due in draft.dues] == [(2026, False), (2028, True)]
     assert draft.expected == app.dues.payer_accounts()[club.paul].expected_amount == 40
+
     pay(app, club.paul, 40)
     assert club.balances(club.paul) == {2026: 40, 2028: 0}
 
@@ -73,17 +78,20 @@ def test_paying_from_the_list_of_debts_enrols_nobody(app: Application, club: Ren
 
 
 @pytest.mark.parametrize("credit", [10, 40])
-def test_credit_is_deducted_and_one_undo_takes_back_every_enrolment(
+def test_marking_as_paid_deducts_credit_and_one_undo_removes_every_enrolment(
     app: Application, club: RenewingClub, credit: int
 ) -> None:
     pay(app, club.anne, credit, keep_credit=True)
     party_ids = [club.anne, club.emma, club.paul]
     assert app.dues.preview_mark_paid(party_ids, 2027).total == 80 - credit
+
     app.dues.mark_paid(party_ids, PaymentMethod.CHEQUE, app.today, 2027)
     assert all(app.dues.enrolment(party_id, 2027) for party_id in party_ids)
+
     app.undo()
     assert not any(app.dues.enrolment(party_id, 2027) for party_id in party_ids)
     assert (club.balances(club.anne), app.dues.payment_draft(club.anne).credit) == ({2026: 0}, credit)
+
     app.redo()
     assert (club.balances(club.anne), app.dues.payment_draft(club.anne).credit) == ({2026: 0, 2027: 0}, 0)
 
@@ -110,8 +118,10 @@ def test_undoing_the_payment_of_somebody_who_joined_her_households_due_leaves_no
     app.dues.mark_paid([club.michel], PaymentMethod.CHEQUE, app.today, 2027, alone)
     pay(app, club.annie, 100, year=2027)
     assert club.balances(club.michel) == {2026: 0, 2027: 50}
+
     app.undo()
     assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0, 2027: 0}, {2026: 0})
+
     app.undo()
     assert club.balances(club.michel) == {2026: 0}
 
@@ -120,6 +130,7 @@ def test_joining_an_unpaid_household_due_pays_it_once(app: Application, club: Re
     app.dues.enrol([club.michel], 2027, with_household=False)
     app.dues.mark_paid([club.michel, club.annie], PaymentMethod.CHEQUE, app.today, 2027)
     assert (app.dues.payments()[0].amount, club.balances(club.annie)) == (215, {2026: 0, 2027: 0})
+
     app.undo()
     assert club.balances(club.michel) == {2026: 0, 2027: 65}
 
@@ -140,6 +151,7 @@ def test_a_reassigned_payment_keeps_its_season_and_takes_the_enrolment_along(
     (payment,) = app.dues.payments(ids=[pay(app, club.anne, 40, year=2027)])
     app.dues.edit_payment(EditPayment(id=payment.id, version=payment.version, party_id=club.paul))
     assert (club.balances(club.anne), club.balances(club.paul)) == ({2026: 0}, {2026: 40, 2027: 0})
+
     app.undo()
     assert (club.balances(club.anne), club.balances(club.paul)) == ({2026: 0, 2027: 0}, {2026: 40})
 
@@ -150,12 +162,13 @@ def test_batch_entry_offers_the_next_season_once_the_running_one_is_settled(
     club.open_next_season()
     accounts = app.dues.payer_accounts()
     assert [list(accounts[id_].labels.values()) for id_ in (club.anne, club.paul)] == [["2027-2028"], ["2026-2027"]]
+
     pay(app, club.anne, 40, allocation=accounts[club.anne].expected, owed=accounts[club.anne].owed)
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 
 
 @pytest.mark.parametrize("day", [(2027, 12, 20), (2028, 1, 2), (2028, 3, 1), (2029, 1, 2)])
-def test_a_rolling_year_is_paid_from_a_little_before_its_anniversary(
+def test_a_rolling_year_can_be_paid_from_shortly_before_its_anniversary(
     app: Application, clock: FixedClock, day: tuple[int, int, int]
 ) -> None:
     association = CreateAssociation(
@@ -164,6 +177,7 @@ def test_a_rolling_year_is_paid_from_a_little_before_its_anniversary(
     InitialSetup(association=association, rates=CHOIR_RATES).perform(app)
     anne = add_person(app, "Anne Roy", joined_on=date(2027, 1, 10))
     pay(app, anne, 40)
+
     clock.instant = datetime(*day, 10, tzinfo=UTC)
     pay(app, anne, 40, year=app.today.year)
     dues = app.dues.member_dues(anne)

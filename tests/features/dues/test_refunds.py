@@ -1,4 +1,4 @@
-"""Money that goes back is an event of its day: a part of a credit, and a cheque on the very day of its slip."""
+"""Test refunds of credits, and cheques that bounce on or before the day of their slip."""
 
 from __future__ import annotations
 
@@ -32,11 +32,13 @@ from tests.helpers.workstations import other_workstation
 pytestmark = pytest.mark.both_databases
 
 
-def test_a_part_of_a_credit_is_refunded_on_its_day_and_nothing_is_owed_for_it(app: Application) -> None:
+def test_a_partial_refund_of_a_credit_is_booked_on_its_date_and_changes_no_debt(app: Application) -> None:
     members = overpaid(app)
     days = (MARCH, APRIL, app.today)
     owed = [app.dues.debts(day) for day in days]
+
     assert_undoable(app, lambda: app.dues.refund_credit(refund(app, 200)))
+
     (row,) = app.dues.payments()
     assert (row.amount, row.received, row.credit) == (580, 380, 80)
     assert app.dues.payment_draft(members["Caillou"]).credit == 80
@@ -44,11 +46,12 @@ def test_a_part_of_a_credit_is_refunded_on_its_day_and_nothing_is_owed_for_it(ap
     assert moves(app, BANK) == [(MARCH, 580), (APRIL, -200)]
     assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280), (APRIL, 200)]
     assert sum(line.amount for line in app.closing.accounts(YEAR).payments) == 380
+
     receipt = build_payments_table([row], "EUR")
     assert (receipt.rows[1][3], receipt.rows[1][4][1:7], receipt.total[4][:6]) == ("Remboursé", "200,00", "380,00")
 
 
-def test_a_refund_leaves_by_its_own_means_and_the_deposit_slip_stays_whole(app: Application) -> None:
+def test_a_cash_refund_of_a_cheque_leaves_the_cash_box_and_does_not_change_the_slip(app: Application) -> None:
     overpaid(app, method=PaymentMethod.CHEQUE)
     app.dues.refund_credit(refund(app, 280, MARCH, method=PaymentMethod.CASH))
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
@@ -66,9 +69,7 @@ def test_a_refund_leaves_by_its_own_means_and_the_deposit_slip_stays_whole(app: 
         (10, date(2028, 1, 1), "refunded_on"),
     ],
 )
-def test_what_cannot_have_been_refunded_is_refused_at_its_field(
-    app: Application, amount: object, on: date, field: str
-) -> None:
+def test_an_invalid_refund_is_refused_on_its_field(app: Application, amount: object, on: date, field: str) -> None:
     overpaid(app, "XPF")
     before = dump_tables(app.store)
     with pytest.raises(ValidationError) as refused:
@@ -76,20 +77,23 @@ def test_what_cannot_have_been_refunded_is_refused_at_its_field(
     assert (list(refused.value.errors), dump_tables(app.store)) == ([field], before)
 
 
-def test_a_refund_is_noted_by_one_seat_and_holds_its_payment_until_taken_away(app: Application) -> None:
+def test_a_refund_is_recorded_once_and_blocks_changes_to_its_payment_until_withdrawn(app: Application) -> None:
     members = overpaid(app)
-    refund_id = app.dues.refund_credit(command := refund(app, 100))
+    command = refund(app, 100)
+    refund_id = app.dues.refund_credit(command)
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.dues.refund_credit(command)
+
     (row,) = app.dues.payments()
-    other = RecordPayment(party_id=members["Caillou"], paid_on=MARCH, amount=Decimal(300))
-    for refused in (
+    replacement = RecordPayment(party_id=members["Caillou"], paid_on=MARCH, amount=Decimal(300))
+    for action in (
         lambda: app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Erreur")),
-        lambda: app.dues.correct_payment(CorrectPayment(id=row.id, version=row.version, payment=other)),
+        lambda: app.dues.correct_payment(CorrectPayment(id=row.id, version=row.version, payment=replacement)),
         lambda: app.dues.withdraw_payment(row.id),
     ):
         with pytest.raises(PartlyRefundedError):
-            refused()
+            action()
+
     app.dues.withdraw_refund(refund_id)
     assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280)]
     (row,) = app.dues.payments()
@@ -107,45 +111,53 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
     lowered = AdjustDue(
         id=due.id, version=due.version, amount=Decimal(450), reason="Départ", keep_credit=True, changed_on=app.today
     )
+
     assert_undoable(app, lambda: app.dues.adjust_due(lowered))
     app.dues.refund_credit(refund(app, 150, app.today))
     assert (app.dues.member_dues(member)[0].balance, app.dues.member_dues(member, MAY)[0].paid) == (0, 600)
     assert moves(app, BANK) == [(MARCH, 600), (app.today, -150)]
 
 
-def test_a_refund_that_the_bank_shows_is_neither_taken_away_nor_undone(app: Application) -> None:
+def test_a_refund_matched_with_a_bank_line_cannot_be_withdrawn_or_undone(app: Application) -> None:
     overpaid(app)
     refund_id = app.dues.refund_credit(refund(app, 100))
     entry = app.history(limit=1)[0].id
     match_bank_line(app, statement(app, (APRIL, "VIR CAILLOU", -100)), MatchKind.CREDIT, transaction_id=refund_id)
+
     for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.undo(entry)):
         with pytest.raises(UserError):
             refused()
     assert moves(app, BANK) == [(MARCH, 580), (APRIL, -100)]
 
 
-def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: Application) -> None:
+def test_a_locked_credit_can_be_refunded_after_the_lock_but_a_locked_refund_cannot_be_withdrawn(
+    app: Application,
+) -> None:
     overpaid(app)
     refund_id = app.dues.refund_credit(refund(app, 100))
     app.closing.lock(MAY)
+
     for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.dues.refund_credit(refund(app, 5, MAY))):
         with pytest.raises(PeriodLockedError):
             refused()
+
     app.dues.refund_credit(refund(app, 180, app.today))
     assert moves(app, BANK) == [(MARCH, 580), (APRIL, -100), (app.today, -180)]
 
 
 @pytest.mark.parametrize(("paid_on", "ended_on"), [(MAY, MAY), (MARCH, MAY), (MARCH, APRIL)])
 @pytest.mark.parametrize("ending", [PaymentReversal.BOUNCED, None])
-def test_a_cheque_that_comes_back_by_the_day_of_its_deposit_slip_leaves_the_deposit_slip_whole(
+def test_a_cheque_cancelled_on_or_before_the_day_of_its_slip_leaves_the_slips_total_unchanged(
     app: Application, clock: FixedClock, paid_on: date, ended_on: date, ending: PaymentReversal | None
 ) -> None:
     members = prepare_with_dues(app)
     set_clock_date(clock, MAY)
     ids = [pay(app, members[name], 300, paid_on, method=PaymentMethod.CHEQUE) for name in ("Brume", "Caillou")]
     app.dues.create_deposit_slip(ids)
+
     row = app.dues.payments()[0]
     command = CancelPayment(id=row.id, version=row.version, reason="Sans provision", ended_on=ended_on)
     app.dues.cancel_payment(replace(command, ending=ending))
+
     assert sorted(moves(app, BANK)) == [(MAY, -300), (MAY, 600)]
     assert sum(amount for _on, amount in moves(app, CHEQUES)) == 0

@@ -1,4 +1,4 @@
-"""Who is reminded of late dues, how firmly, and who is left out with the reason (COT-8)."""
+"""Test who is reminded of late dues, at which level, and who is left out with which reason."""
 
 from __future__ import annotations
 
@@ -21,81 +21,90 @@ from tests.helpers.services.invoices import BILLING_TEMPLATES
 pytestmark = pytest.mark.quick
 
 DUE_ON = date(2027, 2, 28)
-IN_TIME = date(2027, 3, 15)
-USUAL = ReminderSchedule(timedelta(15), timedelta(30), 3)
+FIRST_REMINDER_ON = date(2027, 3, 15)
+DEFAULT_SCHEDULE = ReminderSchedule(timedelta(15), timedelta(30), 3)
 
 
-def sent(*days: date, is_notice: bool = False) -> list[PastReminder]:
+def build_sent_reminders(*days: date, is_notice: bool = False) -> list[PastReminder]:
     return [PastReminder(created_on=day, sent_on=day, is_notice=is_notice) for day in days]
 
 
-def describe_reminder(
-    on: date, written: list[PastReminder] | None = None, since: date | None = DUE_ON, **others: Any
+def describe_hold(
+    on: date, history: list[PastReminder] | None = None, since: date | None = DUE_ON, **others: Any
 ) -> str:
-    held = find_reminder_hold(since, written or [], on, others.pop("cycle", USUAL), **others)
+    """Return why no reminder is sent on a day, or an empty string if one may be sent."""
+    held = find_reminder_hold(since, history or [], on, others.pop("cycle", DEFAULT_SCHEDULE), **others)
     return reason_text(held.reason) if held else ""
 
 
-def test_who_settles_the_invoices_is_written_to_about_every_kind_of_letter_of_the_dues() -> None:
+def test_every_billing_template_is_a_billing_mailing_kind() -> None:
     assert {kind.name for kind in BILLING_TEMPLATES} == BILLING_MAILING_KINDS
 
 
-def test_a_due_is_reminded_from_fifteen_days_after_its_day() -> None:
-    assert describe_reminder(date(2027, 3, 14)) == "retard trop récent (depuis le 28 février 2027)"
-    assert describe_reminder(date(2027, 3, 15)) == ""
+def test_a_due_is_reminded_from_fifteen_days_after_its_due_date() -> None:
+    assert describe_hold(date(2027, 3, 14)) == "retard trop récent (depuis le 28 février 2027)"
+    assert describe_hold(date(2027, 3, 15)) == ""
 
 
 def test_nobody_is_written_to_twice_within_fifteen_days() -> None:
-    assert describe_reminder(IN_TIME + timedelta(days=14), sent(IN_TIME)) == "dernière relance le 15 mars 2027"
+    assert (
+        describe_hold(FIRST_REMINDER_ON + timedelta(days=14), build_sent_reminders(FIRST_REMINDER_ON))
+        == "dernière relance le 15 mars 2027"
+    )
 
 
 def test_the_next_letter_comes_thirty_days_after_the_one_before() -> None:
     assert (
-        describe_reminder(IN_TIME + timedelta(days=29), sent(IN_TIME)) == "prochaine lettre à partir du 14 avril 2027"
+        describe_hold(FIRST_REMINDER_ON + timedelta(days=29), build_sent_reminders(FIRST_REMINDER_ON))
+        == "prochaine lettre à partir du 14 avril 2027"
     )
-    assert describe_reminder(IN_TIME + timedelta(days=30), sent(IN_TIME)) == ""
+    assert describe_hold(FIRST_REMINDER_ON + timedelta(days=30), build_sent_reminders(FIRST_REMINDER_ON)) == ""
 
 
-def test_a_letter_that_has_not_left_yet_is_not_written_again() -> None:
-    waiting = [PastReminder(created_on=IN_TIME, sent_on=None)]
-    assert describe_reminder(date(2027, 6, 1), waiting) == "la lettre du 15 mars 2027 n’est pas encore envoyée"
+def test_an_unsent_reminder_holds_back_the_next_one() -> None:
+    waiting = [PastReminder(created_on=FIRST_REMINDER_ON, sent_on=None)]
+    assert describe_hold(date(2027, 6, 1), waiting) == "la lettre du 15 mars 2027 n’est pas encore envoyée"
 
 
 def test_each_letter_is_firmer_and_the_formal_notice_follows_three_reminders() -> None:
-    assert [USUAL.get_next_level(count) for count in range(5)] == [*ReminderLevel, ReminderLevel.NOTICE]
-    three = sent(date(2027, 3, 15), date(2027, 4, 14), date(2027, 5, 14))
+    assert [DEFAULT_SCHEDULE.get_next_level(count) for count in range(5)] == [*ReminderLevel, ReminderLevel.NOTICE]
+    reminders = build_sent_reminders(date(2027, 3, 15), date(2027, 4, 14), date(2027, 5, 14))
     assert (
-        describe_reminder(date(2027, 6, 14), three)
+        describe_hold(date(2027, 6, 14), reminders)
         == "a reçu toutes les relances (prochaine étape : la mise en demeure)"
     )
-    assert describe_reminder(date(2027, 6, 14), three, is_notice=True) == ""
-    assert describe_reminder(date(2027, 6, 14), three[:2], is_notice=True) == "n’a pas encore reçu toutes les relances"
+    assert describe_hold(date(2027, 6, 14), reminders, is_notice=True) == ""
+    assert describe_hold(date(2027, 6, 14), reminders[:2], is_notice=True) == "n’a pas encore reçu toutes les relances"
 
 
-def test_an_association_reminds_sooner_and_less_often_if_it_likes() -> None:
-    own = ReminderSchedule(timedelta(7), timedelta(20), 2)
-    assert [describe_reminder(DUE_ON + timedelta(days), cycle=own) == "" for days in (6, 7)] == [False, True]
-    assert [describe_reminder(IN_TIME + timedelta(days), sent(IN_TIME), cycle=own) == "" for days in (19, 20)] == [
+def test_a_custom_schedule_changes_the_delays_and_the_number_of_reminders() -> None:
+    schedule = ReminderSchedule(timedelta(7), timedelta(20), 2)
+    assert [describe_hold(DUE_ON + timedelta(days), cycle=schedule) == "" for days in (6, 7)] == [False, True]
+    assert [
+        describe_hold(FIRST_REMINDER_ON + timedelta(days), build_sent_reminders(FIRST_REMINDER_ON), cycle=schedule)
+        == ""
+        for days in (19, 20)
+    ] == [
         False,
         True,
     ]
-    assert [own.get_next_level(count) for count in range(3)] == [
+    assert [schedule.get_next_level(count) for count in range(3)] == [
         ReminderLevel.FIRST,
         ReminderLevel.SECOND,
         ReminderLevel.NOTICE,
     ]
 
 
-def test_who_was_given_formal_notice_is_written_to_by_hand_only() -> None:
-    notice = sent(date(2027, 6, 14), is_notice=True)
+def test_no_letter_is_proposed_after_a_formal_notice() -> None:
+    notice = build_sent_reminders(date(2027, 6, 14), is_notice=True)
     for is_notice in (True, False):
-        assert describe_reminder(date(2027, 9, 1), notice, is_notice=is_notice) == "mise en demeure du 14 juin 2027"
+        assert describe_hold(date(2027, 9, 1), notice, is_notice=is_notice) == "mise en demeure du 14 juin 2027"
 
 
 def test_reminders_of_earlier_dues_do_not_count() -> None:
-    earlier = sent(date(2026, 4, 1), date(2026, 5, 1), date(2026, 6, 1))
+    earlier = build_sent_reminders(date(2026, 4, 1), date(2026, 5, 1), date(2026, 6, 1))
     assert list_reminder_dates(earlier, DUE_ON) == ()
-    assert describe_reminder(IN_TIME, earlier) == ""
+    assert describe_hold(FIRST_REMINDER_ON, earlier) == ""
 
 
 @pytest.mark.parametrize(
@@ -111,12 +120,12 @@ def test_reminders_of_earlier_dues_do_not_count() -> None:
         ({"kept_until": date(2027, 3, 30)}, "son chèque sera encaissé le 30 mars 2027"),
     ],
 )
-def test_others_are_left_out_with_the_reason(others: dict[str, Any], reason: str) -> None:
-    assert describe_reminder(IN_TIME, **others) == reason
+def test_each_other_hold_gives_its_reason(others: dict[str, Any], reason: str) -> None:
+    assert describe_hold(FIRST_REMINDER_ON, **others) == reason
 
 
-def test_a_reminder_counts_by_the_day_it_left_for_the_hold_as_for_the_level() -> None:
-    """One that was made before the day of a due and posted after it made three for the one and two for the other."""
+def test_a_reminder_counts_from_the_day_it_was_sent_and_not_the_day_it_was_created() -> None:
+    """Test a first reminder that is created before the due date and sent after it, and so counts as one."""
     dates = [DUE_ON + timedelta(days=offset) for offset in (-1, 40, 80)]
-    written = [PastReminder(created_on=day, sent_on=day + timedelta(days=2)) for day in dates]
-    assert describe_reminder(DUE_ON + timedelta(days=200), written, is_notice=True) == ""
+    history = [PastReminder(created_on=day, sent_on=day + timedelta(days=2)) for day in dates]
+    assert describe_hold(DUE_ON + timedelta(days=200), history, is_notice=True) == ""

@@ -74,12 +74,15 @@ def create_called_association(app: Application) -> None:
 
 def test_each_household_is_invited_once_with_its_amount(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
     assert not app.dues_letters.prepare_renewals(2026).addressees
+
     app.dues.mark_paid([ids["Anne"]], PaymentMethod.CASH, app.today)
     letters = app.dues_letters.prepare_renewals(2027)
     assert [row.party_id for row in letters.addressees if not row.exclusion_reason] == [ids["Michel"], ids["Anne"]]
+
     text = read_letter(letters, ids["Anne"], tmp_path)
     assert "171,00 €. Elle comprend l’activité Piano. Elle tient compte de votre réduction de 10 %" in text
     assert not [word for word in ("RSA", "reste", "dû", "retard") if word in text]
+
     text = read_letter(app.dues_letters.prepare_renewals(2027, [ids["Annie"]]), ids["Michel"], tmp_path)
     assert "l’adhésion de Michel Duval et Annie Duval" in text
     assert "est de 65,00 €" in text
@@ -90,19 +93,23 @@ def test_a_renewal_letter_is_no_reminder_and_is_not_sent_twice(app: Application,
     queue_renewal(app, ids["Anne"])
     assert not app.dues_letters.prepare_reminders().debtors[ids["Anne"]].reminder_history
     assert app.dues_letters.prepare_renewals(2027, [ids["Anne"]]).addressees[0].exclusion_reason
+
     app.undo()
     assert not app.dues_letters.prepare_renewals(2027, [ids["Anne"]]).addressees[0].exclusion_reason
 
 
-def test_a_waiting_letter_is_withdrawn_by_a_renewal_or_a_new_price(app: Application, ids: dict[str, int]) -> None:
+def test_a_queued_renewal_letter_is_withdrawn_by_an_enrolment_or_a_new_price(
+    app: Application, ids: dict[str, int]
+) -> None:
     to_anne = queue_renewal(app, ids["Anne"])
     to_michel = queue_renewal(app, ids["Michel"])
+
     app.dues.enrol([ids["Annie"]], 2027)
     assert find_withdrawal(app, to_michel, ids["Michel"]) is StaleReason.RENEWED
     assert find_withdrawal(app, to_anne, ids["Anne"]) is None
-    app.dues.start_season(
-        StartSeason(year=2027, rates=tuple(replace(r, amount=r.amount * 2) for r in app.dues.rates()))
-    )
+
+    doubled = tuple(replace(rate, amount=rate.amount * 2) for rate in app.dues.rates())
+    app.dues.start_season(StartSeason(year=2027, rates=doubled))
     assert find_withdrawal(app, to_anne, ids["Anne"]) is StaleReason.PRICE
 
 
@@ -111,16 +118,19 @@ def test_letters_about_the_next_season_give_its_whole_amount(
 ) -> None:
     anne = ids["Anne"]
     assert "Il reste 171,00 €" in read_letter(app.dues_letters.prepare_reminders(), anne, tmp_path)
+
     app.dues.mark_paid([anne], PaymentMethod.CASH, app.today)
     app.dues.enrol([anne], 2027)
     assert anne not in app.dues_letters.prepare_reminders().debtors
     call = read_letter(app.dues_letters.prepare_calls(2027), anne, tmp_path)
     assert "171,00 €. Il comprend l’activité Piano. Il tient compte de votre réduction de 10 %" in call
     assert "depuis" not in call
+
     app.dues.mark_paid([anne], PaymentMethod.CASH, app.today, 2027)
     receipt = read_letter(app.dues_letters.prepare_receipts([app.dues.payments()[0].id]), anne, tmp_path)
     assert "171,00 € pour votre cotisation 2027-2028" in receipt
     assert "Il reste" not in receipt
+
     certificate = read_letter(app.dues_letters.prepare_certificates(2027), anne, tmp_path)
     assert "171,00 € a été réglée le" in certificate
     assert "l’activité Piano" in certificate
@@ -131,12 +141,13 @@ def test_the_expected_total_counts_activities_and_discounts(app: Application, id
     assert forecast.total.amount == 171 + 65
 
 
-def test_a_later_change_is_not_taken_for_the_reduction_that_a_discount_beat(app: Application) -> None:
+def test_a_later_discount_is_not_labelled_as_the_scales_reduction_that_it_replaced(app: Application) -> None:
     create_called_association(app)
     rule = Reduction(kind=ReductionKind.FIRST_YEAR, percent=10)
     app.dues.save_scale(copy_fields(SaveScale, app.dues.scale_detail().scales[0], reductions=(rule,)))
     anne = add_person(app, "Anne Petit", joined_on=app.today, discount=Discount(percent=25))
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
+
     with answering(lambda _question: True):
         give_discount(app, anne, Discount(percent=50))
     (due,) = app.dues.member_dues(anne)
@@ -144,14 +155,16 @@ def test_a_later_change_is_not_taken_for_the_reduction_that_a_discount_beat(app:
 
 
 @pytest.mark.both_databases
-def test_a_member_added_after_the_call_is_offered_hers_until_it_is_written(app: Application) -> None:
+def test_a_member_added_after_the_call_has_a_task_to_send_her_call_until_it_is_sent(app: Application) -> None:
     create_called_association(app)
     add_person(app, "Anne Petit")
     campaign_id = app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
     app.dues.mark_calls_sent(MarkCallsSent(id=campaign_id, version=1, sent_on=app.today))
+
     karim = add_person(app, "Karim Amar")
     assert app.dues.member_dues(karim)[0].last_sent_on is None
     assert [todo.route for todo in iter_newcomer_call_todos(app)] == [SendDuesCallRoute(2027, (karim,))]
+
     late_on = date(2027, 10, 2)
     with on_day(app, late_on):
         assert [row.exclusion_reason for row in app.dues_letters.prepare_calls(2027, [karim]).addressees] == [None]

@@ -36,7 +36,7 @@ def club(app: Application) -> DanceClub:
     return DanceClub(app)
 
 
-def owed(app: Application, on: date | None = None) -> Decimal:
+def sum_debts(app: Application, on: date | None = None) -> Decimal:
     return sum(due.balance for due in app.dues.debts(on))
 
 
@@ -53,12 +53,12 @@ def test_a_class_is_stopped_with_a_part_refund_in_one_step(app: Application, clu
     assert lines == {None: 20, club.licence: 50, club.jazz: 100}
 
     app.undo()
-    assert (club.asked(), owed(app), club.renewal()) == ({2026: 370}, 0, 370)
+    assert (club.asked(), sum_debts(app), club.renewal()) == ({2026: 370}, 0, 370)
 
 
 def test_a_class_can_be_stopped_while_the_amount_stays(app: Application, club: DanceClub) -> None:
     club.change_bea(stop=club.jazz, amount=Decimal(370))
-    assert (club.asked(), owed(app)) == ({2026: 370}, 0)
+    assert (club.asked(), sum_debts(app)) == ({2026: 370}, 0)
     assert set(app.dues.enrolment(club.bea, 2026).activities) == {club.licence}
 
 
@@ -69,22 +69,22 @@ def test_a_sister_owes_her_class_from_her_joining_date(app: Application, club: D
     add_person(
         app, "Mia Noel", housemate_id=club.bea, activity_ids=(club.eveil,), joined_on=joined_on, season_year=2026
     )
-    assert (owed(app, date(2026, 10, 2)), owed(app, joined_on), club.asked()) == (0, 200, {2026: 570})
+    assert (sum_debts(app, date(2026, 10, 2)), sum_debts(app, joined_on), club.asked()) == (0, 200, {2026: 570})
 
 
 def test_a_sister_who_comes_in_a_list_owes_her_class(app: Application, club: DanceClub) -> None:
     members = "Nom;Prénom;Tarif;Foyer;Activités\nNoel;Bea;Foyer;Noel;\nNoel;Mia;Foyer;Noel;Éveil\n"
     import_members_list(app, members.encode())
-    assert (club.asked(), owed(app)) == ({2026: 570}, 200)
+    assert (club.asked(), sum_debts(app)) == ({2026: 570}, 200)
 
 
-def test_an_activity_added_by_a_command_on_records_is_owed(app: Application, club: DanceClub) -> None:
+def test_an_activity_added_by_a_bulk_change_is_owed(app: Application, club: DanceClub) -> None:
     app.members.bulk_change(BulkChange(party_ids=(club.bea,), add_activity_ids=(club.eveil,)))
-    assert owed(app) == 200
+    assert sum_debts(app) == 200
 
 
 @pytest.mark.parametrize(("adds", "stops", "expected"), [(False, True, 170), (True, False, 370), (True, True, 70)])
-def test_an_amount_set_by_hand_follows_all_but_a_removal(
+def test_an_amount_set_by_hand_follows_added_activities_but_not_a_removal_alone(
     app: Application, club: DanceClub, adds: bool, stops: bool, expected: int
 ) -> None:
     (due,) = app.dues.member_dues(club.bea)
@@ -102,10 +102,13 @@ def test_a_missing_future_or_locked_date_is_refused(app: Application, club: Danc
     assert set(error.value.errors) == {"changed_on"}
 
 
-def test_a_quote_saves_nothing_and_no_other_amount_is_saved(app: Application, club: DanceClub) -> None:
+def test_a_quote_saves_nothing_and_saving_is_refused_if_the_amount_differs_from_the_one_seen(
+    app: Application, club: DanceClub
+) -> None:
     edit = EnrolmentEdit(removed_ids=frozenset({club.jazz}))
     quote = app.dues.quote_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2026, edit=edit))
     assert (quote.before, quote.after, quote.excess, quote.is_protected) == (370, 70, 300, True)
+
     with pytest.raises(UserError, match="70,00"):
         club.change_bea(stop=club.jazz, seen_amount=Decimal(370))
     assert club.asked() == {2026: 370}
@@ -115,11 +118,12 @@ def test_a_choice_for_the_renewal_enrols_nobody_and_outlasts_a_change_of_this_se
     club.open_next_season()
     club.change_bea(stop=club.jazz, year=2027, is_choice_only=True)
     assert (club.asked(), club.renewal()) == ({2026: 370}, 70)
+
     club.change_bea(add=club.eveil)
     assert (club.asked(), club.renewal()) == ({2026: 570}, 70)
 
 
-def test_each_season_changes_alone(club: DanceClub) -> None:
+def test_changing_one_seasons_activities_leaves_the_other_season_unchanged(club: DanceClub) -> None:
     club.open_next_season()
     club.change_bea(add=club.eveil, stop=club.jazz, year=2027)
     club.change_bea(stop=club.licence)
@@ -132,11 +136,12 @@ def test_the_lasting_discount_returns_after_one_for_a_season(
     app: Application, club: DanceClub, is_on_record: bool
 ) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(club.jazz,), discount=Discount(percent=10))
-    gesture = Discount(amount=Decimal(50), year=2026)
+    season_discount = Discount(amount=Decimal(50), year=2026)
+
     if is_on_record:
-        give_discount(app, anne, gesture)
+        give_discount(app, anne, season_discount)
     else:
-        app.dues.set_discount(SetDiscount(party_ids=(anne, club.bea), year=2026, discount=gesture))
+        app.dues.set_discount(SetDiscount(party_ids=(anne, club.bea), year=2026, discount=season_discount))
     app.dues.enrol([anne], 2027)
     assert club.asked(anne) == {2026: 270, 2027: 288}
 
@@ -155,7 +160,7 @@ def test_nobody_is_enrolled_before_the_call(app: Application) -> None:
     assert (quote.after, app.dues.enrolment(anne, 2027)) == (25, None)
 
 
-def test_only_the_treasury_changes_a_paid_due(app: Application, club: DanceClub) -> None:
+def test_a_role_without_money_rights_cannot_change_a_paid_due(app: Application, club: DanceClub) -> None:
     anne = add_person(app, "Anne Roy")
     free = Discount(percent=100, year=2026)
     app.store.role = Role.SECRETARIAT

@@ -1,8 +1,7 @@
-"""Scales and headcounts on the command line, and that the commands about money all speak JSON."""
+"""Test the commands for scales, headcounts and prices, and that every command about money accepts ``--json``."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -12,41 +11,52 @@ from tests.helpers.cli.runner import Run
 from tests.helpers.cli.scales import run_json
 
 
+def get_subcommands(parser: Any) -> dict[str, Any]:
+    return next((action.choices for action in parser._actions if isinstance(action.choices, dict)), {})
+
+
 def test_every_command_of_the_treasurer_takes_json() -> None:
-    def below(parser: Any) -> dict[str, Any]:
-        return next((action.choices for action in parser._actions if isinstance(action.choices, dict)), {})
+    commands = get_subcommands(build_parser())
 
-    def without(name: str) -> Iterator[str]:
-        for action, parser in (below(commands[name]) or {"": commands[name]}).items():
+    without_json = []
+    for name in ("debts", "payments", "slips", "bank", "invoices", "accounts", "scales", "headcounts"):
+        parsers = get_subcommands(commands[name]) or {"": commands[name]}
+        for action, parser in parsers.items():
             if "--json" not in parser._option_string_actions:
-                yield f"{name} {action}"
+                without_json.append(f"{name} {action}")
 
-    commands = below(build_parser())
-    names = ("debts", "payments", "slips", "bank", "invoices", "accounts", "scales", "headcounts")
-    assert [command for name in names for command in without(name)] == []
+    assert without_json == []
 
 
-def test_a_scale_is_tried_then_added(run: Run, demo: Path) -> None:
+def test_a_scale_is_simulated_with_dry_run_then_added(run: Run, demo: Path) -> None:
     before = run_json(run, demo, "scales", "list")
     category = before[0]["lines"][0]["category"]
     arguments = ("scales", "add", "Nouveau", "31/12", f"{category}:20=2 000", f"{category.lower()}=100")
-    tried = run_json(run, demo, *arguments, "--dry-run")
+
+    dry_run = run_json(run, demo, *arguments, "--dry-run")
     assert run_json(run, demo, "scales", "list") == before
-    assert run_json(run, demo, *arguments) == tried | {"saved": True}
+
+    assert run_json(run, demo, *arguments) == dry_run | {"saved": True}
     lines = [line for line in run_json(run, demo, "scales", "list")[0]["lines"] if line["category"] == category]
     assert [(line["to_headcount"], line["amount"]) for line in lines] == [(19, "100.00"), (None, "2000.00")]
+
     for wrong in ("Inconnue=5", f"{category}:3=5", f"{category}=x"):
         assert run("--db", demo, *arguments[:4], wrong).code == 1
 
 
-def test_headcounts_are_noted_then_their_calls_corrected(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_headcounts_are_recorded_and_imported_then_their_dues_are_corrected(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
     first, second = sorted(run_json(run, demo, "headcounts", "list"), key=lambda row: row["known"])[:2]
     assert run("--db", demo, "headcounts", "note", first["number"]).code == 1
     assert run("--db", demo, "headcounts", "correct").code == 1
+
     (noted,) = run_json(run, demo, "headcounts", "note", f"{first['number']}=300")
     assert Decimal(noted["change"]) > 0
+
     (tmp_path / "a.csv").write_text(f"Nom;Effectif\n{second['name']};300\nPersonne;4\n", encoding="utf-8")
     assert "Personne" in run("--db", demo, "headcounts", "import", tmp_path / "a.csv").err
+
     assert {row["number"] for row in run_json(run, demo, "headcounts", "correct")} == {
         first["number"],
         second["number"],
@@ -58,27 +68,30 @@ def test_headcounts_are_noted_then_their_calls_corrected(run: Run, demo: Path, t
 def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path) -> None:
     year = run_json(run, demo, "dues", "list")[0]["year"]
     assert str(year) in run("--db", demo, "dues", "activities", "Salon=90", "Club=10").out
+
     following = run_json(run, demo, "dues", "activities", "--year", year + 1, "salon=95")
     assert following == [
         {"name": "Salon", "amount": "95.00", "never_reduced": False},
         {"name": "Club", "amount": "10.00", "never_reduced": False},
     ]
     assert run_json(run, demo, "dues", "activities")[0]["amount"] == "90.00"
+
     for wrong in ("Salon", "Salon=x", "Salon=-1"):
         assert run("--db", demo, "dues", "activities", wrong).code == 1
 
 
-def test_a_year_that_is_not_called_lists_those_enrolled_for_it(run: Run, demo: Path) -> None:
+def test_a_year_that_is_not_called_lists_the_members_enrolled_for_it(run: Run, demo: Path) -> None:
     first = run_json(run, demo, "dues", "list")[0]
     year = first["year"] + 1
     assert run_json(run, demo, "dues", "list", "--year", year) == []
     assert str(first["year"]) in run("--db", demo, "dues", "enrol", first["number"]).err
+
     assert str(year) in run("--db", demo, "dues", "enrol", "--year", year, first["number"]).out
     (row,) = run_json(run, demo, "dues", "list", "--year", year)
     assert (row["number"], row.keys()) == (first["number"], first.keys())
 
 
-def test_a_price_stays_never_reduced_until_told_otherwise(run: Run, tmp_path: Path) -> None:
+def test_a_price_stays_never_reduced_until_marked_as_reducible(run: Run, tmp_path: Path) -> None:
     club = tmp_path / "club.secretariat"
     run("new", club, "--name", "Club", "--members", "persons", "--rate", "Licence=20")
     for command in ("activities", "rates"):
