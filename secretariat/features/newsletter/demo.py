@@ -54,6 +54,7 @@ def send_last_newsletter(app: Application, today: date) -> None:
     store = app.store
     day = previous_working_day(week + timedelta(days=4), app.association.detail().territory.value)
     friday = datetime.combine(day, time(10, 4), app.zone)
+
     original_clock = store.clock
     store.clock = FixedClock(friday)
     try:
@@ -75,7 +76,9 @@ def send_last_newsletter(app: Application, today: date) -> None:
 
 @DEMO_STEPS.implement(FEATURE, order=88)
 def _create_demo_newsletter(demo: DemoContext) -> None:
-    domains = {domain for member in demo.members for domain in member.domains}
+    domains: set[str] = set()
+    for member in demo.members:
+        domains.update(member.domains)
     create_demo_tenders(demo.app, demo.profile, demo.today, domains)
     if demo.is_full:
         send_last_newsletter(demo.app, demo.today)

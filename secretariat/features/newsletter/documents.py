@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 from urllib.parse import quote
 
 from secretariat.core import locale_formatting
@@ -18,7 +18,7 @@ from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.features.mail.text.template_engine import compile_template, render_subject
 from secretariat.features.members.rules.members import Channel, Gender, Purpose, infer_gender
-from secretariat.features.newsletter.rows import BlockRow, IssueDetail, NewsletterProgrammeLine, TenderRow
+from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer, NewsletterProgrammeLine, TenderRow
 from secretariat.features.newsletter.rules import BlockKind, standard_block_id
 from secretariat.features.newsletter.text import UNSUBSCRIBE_SUBJECTS, format_programme_date
 from secretariat.pdf.letter_content import Letter, LetterImage, LetterNews, LetterParagraphs, LetterPart, NewsItem
@@ -27,6 +27,13 @@ _GREETING_ID = standard_block_id(BlockKind.GREETING)
 _SPACE_BEFORE_PUNCTUATION = re.compile(r"\s+(?=[,.])")  # « Bonjour , » without a first name
 NOTHING_TO_READ: Reason = (N_("This newsletter is empty"), {})
 _NUMBER_NAMES = N_("One Two Three Four Five Six Seven Eight Nine")
+
+
+class TenderMatch(NamedTuple):
+    """Pair a call for tenders with those of its domains that a reader has."""
+
+    tender: TenderRow
+    domains: tuple[str, ...]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -49,7 +56,7 @@ class NewsletterLetters(LetterCorrespondence):
         return self.with_text(_GREETING_ID, body)
 
     def with_text(self, block_id: int, text: str) -> Self:
-        """Return a copy with the text of one block replaced. Raises an error if the template text is invalid."""
+        """Return a copy with the text of one block replaced. Raises ``UserError`` if the template text is invalid."""
         compile_template(self.template, text)
         blocks = tuple(replace(block, text=text) if block.id == block_id else block for block in self.issue.blocks)
         body = text if block_id == _GREETING_ID else self.body
@@ -58,26 +65,30 @@ class NewsletterLetters(LetterCorrespondence):
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         return {"week": str(self.issue.number)}
 
-    def find_tenders(self, addressee: Addressee) -> tuple[tuple[TenderRow, tuple[str, ...]], ...]:
-        """Return the calls for tenders that match a reader's domains, each with the matching domain names."""
+    def find_tenders(self, addressee: Addressee) -> tuple[TenderMatch, ...]:
+        """Return the calls for tenders that match a reader's domains or are for everybody."""
         reader_domains = self.domains.get(addressee.party_id)
         if reader_domains is None:
             return ()
-        matches = (
-            (tender, tuple(name for name in tender.domains if name in reader_domains)) for tender in self._tenders
-        )
-        return tuple((tender, names) for tender, names in matches if names or tender.is_for_all)
+
+        matches = []
+        for tender in self._tenders:
+            domains = tuple(name for name in tender.domains if name in reader_domains)
+            if domains or tender.is_for_all:
+                matches.append(TenderMatch(tender, domains))
+        return tuple(matches)
 
     def without_empty_letters(self, default_greeting: str) -> Self:
         """Return a copy that leaves out the readers whose letter would hold nothing but the usual greeting.
 
         An issue without any date or call for tenders is left as it is: the page asks before it is written.
         """
-        blocks = [block for block in self.issue.blocks if block.is_on]
-        if not (self.issue.dates or self.issue.tenders) or any(
-            self._is_news_for_all(block, default_greeting) for block in blocks
-        ):
+        if not (self.issue.dates or self.issue.tenders):
             return self
+        blocks = [block for block in self.issue.blocks if block.is_on]
+        if any(self._is_news_for_all(block, default_greeting) for block in blocks):
+            return self
+
         has_programme = any(block.kind is BlockKind.PROGRAMME for block in blocks)
 
         def exclude_if_empty(addressee: Addressee) -> Addressee:
@@ -116,15 +127,17 @@ class NewsletterLetters(LetterCorrespondence):
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build one reader's newsletter from the enabled blocks, followed by the unsubscribe notice."""
         values = {**self.build_merge_values(addressee), "by_email": by_email}
-        blocks = (self._render_block(block, addressee, values) for block in self.issue.blocks if block.is_on)
+        parts: list[LetterPart] = []
+        for block in self.issue.blocks:
+            if block.is_on and (part := self._render_block(block, addressee, values)):
+                parts.append(part)
+        parts.append(self._build_unsubscribe_part(addressee, by_email=by_email))
+
         stationery = self.stationery
         return Letter(
             subject=render_subject(self.subject, values),
             subtitle=addressee.delivery_mention,
-            parts=(
-                *(part for parts in blocks for part in parts),
-                self._build_unsubscribe_part(addressee, by_email=by_email),
-            ),
+            parts=tuple(parts),
             place_and_date=format_place_and_date(stationery.association.city, stationery.on),
             address_lines=addressee.address_lines or (addressee.name,),
             sender_lines=(stationery.association.name, *self.head.address_lines) if by_email else (),
@@ -135,48 +148,55 @@ class NewsletterLetters(LetterCorrespondence):
         is_on = any(block.is_on for block in self.issue.blocks if block.kind is BlockKind.TENDERS)
         return self.issue.tenders if is_on else ()
 
-    def _render_block(self, block: BlockRow, addressee: Addressee, values: Mapping[str, Any]) -> Iterator[LetterPart]:
-        """Yield the letter parts of one block for one reader, or nothing if the block would be empty."""
-        items: list[NewsItem] = []
-        title = _(block.kind.label)
-        code = ""
+    def _render_block(self, block: BlockRow, addressee: Addressee, values: Mapping[str, Any]) -> LetterPart | None:
+        """Return the letter's part for one block and one reader, or None if it would be empty."""
         match block.kind:
             case BlockKind.PROGRAMME:
                 items = [
                     self._build_programme_item(line, addressee, values) for line in self._iter_programme(addressee)
                 ]
+                return _build_news(_(block.kind.label), items)
             case BlockKind.TENDERS:
-                tenders = self.find_tenders(addressee)
-                items = [
-                    _build_tender_item(tender, domains, by_email=values["by_email"]) for tender, domains in tenders
-                ]
-                title = _format_tenders_title(len(tenders))
-                code = tenders[0][0].link if tenders and not values["by_email"] else ""
+                return self._render_tenders(addressee, by_email=values["by_email"])
             case BlockKind.NEWCOMERS:
-                items = [
-                    NewsItem(text=newcomer.name, note=", ".join(filter(None, (newcomer.city, *newcomer.domains[:2]))))
-                    for newcomer in self.issue.newcomers
-                ]
+                items = [_build_newcomer_item(newcomer) for newcomer in self.issue.newcomers]
+                return _build_news(_(block.kind.label), items)
             case BlockKind.POLL:
-                title, *answers = [*filter(str.strip, block.text.splitlines()), ""]
-                answer_links = tuple((answer, self._build_mailto(f"{title} {answer}")) for answer in answers if answer)
-                items = [NewsItem(actions=answer_links)] if answer_links else []
+                return self._render_poll(block.text)
             case BlockKind.IMAGE:
                 content = next(file.content for file in self.attached_files if file.name == block.file_name)
-                yield LetterImage(name=block.file_name, content=content, alt_text=block.text)
+                return LetterImage(name=block.file_name, content=content, alt_text=block.text)
             case BlockKind.DOCUMENT:
                 message = N_("Enclosed: {file}") if values["by_email"] else N_("On request: {file}")
-                yield LetterParagraphs(paragraphs=(_(message, file=block.text or block.file_name),))
+                return LetterParagraphs(paragraphs=(_(message, file=block.text or block.file_name),))
             case _:
-                (_placeholder, paragraphs), *_others = compile_template(self.template, block.text).render_sections(
-                    values
-                )
-                if paragraphs:
-                    yield LetterParagraphs(
-                        paragraphs=tuple(_SPACE_BEFORE_PUNCTUATION.sub("", paragraph) for paragraph in paragraphs)
-                    )
-        if items:
-            yield LetterNews(title=title, items=tuple(items), code=code)
+                return self._render_text(block.text, values)
+
+    def _render_tenders(self, addressee: Addressee, *, by_email: bool) -> LetterNews | None:
+        matches = self.find_tenders(addressee)
+        if not matches:
+            return None
+
+        items = tuple(_build_tender_item(tender, domains, by_email=by_email) for tender, domains in matches)
+        code = "" if by_email else matches[0].tender.link
+        return LetterNews(title=_format_tenders_title(len(matches)), items=items, code=code)
+
+    def _render_poll(self, text: str) -> LetterNews | None:
+        """Render a poll whose first line is the question. Each further line is an answer, sent by a link."""
+        lines = [line for line in text.splitlines() if line.strip()]
+        if len(lines) < 2:
+            return None
+
+        question, *answers = lines
+        links = tuple((answer, self._build_mailto(f"{question} {answer}")) for answer in answers)
+        return _build_news(question, [NewsItem(actions=links)])
+
+    def _render_text(self, text: str, values: Mapping[str, Any]) -> LetterParagraphs | None:
+        sections = compile_template(self.template, text).render_sections(values)
+        _placeholder, paragraphs = sections[0]
+        if not paragraphs:
+            return None
+        return LetterParagraphs(paragraphs=tuple(_SPACE_BEFORE_PUNCTUATION.sub("", text) for text in paragraphs))
 
     def _iter_programme(self, addressee: Addressee) -> Iterator[NewsletterProgrammeLine]:
         """Yield a reader's programme lines, omitting the meetings to which the reader is not convened."""
@@ -203,12 +223,14 @@ class NewsletterLetters(LetterCorrespondence):
         people = self.registered.get(addressee.party_id, {}).get(line.key, {})
         reader = self.readers[addressee.party_id]
         has_place = people.get(reader.representative if reader.is_organisation else reader.name)
+
         if has_place is None:
             if not any(people.values()):
                 return ""
             return _("{names} will be there", names=locale_formatting.format_list([*people]))
         if not has_place:
             return _("you are on the waiting list")
+
         return {
             Gender.WOMAN: pgettext("woman", "you are registered"),
             Gender.MAN: pgettext("man", "you are registered"),
@@ -228,6 +250,7 @@ class NewsletterLetters(LetterCorrespondence):
         """Say how to unsubscribe where there can be no link."""
         if by_email:
             return _("To register, or to receive this letter no more, reply to this message.")
+
         association = self.stationery.association
         phone = locale_formatting.format_phone(association.phone) if association.phone else ""
         contact = ", ".join(filter(None, (phone, association.email)))
@@ -242,10 +265,18 @@ class NewsletterLetters(LetterCorrespondence):
         return f"mailto:{quote(self.stationery.association.email, safe='@')}?subject={quote(subject)}"
 
 
+def _build_news(title: str, items: Sequence[NewsItem]) -> LetterNews | None:
+    return LetterNews(title=title, items=tuple(items)) if items else None
+
+
+def _build_newcomer_item(newcomer: Newcomer) -> NewsItem:
+    return NewsItem(text=newcomer.name, note=", ".join(filter(None, (newcomer.city, *newcomer.domains[:2]))))
+
+
 def _build_tender_item(tender: TenderRow, domains: tuple[str, ...], *, by_email: bool) -> NewsItem:
-    until = (
-        _("Answer before {date}", date=locale_formatting.format_day_month(tender.answer_by)) if tender.answer_by else ""
-    )
+    until = ""
+    if tender.answer_by:
+        until = _("Answer before {date}", date=locale_formatting.format_day_month(tender.answer_by))
     concerned = ngettext(
         "for your domain {domains}",
         "for your domains {domains}",
@@ -253,6 +284,7 @@ def _build_tender_item(tender: TenderRow, domains: tuple[str, ...], *, by_email:
         domains=locale_formatting.format_list(domains),
     )
     summary = join_details(until, concerned if domains else "")
+
     page = "" if by_email else re.sub(r"^https?://(www\.)?|/$", "", tender.link)
     return NewsItem(text=tender.title, address=tender.link, detail="\n".join(filter(None, (summary, page))))
 

@@ -45,6 +45,7 @@ from secretariat.features.newsletter.rules import (
     STANDARD_BLOCKS,
     BlockKind,
     IssueState,
+    get_block_row_id,
     monday_of_week,
     standard_block_id,
 )
@@ -112,17 +113,19 @@ def load_newsletter_audience(session: Session, on: date) -> Audience:
     if opted_out:  # an address that unsubscribed gets no newsletter for a spouse or a child either
         opted_out |= FamilyDirectory(session, on).find_mailbox_borrowers(opted_out)
     refusing = members & opted_out
-    agreed = {party_id for party_id, agrees in consent_states.items() if agrees} - members
-    works_for = select(Contact.person_id, Contact.organisation_id).where(
-        Contact.person_id.in_(agreed), Contact.until.is_(None) | (Contact.until >= on)
-    )
+
     domains: dict[int, set[int]] = defaultdict(set)
     for party_id, domain_id in session.execute(select(PartyDomain.party_id, PartyDomain.domain_id)):
         domains[party_id].add(domain_id)
-    if agreed:
+
+    # Somebody who subscribed without being a member reads it as the contact of a member.
+    subscribed_contacts = {}
+    if agreed := {party_id for party_id, agrees in consent_states.items() if agrees} - members:
+        works_for = select(Contact.person_id, Contact.organisation_id).where(
+            Contact.person_id.in_(agreed), Contact.until.is_(None) | (Contact.until >= on)
+        )
         subscribed_contacts = {person: member for person, member in session.execute(works_for) if member in members}
-    else:
-        subscribed_contacts = {}
+
     return Audience(
         members=members - refusing,
         subscribed_contacts=subscribed_contacts,
@@ -141,8 +144,10 @@ def load_newsletter_recipients(session: Session, on: date, audience: Audience) -
     """
     recipients = load_addressees(session, on, _ADDRESSED_TO, audience.members)
     for party_id, agrees in load_consent_states(session, SECOND_PARENT_PURPOSE).items():
-        if not agrees and (child := recipients.get(party_id)) and child.family:
+        child = recipients.get(party_id)
+        if not agrees and child and child.family:
             recipients[party_id] = replace(child, family=replace(child.family, second_parent_email=""))
+
     if not audience.subscribed_contacts:
         return recipients
     ids = {*audience.subscribed_contacts, *audience.subscribed_contacts.values()}
@@ -161,29 +166,43 @@ def load_programme(
     Lines whose key is in ``left_out`` are marked as not chosen.
     """
     last = first + ahead
+    lines = []
+    for event in load_event_rows(session, first, last, now=now):
+        if event.status in _ANNOUNCED_EVENT_STATUSES and event.starts_on >= first:
+            key = _build_event_key(event.id)
+            line = NewsletterProgrammeLine(
+                key=key,
+                event_id=event.id,
+                on=event.starts_on,
+                at=event.starts_at.time(),
+                title=event.title,
+                is_chosen=key not in left_out,
+            )
+            lines.append(line)
+
     coming = select(Meeting).where(Meeting.held_on.between(first, last), Meeting.state.in_(_UPCOMING_MEETING_STATES))
-    lines = [
-        NewsletterProgrammeLine(
-            key=f"event:{event.id}",
-            on=event.starts_on,
-            at=event.starts_at.time(),
-            title=event.title,
-            is_chosen=f"event:{event.id}" not in left_out,
-        )
-        for event in load_event_rows(session, first, last, now=now)
-        if event.status in _ANNOUNCED_EVENT_STATUSES and event.starts_on >= first
-    ] + [
-        NewsletterProgrammeLine(
-            key=f"meeting:{meeting.id}",
+    for meeting in session.scalars(coming):
+        key = _build_meeting_key(meeting.id)
+        line = NewsletterProgrammeLine(
+            key=key,
+            meeting_id=meeting.id,
             on=meeting.held_on,
             at=meeting.starts,
             title=meeting.title,
-            is_chosen=f"meeting:{meeting.id}" not in left_out,
+            is_chosen=key not in left_out,
             is_for_all=meeting.kind in ASSEMBLIES,
         )
-        for meeting in session.scalars(coming)
-    ]
+        lines.append(line)
+
     return tuple(sorted(lines, key=lambda line: (line.on, line.at or time.min, line.title)))
+
+
+def _build_event_key(event_id: int) -> str:
+    return f"event:{event_id}"
+
+
+def _build_meeting_key(meeting_id: int) -> str:
+    return f"meeting:{meeting_id}"
 
 
 def find_next_public_date(session: Session, after: date, now: datetime) -> date | None:
@@ -200,6 +219,7 @@ def iter_cancelled_titles(session: Session, first: date, since: datetime) -> Ite
         for title, starts_at in session.execute(events.order_by(Event.starts_at))
         if first <= starts_at.date() <= last
     )
+
     cancelled = select(Meeting).where(Meeting.state == MeetingState.CANCELLED, Meeting.held_on.between(first, last))
     for meeting in session.scalars(cancelled.order_by(Meeting.held_on)).all():
         changes = load_journal_history(session, table=Meeting.__tablename__, row_id=meeting.id)
@@ -211,9 +231,9 @@ def load_convened_by_meeting(
     session: Session, lines: Collection[NewsletterProgrammeLine]
 ) -> Mapping[str, frozenset[int]]:
     """Load the ids of the parties convened to each meeting of the programme, by line key."""
-    ids = [int(line.key.partition(":")[2]) for line in lines if line.key.startswith("meeting:")]
+    ids = [line.meeting_id for line in lines if line.meeting_id is not None]
     meetings = session.scalars(select(Meeting).where(Meeting.id.in_(ids))).all()
-    return {f"meeting:{meeting.id}": load_convened_ids(session, meeting) for meeting in meetings}
+    return {_build_meeting_key(meeting.id): load_convened_ids(session, meeting) for meeting in meetings}
 
 
 def load_programme_registrations(
@@ -223,13 +243,15 @@ def load_programme_registrations(
 
     The flag is False for a person on the waiting list.
     """
-    ids = [int(line.key.partition(":")[2]) for line in lines if line.key.startswith("event:")]
+    ids = [line.event_id for line in lines if line.event_id is not None]
     states = OCCUPYING_STATES | {RegistrationState.WAITING}
-    rows = select(Registration).where(Registration.event_id.in_(ids), Registration.state.in_(states))
+    query = select(Registration).where(Registration.event_id.in_(ids), Registration.state.in_(states))
+
     registrations: dict[int, dict[str, dict[str, bool]]] = defaultdict(lambda: defaultdict(dict))
-    for row in session.scalars(rows.order_by(Registration.id)):
+    for row in session.scalars(query.order_by(Registration.id)):
+        key = _build_event_key(row.event_id)
         for party_id in filter(None, (row.organisation_id, row.person_id)):
-            registrations[party_id][f"event:{row.event_id}"][row.name] = row.state is not RegistrationState.WAITING
+            registrations[party_id][key][row.name] = row.state is not RegistrationState.WAITING
     return registrations
 
 
@@ -280,6 +302,12 @@ def compute_issue_stamp(detail: IssueDetail) -> str:
     return f"{detail.week} {sha256(repr(announcements).encode()).hexdigest()}"
 
 
+def parse_stamp_week(stamp: str) -> date:
+    """Return the week of a stamp from :func:`compute_issue_stamp`, which is all that ``mail`` hands back."""
+    week, _space, _digest = stamp.partition(" ")
+    return date.fromisoformat(week)
+
+
 def load_block_rows(
     session: Session, week: date, *, workstation: str = "", now: datetime | None = None
 ) -> tuple[BlockRow, ...]:
@@ -289,39 +317,48 @@ def load_block_rows(
     """
     issue = find_latest_issue(session, week)
     has_tenders = load_member_kind(session).has_organisations
+
     if issue is None:
-        greeting = association_queries.load_template_body(session, NEWSLETTER.name)
-        return tuple(
-            BlockRow(
-                id=standard_block_id(kind),
-                kind=kind,
-                is_on=kind is not BlockKind.NEWCOMERS,
-                text=greeting if kind is BlockKind.GREETING else "",
-                is_last_weeks=True,
-            )
-            for kind in STANDARD_BLOCKS
-            if kind is not BlockKind.TENDERS or has_tenders
-        )
+        return _load_default_blocks(session, has_tenders=has_tenders)
+
     query = select(IssueBlock).where(IssueBlock.issue_id == issue.id).order_by(IssueBlock.position, IssueBlock.id)
     blocks = [block for block in session.scalars(query) if issue.week == week or block.kind in STANDARD_BLOCKS]
     editors = {}
     if now and issue.week == week:
         editors = _find_active_editors(session, {block.id for block in blocks}, workstation, now)
+
     rows = tuple(
         copy_fields(
             BlockRow,
             block,
-            id=standard_block_id(block.kind) if block.kind in STANDARD_BLOCKS else block.id,
+            id=get_block_row_id(block.kind, block.id),
             is_last_weeks=issue.week < week or block.version == 1,
             typed_by=editors.get(block.id, ""),
         )
         for block in blocks
     )
+
     if has_tenders and issue.week < week and all(row.kind is not BlockKind.TENDERS for row in rows):
         # The association had only persons when the last issue was written.
         tenders = BlockKind.TENDERS
         rows += (BlockRow(id=standard_block_id(tenders), kind=tenders, is_on=True, text="", is_last_weeks=True),)
     return rows
+
+
+def _load_default_blocks(session: Session, *, has_tenders: bool) -> tuple[BlockRow, ...]:
+    """Load the blocks of the first issue."""
+    greeting = association_queries.load_template_body(session, NEWSLETTER.name)
+    return tuple(
+        BlockRow(
+            id=standard_block_id(kind),
+            kind=kind,
+            is_on=kind is not BlockKind.NEWCOMERS,
+            text=greeting if kind is BlockKind.GREETING else "",
+            is_last_weeks=True,
+        )
+        for kind in STANDARD_BLOCKS
+        if kind is not BlockKind.TENDERS or has_tenders
+    )
 
 
 def _find_active_editors(session: Session, ids: Collection[int], workstation: str, now: datetime) -> dict[int, str]:
@@ -394,20 +431,24 @@ def load_issue_detail(
     latest = find_latest_issue(session, week)
     issue = latest if latest is not None and latest.week == week else None
     sent = find_issue_mailing(session, Issue.week == week)
+
     as_of = (sent.created_at if sent else now).astimezone(zone)
     today = as_of.date()
     first = max(today + timedelta(days=1), week)  # today's events may be over when the letter is read
+
     readers = readers or load_newsletter_audience(session, today)
     previous_mailing = find_issue_mailing(session, Issue.week < week)
     since = previous_mailing.created_at.astimezone(zone) if previous_mailing else as_of - PROGRAMME_HORIZON
     coming = load_programme(session, first, as_of, latest.left_out if latest else ())
     association = association_queries.load_association_detail(session).name
+
     if sent:
         state = IssueState.SENT
     elif issue and issue.is_skipped:
         state = IssueState.SKIPPED
     else:
         state = IssueState.DRAFT
+
     template = (issue.subject if issue else "") or association_queries.load_template_subject(session, NEWSLETTER.name)
     return IssueDetail(
         week=week,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, time
 
 from secretariat.features.members.rules.members import Purpose
@@ -31,7 +31,8 @@ class BlockRow:
 class NewsletterProgrammeLine:
     """Describe an event or a meeting of the programme.
 
-    A meeting that is not ``is_for_all`` is announced only to the parties it convenes.
+    A meeting that is not ``is_for_all`` is announced only to the parties it convenes. ``key`` identifies the line among
+    events and meetings alike, and is stored when the line is unticked.
     """
 
     key: str
@@ -40,6 +41,8 @@ class NewsletterProgrammeLine:
     title: str
     is_chosen: bool = True
     is_for_all: bool = True
+    event_id: int | None = field(default=None, repr=False)
+    meeting_id: int | None = field(default=None, repr=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -44,6 +44,11 @@ STANDARD_BLOCKS = (BlockKind.GREETING, BlockKind.PROGRAMME, BlockKind.TENDERS, B
 """Blocks that every issue has, in their default order. Other blocks are added to a single issue."""
 WITH_FILE = frozenset({BlockKind.IMAGE, BlockKind.DOCUMENT})
 
+_DEADLINE = re.compile(r"date limite|date de cloture|remise des (?:offres|plis|candidatures)|avant le|jusqu'au")
+_DATE = re.compile(r"\d{1,2}(?:er)?(?:[/.-]\d{1,2}[/.-]| [a-z]{3,9} )\d{4}")
+_MAX_DATE_DISTANCE = 120  # characters after the words that announce a deadline
+_MAX_DOMAINS = 3
+
 
 def monday_of_week(day: date) -> date:
     """Return the Monday of the week that contains ``day``."""
@@ -55,10 +60,9 @@ def standard_block_id(kind: BlockKind) -> int:
     return -1 - STANDARD_BLOCKS.index(kind)
 
 
-_DEADLINE = re.compile(r"date limite|date de cloture|remise des (?:offres|plis|candidatures)|avant le|jusqu'au")
-_DATE = re.compile(r"\d{1,2}(?:er)?(?:[/.-]\d{1,2}[/.-]| [a-z]{3,9} )\d{4}")
-_MAX_DATE_DISTANCE = 120
-_MAX_DOMAINS = 3
+def get_block_row_id(kind: BlockKind, stored_id: int) -> int:
+    """Return the id by which screens know a stored block."""
+    return standard_block_id(kind) if kind in STANDARD_BLOCKS else stored_id
 
 
 def find_tender_deadline(text: str, today: date) -> date | None:
@@ -66,8 +70,12 @@ def find_tender_deadline(text: str, today: date) -> date | None:
     text = normalize(text)
     for keyword in _DEADLINE.finditer(text):
         date_match = _DATE.search(text, keyword.end(), keyword.end() + _MAX_DATE_DISTANCE)
+        if date_match is None:
+            continue
+
         with suppress(InvalidDateError):
-            if date_match and (day := parse_date(date_match[0], DateTense.COMING, today)) >= today:
+            day = parse_date(date_match.group(), DateTense.COMING, today)
+            if day >= today:
                 return day
     return None
 

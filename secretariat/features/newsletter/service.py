@@ -48,8 +48,8 @@ from secretariat.features.newsletter.rules import (
     IssueState,
     find_tender_deadline,
     find_tender_domains,
+    get_block_row_id,
     monday_of_week,
-    standard_block_id,
 )
 from secretariat.features.newsletter.text import NEWSLETTER, UNSUBSCRIBED_MESSAGES, parse_unsubscribe_subject
 from secretariat.formats.bounce_parser import parse_reply_headers
@@ -58,6 +58,14 @@ from secretariat.pdf.image_sanitizing import clean_picture
 
 class UnknownReaderError(NotFoundError):
     """Raised when an unsubscribe request comes from an address that receives no newsletter."""
+
+
+class IssueSentError(UserError):
+    """Raised on an attempt to change or resend an issue that was already sent."""
+
+
+class IssueChangedError(StaleRecordError):
+    """Raised when an announcement was cancelled, moved or added after the issue was loaded."""
 
 
 class NewsletterLettersActions(LetterServiceBase):
@@ -75,6 +83,7 @@ class NewsletterLettersActions(LetterServiceBase):
                 session, week, self._store.clock.now(), workstation=self._store.workstation, readers=readers
             )
             recipients = load_newsletter_recipients(session, on, readers)
+
             greeting = next(block.text for block in issue.blocks if block.kind is BlockKind.GREETING)
             frame = self._load_letter_fields(unit, NEWSLETTER, recipients.values())
             frame["stationery"] = fall_back_on_sending_address(unit, frame["stationery"])
@@ -106,9 +115,10 @@ class NewsletterLettersActions(LetterServiceBase):
         """
         (answer,) = parse_reply_headers([content])
         purpose = parse_unsubscribe_subject(answer.subject)
-        # an empty sender would match all without an address
+        # An empty sender would match every party without an address.
         if purpose is None or "@" not in answer.sender:
             return None
+
         with self._store.write(UNSUBSCRIBED_MESSAGES[purpose]) as unit:
             if is_automatic:
                 unit.workstation = ""
@@ -120,7 +130,10 @@ class NewsletterLettersActions(LetterServiceBase):
                 raise UnknownReaderError(
                     N_("No newsletter recipient has the address “{address}”."), address=answer.sender
                 )
-            ids, names = zip(*((party.id, party.name) for party in parties or children), strict=True)
+
+            unsubscribed = parties or children
+            ids = tuple(party.id for party in unsubscribed)
+            names = tuple(party.name for party in unsubscribed)
             unit.label(UNSUBSCRIBED_MESSAGES[purpose], name=format_list(names))
             for party in parties:
                 withdraw_party_consent(unit, party.id, purpose, on, answer.subject)
@@ -148,7 +161,9 @@ def _load_reader_domains(session: Session, readers: Audience) -> Mapping[int, fr
 def _find_children_copied_to(session: Session, address: str) -> Sequence[Party]:
     """Return the children whose second parent was sent copies at an address."""
     copies = select(Message.relative_ids).where(Message.is_parent_copy, func.lower(Message.address) == address.lower())
-    child_ids = {child_id for ids in session.scalars(copies) for child_id in ids or ()}
+    child_ids: set[int] = set()
+    for relative_ids in session.scalars(copies):
+        child_ids.update(relative_ids or ())
     return session.scalars(select(Party).where(Party.id.in_(child_ids)).order_by(Party.sort_key)).all()
 
 
@@ -160,26 +175,23 @@ def _find_readers_by_email(session: Session, address: str, on: date) -> Sequence
         .join(Mailing, Mailing.id == Message.mailing_id)
         .where(Mailing.kind == NEWSLETTER.name, func.lower(Message.address) == address)
     )
+
     works_for = select(Contact.organisation_id).join(Party, Party.id == Contact.person_id)
     works_for = works_for.where((func.lower(Contact.email) == address) | (func.lower(Party.email) == address))
     in_order = select(Party).order_by(Party.sort_key, Party.id)
     if parties := session.scalars(in_order.where(Party.id.in_(past_recipients))).all():
         return parties
+
     readers = load_newsletter_audience(session, on).readers
     by_address = in_order.where((func.lower(Party.email) == address) | Party.id.in_(works_for))
     return [party for party in session.scalars(by_address) if party.id in readers]
 
 
-class IssueSentError(UserError):
-    """Raised on an attempt to change or resend an issue that was already sent."""
-
-
-class IssueChangedError(StaleRecordError):
-    """Raised when an announcement was cancelled, moved or added after the issue was loaded."""
-
-
 class NewsletterService(NewsletterLettersActions):
-    """Manage the weekly issues, identified by their Monday, and the calls for tenders they announce."""
+    """Manage the weekly issues, identified by their Monday, and the calls for tenders they announce.
+
+    Every method that changes an issue raises ``IssueSentError`` if that issue is sent or queued.
+    """
 
     def issue(self, week: date | None = None) -> IssueDetail:
         """Return the issue of a week, by default the one currently being prepared."""
@@ -193,28 +205,27 @@ class NewsletterService(NewsletterLettersActions):
         """
         with self._store.read() as unit:
             today = self._today(unit)
+            week = monday_of_week(today)
             if (
                 today.weekday() < REMINDER_WEEKDAY
-                or queries.find_issue_mailing(unit.session, Issue.week < monday_of_week(today)) is None
+                or queries.find_issue_mailing(unit.session, Issue.week < week) is None
             ):
                 return None
-            detail = self._load_detail(unit, monday_of_week(today))
+            detail = self._load_detail(unit, week)
         return detail if detail.state is IssueState.DRAFT else None
 
     def list_tender_readers(self, tender_id: int) -> tuple[Addressee, ...]:
         """Return the readers who receive a call for tenders, sorted by name."""
         with self._store.read() as unit:
             tender = unit.get(Tender, tender_id)
-            return self._load_addressees(
-                unit, load_newsletter_audience(unit.session, self._today(unit)).find_tender_readers(tender.domain_ids)
-            )
+            audience = load_newsletter_audience(unit.session, self._today(unit))
+            return self._load_addressees(unit, audience.find_tender_readers(tender.domain_ids))
 
     def list_readers_without_domains(self) -> tuple[Addressee, ...]:
         """Return the members without a competence domain, whom no tender can reach, sorted by name."""
         with self._store.read() as unit:
-            return self._load_addressees(
-                unit, load_newsletter_audience(unit.session, self._today(unit)).without_domains
-            )
+            audience = load_newsletter_audience(unit.session, self._today(unit))
+            return self._load_addressees(unit, audience.without_domains)
 
     def _load_addressees(self, unit: ReadUnit, party_ids: Collection[int]) -> tuple[Addressee, ...]:
         on = self._today(unit)
@@ -249,7 +260,7 @@ class NewsletterService(NewsletterLettersActions):
             issue.subject = subject
 
     def set_block(self, command: SetBlock) -> bool:
-        """Enable or disable a block, or set its text. Raises an error if the template text is invalid.
+        """Enable or disable a block, or set its text. Raises ``UserError`` if the template text is invalid.
 
         Return True if another user changed the text meanwhile. The new text then follows theirs.
         """
@@ -259,6 +270,7 @@ class NewsletterService(NewsletterLettersActions):
             block = _get_block(unit, issue, command.block_id)
             if command.is_on is not UNCHANGED:
                 block.is_on = bool(command.is_on)
+
             expected_texts = {text.strip() for text in (command.over, command.text, "") if isinstance(text, str)}
             has_conflict = command.over is not None and block.text.strip() not in expected_texts
             if isinstance(command.text, str):
@@ -266,7 +278,7 @@ class NewsletterService(NewsletterLettersActions):
             return has_conflict
 
     def add_block(self, command: AddBlock) -> int:
-        """Append a block to an issue and return its id."""
+        """Append a block to an issue and return its id. Raises ``UserError`` if its picture cannot be read."""
         with self._edit_issue(command.week) as (unit, issue):
             digest = None
             if command.kind in WITH_FILE:
@@ -319,7 +331,7 @@ class NewsletterService(NewsletterLettersActions):
         return week
 
     def save_tender(self, command: SaveTender) -> int:
-        """Create or update a call for tenders and return its id. All its domains must exist."""
+        """Create or update a call for tenders and return its id. Raises ``NotFoundError`` for an unknown domain."""
         with self._store.write(N_("Call for tenders “{title}” recorded"), title=command.title) as unit:
             id_by_name = {normalize(name): id_ for id_, name in queries.load_domain_names(unit.session).items()}
             unknown = next((domain for domain in command.domains if normalize(domain) not in id_by_name), None)
@@ -383,13 +395,14 @@ def on_newsletter_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     Raises ``IssueSentError`` if the issue was already sent, and ``IssueChangedError`` if its announcements no longer
     match ``stamp``.
     """
-    issue = get_or_create_issue(unit, date.fromisoformat(stamp.partition(" ")[0]))
+    issue = get_or_create_issue(unit, queries.parse_stamp_week(stamp))
     unit.session.refresh(issue, with_for_update=True)  # another workstation may be sending it
     check_issue_not_sent(unit, issue)
     if queries.compute_issue_stamp(queries.load_issue_detail(unit.session, issue.week, unit.now)) != stamp:
         raise IssueChangedError(
             N_("The newsletter’s content has changed in the meantime. Read it again, then send it.")
         )
+
     mailing.about_table = Issue.__tablename__
     mailing.about_id = issue.id
     issue.is_skipped = False
@@ -408,8 +421,8 @@ def _load_blocks(unit: WriteUnit, issue: Issue) -> list[IssueBlock]:
 
 
 def _get_block(unit: WriteUnit, issue: Issue, block_id: int) -> IssueBlock:
-    """Return the stored block for a ``BlockRow`` id, which is negative for standard blocks."""
+    """Return the stored block for the id of a ``BlockRow``."""
     for block in _load_blocks(unit, issue):
-        if block_id == (standard_block_id(block.kind) if block.kind in STANDARD_BLOCKS else block.id):
+        if block_id == get_block_row_id(block.kind, block.id):
             return block
     raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))

@@ -28,10 +28,10 @@ UNSUBSCRIBED_MESSAGES = {
 @document_language()
 def parse_unsubscribe_subject(subject: str) -> Purpose | None:
     """Return the purpose that an e-mail with this subject unsubscribes from, or None."""
-    return next(
-        (purpose for purpose, phrase in UNSUBSCRIBE_SUBJECTS.items() if normalize(_(phrase)) in normalize(subject)),
-        None,
-    )
+    for purpose, phrase in UNSUBSCRIBE_SUBJECTS.items():
+        if normalize(_(phrase)) in normalize(subject):
+            return purpose
+    return None
 
 
 def format_programme_date(on: date) -> str:

@@ -8,6 +8,7 @@ from secretariat.features.association.export_archive import FULL_EXPORT, ExportA
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import FollowUp
 from secretariat.features.projects.queries import load_projects
+from secretariat.features.projects.rows import ReviewRow
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.text import format_project_state
 
@@ -60,8 +61,8 @@ def _export_projects(archive: ExportArchive) -> None:
         },
     )
 
-    reviews = []
-    titles = {}
+    reviews: list[ReviewRow] = []
+    titles: dict[int, str] = {}
     for project in projects:
         reviews += project.reviews
         titles |= {review.id: project.title for review in project.reviews}
