@@ -30,7 +30,8 @@ from secretariat.features.meetings.dashboard import iter_minutes_todos
 from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.tasks.queries import load_tasks
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
+from secretariat.features.tasks.rows import TaskRow
+from secretariat.hookspecs.dashboard import TODO_ITEMS
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 from secretariat.pdf.table_layout import PdfColumn
 
@@ -55,12 +56,14 @@ def prepare_handover(app: Application, parent: Path, message: str, successor: st
     detail = app.association.detail()
     file_name = safe_file_name(f"{detail.short_name or detail.name}{ASSOCIATION_SUFFIX}")
     content = _render_note(app, file_name, message, successor)
+
     folder = ensure_folder(find_unused_path(parent / _("Handover {date}", date=app.today.isoformat())))
     note = (folder / _("Read me first")).with_suffix(".pdf")
+
     has_changed_users = False
     try:
-        with write_atomically(note) as partial:
-            partial.write_bytes(content)
+        with write_atomically(note) as temporary:
+            temporary.write_bytes(content)
         has_changed_users = bool(successor) and _give_full_role(app, successor)
         if not is_shared(app):
             app.copy_to(folder / file_name)
@@ -91,17 +94,19 @@ def _render_note(app: Application, file_name: str, message: str, successor: str)
     today = app.today
     letterhead = app.association.letterhead()
     prepared = join_details(format_date(today), app.store.person)
-    steps = _number(_iter_opening_steps(app, file_name, successor))
+    steps = _number_steps(_iter_opening_steps(app, file_name, successor))
     instructions = (
         SummarySection(title=_("A message for you"), prose=(message.strip(),) if message.strip() else ()),
         SummarySection(title=_("To get started"), prose=("\n".join(steps),)),
     )
+
     left_behind = SummarySection(title=_("Not included in the file"), texts=tuple(_iter_left_behind(app)))
     subjects = [(title, lines) for title, lines in _iter_subjects(app, today) if lines]
     columns = (
         PdfColumn(title=pgettext("notes", "Topic")),
         PdfColumn(title=_("As of {date}", date=format_short_date(today)), width=4.6),
     )
+
     for line_count in range(_MAX_LINES, 0, -1):
         rows = [(title, _shorten(lines, line_count)) for title, lines in subjects]
         situation = SummarySection(title=_("State of the association"), columns=columns, rows=rows)
@@ -113,11 +118,12 @@ def _render_note(app: Application, file_name: str, message: str, successor: str)
     raise UserError(N_("Your message is too long for a one-page note. Shorten it."))
 
 
-def _number(steps: Iterator[str]) -> list[str]:
+def _number_steps(steps: Iterator[str]) -> list[str]:
     return [f"{number}. {step}" for number, step in enumerate(steps, start=1)]
 
 
 def _shorten(lines: Sequence[str], count: int) -> str:
+    """Join ``count`` lines, then the number of the others; a single other line is shown instead."""
     kept = [line if len(line) <= _MAX_LINE_LENGTH else f"{line[:_MAX_LINE_LENGTH]}…" for line in lines[: count + 1]]
     if len(lines) > len(kept):
         kept[-1] = ngettext("and {count} more", "and {count} more", len(lines) - count)
@@ -127,12 +133,13 @@ def _shorten(lines: Sequence[str], count: int) -> str:
 def _iter_opening_steps(app: Application, file_name: str, successor: str) -> Iterator[str]:
     store = app.store
     yield _("Install Secrétariat on your computer.")
+
     if store.is_server:
         address = urlsplit(store.target)
         yield _(
             "Ask the administrator for a login, then choose File › Connect to a server (server {server}, database"
             " {database}).",
-            server=address.netloc.rpartition("@")[2] or "localhost",
+            server=_strip_login(address.netloc) or "localhost",
             database=unquote(address.path.lstrip("/")),
         )
     elif app.shared_folder is not None:
@@ -144,6 +151,7 @@ def _iter_opening_steps(app: Application, file_name: str, successor: str) -> Ite
         )
     else:
         yield _("Copy “{name}” to your Documents folder, then open it there with File › Open.", name=file_name)
+
     if store.key is not None:
         yield _("The file is protected. Type the key of the recovery sheet, which must be handed to you separately.")
     if successor:
@@ -154,12 +162,18 @@ def _iter_opening_steps(app: Application, file_name: str, successor: str) -> Ite
         yield _("No file comes with this note: everybody works in the same shared association.")
 
 
+def _strip_login(netloc: str) -> str:
+    _login, _at_sign, host = netloc.rpartition("@")
+    return host
+
+
 def _iter_left_behind(app: Application) -> Iterator[str]:
     yield _("The e-mail accounts and their passwords. Enter yours in Settings.")
     yield _("The second backup location. Choose yours in Settings › Backups.")
     if backups := app.backups():
         yield _("The earlier backups. They stay on the former computer, in {folder}", folder=backups[0].path.parent)
-    if (status := app.backup_manager.status()) is not None and status.mirror is not None:
+    status = app.backup_manager.status()
+    if status is not None and status.mirror is not None:
         yield _("They were also copied to {folder}", folder=status.mirror)
 
 
@@ -168,50 +182,47 @@ def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[st
     with app.store.read() as unit:
         member_count = count_active_members(unit.session, today)
         tasks = load_tasks(unit.session)
+
     period = app.association.period()
-    year = _("Season {year}") if period.starts_on.month != 1 else _("Year {year}")
-    yield year.format(year=period.label), [ngettext("{count} member", "{count} members", member_count)]
+    season_title = _("Season {year}") if period.starts_on.month != 1 else _("Year {year}")
+    yield season_title.format(year=period.label), [ngettext("{count} member", "{count} members", member_count)]
     yield _("Officers"), list(_iter_officers(app, today))
     yield _("Amounts owed"), list(_iter_amounts(app, today))
     yield _("Next meetings"), list(_iter_meetings(app))
+
     minutes = list(iter_minutes_todos(app.meetings.meetings(), today))
-    yield _("Minutes to finish"), list(map(_format_todo, minutes))
+    yield _("Minutes to finish"), [join_details(item.title, item.detail) for item in minutes]
+
     now = app.clock.now().astimezone(app.zone)
     todos = sort_todos(item for load in TODO_ITEMS.enabled(app.enabled_features) for item in load(app, now))
     yield _("To do"), [join_details(item.title, item.when) for item in todos if item not in minutes]
-    yield (
-        _("Open tasks"),
-        [
-            join_details(
-                format_short_date(task.due_on) if task.due_on else "", task.text.partition("\n")[0], task.party
-            )
-            for task in tasks
-        ],
-    )
+    yield _("Open tasks"), [_format_task(task) for task in tasks]
 
 
-def _format_todo(item: TodoItem) -> str:
-    return join_details(item.title, item.detail)
+def _format_task(task: TaskRow) -> str:
+    first_line, _newline, _rest = task.text.partition("\n")
+    return join_details(format_short_date(task.due_on) if task.due_on else "", first_line, task.party)
 
 
 def _iter_officers(app: Application, today: date) -> Iterator[str]:
     with app.store.read() as unit:
         officers = load_officers(unit.session, today)
         mandates = load_mandate_rows(unit.session, today)
+
     # An office may be listed in the board and in the bureau: keep the mandate that ends first.
-    offices = {
-        (mandate.person_id, mandate.title): mandate
-        for mandate in sorted(mandates, key=lambda mandate: mandate.last_on or date.max, reverse=True)
-        if mandate.is_sitting and mandate.body_kind in GOVERNING_KINDS
-        if mandate.function is not MandateFunction.MEMBER
-    }
+    offices = {}
+    for mandate in sorted(mandates, key=lambda mandate: mandate.last_on or date.max, reverse=True):
+        is_office = mandate.body_kind in GOVERNING_KINDS and mandate.function is not MandateFunction.MEMBER
+        if is_office and mandate.is_sitting:
+            offices[mandate.person_id, mandate.title] = mandate
+
     for officer in officers:
         for title in officer.functions:
-            if mandate := offices.get((officer.person_id, title)):
-                end = _("until {date}", date=format_short_date(mandate.last_on)) if mandate.last_on else ""
-                if mandate.is_overdue:
+            if office := offices.get((officer.person_id, title)):
+                end = _("until {date}", date=format_short_date(office.last_on)) if office.last_on else ""
+                if office.is_overdue:
                     end = _("in office until the next election")
-                yield join_details(mandate.person, title, end)
+                yield join_details(office.person, title, end)
 
 
 def _iter_amounts(app: Application, today: date) -> Iterator[str]:
@@ -234,10 +245,9 @@ def _iter_amounts(app: Application, today: date) -> Iterator[str]:
 
 def _iter_meetings(app: Application) -> Iterator[str]:
     for plan in app.planning.plans():
-        sending = [
-            _("convene by {date}", date=format_short_date(deadline.on))
-            for deadline in plan.deadlines
-            if deadline.step is PlanningStep.SENDING and not deadline.is_advisory
-            if deadline.status is not DeadlineStatus.DONE
-        ]
-        yield join_details(format_short_date(plan.held_on), plan.title, *sending)
+        details = [format_short_date(plan.held_on), plan.title]
+        for deadline in plan.deadlines:
+            is_convening = deadline.step is PlanningStep.SENDING and not deadline.is_advisory
+            if is_convening and deadline.status is not DeadlineStatus.DONE:
+                details.append(_("convene by {date}", date=format_short_date(deadline.on)))
+        yield join_details(*details)

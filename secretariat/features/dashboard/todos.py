@@ -42,10 +42,12 @@ def iter_backup_todos(copied_on: date | None, first_used_on: date | None, today:
     days = (today - since).days if since is not None else 0
     if days < _BACKUP_REMINDER_DAYS:
         return
+
     if copied_on is not None:
         detail = ngettext("The last backup is {count} day old", "The last backup is {count} days old", days)
     else:
         detail = _("No copy outside this computer has been made yet")
+
     yield TodoItem(
         key="copy",
         urgency=Urgency.WEEK,

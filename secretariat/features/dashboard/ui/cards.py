@@ -48,6 +48,8 @@ from secretariat.ui.widgets.row_button import RowButton
 _GROUPS = ((Urgency.URGENT, N_("Urgent")), (Urgency.TODAY, N_("Today")), (Urgency.WEEK, N_("This week")))
 ROW_HEIGHT = 50
 GROUP_HEIGHT = 29
+_MAX_LINE_LENGTH = 40
+_CHART_HEIGHT = 44
 
 
 class TodoList(QWidget):
@@ -72,24 +74,29 @@ class TodoList(QWidget):
         return self._lines
 
     def _rebuild(self) -> None:
-        focused_key = next((r.line.key for r in self.findChildren(TodoRow) if r.action_button.hasFocus()), "")
+        focused_rows = [item_row for item_row in self.findChildren(TodoRow) if item_row.action_button.hasFocus()]
+        focused_key = focused_rows[0].line.key if focused_rows else ""
         clear_layout(self._rows)
+
         is_first = True
         for urgency, title in _GROUPS:
             group = [item for item in self._lines if item.urgency is urgency]
             if group:
                 self._rows.addWidget(_build_group_header(_(title), len(group)))
             for index, item in enumerate(group):
-                item_row = TodoRow(item, is_primary=is_first)
-                restrict(item.route.permission, item_row.action_button)
-                item_row.action_button.clicked.connect(lambda _checked=False, chosen=item: self.chosen.emit(chosen))
-                if index:
+                if index > 0:
                     self._rows.addWidget(divider_line())
-                self._rows.addWidget(item_row)
+                self._add_row(item, is_primary=is_first, has_focus=item.key == focused_key)
                 is_first = False
-                if focused_key == item.key:
-                    item_row.action_button.setFocus(Qt.FocusReason.OtherFocusReason)
         show_added_widgets(self._rows)
+
+    def _add_row(self, item: TodoItem, *, is_primary: bool, has_focus: bool) -> None:
+        item_row = TodoRow(item, is_primary=is_primary)
+        restrict(item.route.permission, item_row.action_button)
+        item_row.action_button.clicked.connect(lambda _checked=False: self.chosen.emit(item))
+        self._rows.addWidget(item_row)
+        if has_focus:
+            item_row.action_button.setFocus(Qt.FocusReason.OtherFocusReason)
 
 
 class TodoRow(QFrame):
@@ -99,17 +106,20 @@ class TodoRow(QFrame):
         super().__init__()
         self.line = item
         self.setMinimumHeight(ROW_HEIGHT)
+
         title = ElidedLabel(item.title, "medium")
         detail = ElidedLabel(item.detail, "small")
         when = label(item.when, "small", tone="bad" if item.is_late else "")
         if item.is_late:
             when.setProperty("weight", "strong")
+
         self.action_button = button(item.verb, "primary" if is_primary else "secondary", compact=True)
         self.action_button.setAccessibleName(f"{item.verb} : {item.title}")
         self.action_button.setAccessibleDescription(join_details(item.detail, item.when))
+
         layout = row(IconTile(item.icon, item.tone, 36), 4, (column(title, detail, spacing=1), 1), spacing=8)
-        for widget in (when, self.action_button):
-            fill_layout(layout, widget, 4 if widget is when else 0)
+        fill_layout(layout, when, 4)
+        fill_layout(layout, self.action_button, 0)
         set_layout_spacing(layout, 16, 6, 16, 6)
         self.setLayout(layout)
 
@@ -119,10 +129,6 @@ def _build_group_header(title: str, count: int) -> QWidget:
     head.setFixedHeight(GROUP_HEIGHT)
     head.add(row(label(title, "group"), label(str(count), "small"), None, spacing=6))
     return head
-
-
-_MAX_LINE_LENGTH = 40
-_CHART_HEIGHT = 44
 
 
 class KeyFigureCard(KeyFigureButton):
@@ -143,11 +149,13 @@ class KeyFigureCard(KeyFigureButton):
         """Replace the card's texts and chart."""
         if figure == self.shown:
             return
+
         self.shown = figure
         self.title.setText(figure.title)
         # A label that may wrap asks for a second line even if its text is short.
         self.sentence.setWordWrap(len(figure.sentence) > _MAX_LINE_LENGTH)
         self.set_figure(figure.figure, figure.sentence, figure.tone)
+
         clear_layout(self._chart_layout)
         self._chart_layout.addWidget(self._build_chart(figure.chart))
         show_added_widgets(self._chart_layout)
@@ -220,6 +228,7 @@ class UpcomingDateRow(RowButton):
         self.setAccessibleName(
             f"{locale_formatting.format_long_date(upcoming.on)}, {upcoming.title}, {upcoming.detail}"
         )
+
         day = label(locale_formatting.format_short_day_month(upcoming.on), "strong")
         name = label(f"{locale_formatting.format_weekday(upcoming.on)[:3]}.", "small")
         for date_label in (day, name):
@@ -227,12 +236,14 @@ class UpcomingDateRow(RowButton):
         when = QWidget()
         when.setFixedWidth(theme.current().px(66))
         when.setLayout(column(None, day, name, None, spacing=0))
+
         mark = QFrame()
         mark.setProperty("mark", upcoming.tone)
         mark.setFixedSize(3, 30)
         text_column = column(
             None, ElidedLabel(upcoming.title, "medium"), ElidedLabel(upcoming.detail, "small"), None, spacing=1
         )
+
         self.setLayout(row(when, mark, 2, (text_column, 1), spacing=8))
         for child in self.findChildren(QWidget):
             child.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
@@ -254,27 +265,25 @@ class RecentChangesCard(Panel):
         """Replace the displayed history entries, given newest first."""
         clear_layout(self._rows)
         for change in changes:
-            local = change.at.astimezone(zone)
-            same_day = local.date() == today
-            if same_day:
-                when = locale_formatting.format_time(local.time())
-            else:
-                when = locale_formatting.format_short_day_month(local.date(), today)
-            undo = button(_("Undo"), "link", compact=True, needs=Permission.COMMON)
-            undo.setAccessibleName(_("Undo: {label}", label=change.label))
-            undo.clicked.connect(lambda _checked=False, entry=change.id: self.undo_requested.emit(entry))
-            set_shown(undo, change.is_undoable and not change.is_undone and change.kind == "do")
-            description = ElidedLabel(change.sentence)
-            inner = row(
-                ThemedIcon("undo" if change.kind != "do" or change.is_undone else "edit", "text2", 16),
-                (description, 1),
-                label(when, "small"),
-                undo,
-                spacing=8,
-            )
-            holder = wrap_layout(inner)
-            holder.setFixedHeight(28)
-            self._rows.addWidget(holder)
+            self._rows.addWidget(self._build_row(change, zone, today))
         if not changes:
             self._rows.addWidget(label(_("Nothing has been changed yet."), "small"))
         show_added_widgets(self._rows)
+
+    def _build_row(self, change: Any, zone: tzinfo | None, today: date) -> QWidget:
+        local = change.at.astimezone(zone)
+        if local.date() == today:
+            when = locale_formatting.format_time(local.time())
+        else:
+            when = locale_formatting.format_short_day_month(local.date(), today)
+
+        is_in_effect = change.kind == "do" and not change.is_undone
+        undo = button(_("Undo"), "link", compact=True, needs=Permission.COMMON)
+        undo.setAccessibleName(_("Undo: {label}", label=change.label))
+        undo.clicked.connect(lambda _checked=False: self.undo_requested.emit(change.id))
+        set_shown(undo, change.is_undoable and is_in_effect)
+
+        icon = ThemedIcon("edit" if is_in_effect else "undo", "text2", 16)
+        holder = wrap_layout(row(icon, (ElidedLabel(change.sentence), 1), label(when, "small"), undo, spacing=8))
+        holder.setFixedHeight(28)
+        return holder

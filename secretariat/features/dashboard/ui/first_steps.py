@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.hookspecs.dashboard import FirstStep
@@ -45,22 +45,29 @@ class FirstStepsCard(Panel):
         """Replace the steps. Without any, the card is hidden."""
         if tuple(steps) == self.steps:
             return
+
         self.steps = tuple(steps)
         self.buttons = {}
         clear_layout(self._rows)
         for step in steps:
-            mark = ThemedIcon("checkcircle", "ok", 18) if step.is_done else ThemedIcon(step.icon, "text2", 18)
-            line = row(mark, (ElidedLabel(step.title, "muted" if step.is_done else "medium"), 1), spacing=10)
-            if step.is_done:
-                line.addWidget(label(pgettext("first step", "Done"), "small", tone="ok"))
-            else:
-                action = self.buttons[step.key] = button(step.verb, compact=True)
-                action.setAccessibleDescription(step.title)
-                restrict(step.route.permission, action)
-                action.clicked.connect(lambda _checked=False, route=step.route: self.opened.emit(route))
-                line.addWidget(action)
-            holder = wrap_layout(line)
-            holder.setMinimumHeight(_ROW_HEIGHT)
-            self._rows.addWidget(holder)
+            self._rows.addWidget(self._build_row(step))
         self.setVisible(bool(steps))
         show_added_widgets(self._rows)
+
+    def _build_row(self, step: FirstStep) -> QWidget:
+        mark = ThemedIcon("checkcircle", "ok", 18) if step.is_done else ThemedIcon(step.icon, "text2", 18)
+        line = row(mark, (ElidedLabel(step.title, "muted" if step.is_done else "medium"), 1), spacing=10)
+
+        if step.is_done:
+            line.addWidget(label(pgettext("first step", "Done"), "small", tone="ok"))
+        else:
+            action = button(step.verb, compact=True)
+            action.setAccessibleDescription(step.title)
+            restrict(step.route.permission, action)
+            action.clicked.connect(lambda _checked=False: self.opened.emit(step.route))
+            line.addWidget(action)
+            self.buttons[step.key] = action
+
+        holder = wrap_layout(line)
+        holder.setMinimumHeight(_ROW_HEIGHT)
+        return holder

@@ -35,7 +35,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu, strip_menu_markup
 
 _MIN_KEYWORD_PREFIX = 3  # letters needed to match a word outside the title
-_NO_PREFIX = 99
+_NO_PREFIX = 99  # a minimum length that no word reaches
 _FREQUENT_COUNT = 5
 # What a word is worth by its place in an action, then by how it matches.
 _IN_TITLE = 1.0
@@ -48,6 +48,7 @@ _VAGUE_WEIGHT = 0.6
 _TITLE_BONUS = 0.25
 _CHANGE_SHARE = 0.85  # for an action that changes something, when the user only asks
 _PARTIAL_SHARE = 0.65  # of the best score, for an action that lacks a word
+_SCORE_DECIMALS = 6
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -110,18 +111,28 @@ class PaletteActionIndex(tuple[PaletteAction, ...]):
         """Return, by position, what the words are worth in each action that has them all."""
         common: dict[int, float] | None = None
         for word in words:
-            factors = dict.fromkeys(self.words & word.forms, _INFLECTED) | dict.fromkeys(self.words & word.plurals, 1.0)
-            if word.is_open and len(word.text) >= min_prefix:
-                factors = {other: _BEGUN for other in self.words if other.startswith(word.text)} | factors
-            shares: dict[int, float] = {}
-            for other, factor in factors.items():
-                for position, share in self._shares[other].items():
-                    if share == _IN_TITLE or factor != _BEGUN or len(word.text) >= _MIN_KEYWORD_PREFIX:
-                        shares[position] = max(shares.get(position, 0), share * factor)
-            common = (
-                shares if common is None else {key: min(shares[key], common[key]) for key in common.keys() & shares}
-            )
+            shares = self._find_word_shares(word, min_prefix)
+            if common is None:
+                common = shares
+            else:
+                common = {position: min(shares[position], common[position]) for position in common.keys() & shares}
         return common or {}
+
+    def _find_word_shares(self, word: QueryWord, min_prefix: int) -> dict[int, float]:
+        """Return, by position, the best that one word is worth; it matches as a prefix from ``min_prefix`` letters."""
+        factors = {}
+        if word.is_open and len(word.text) >= min_prefix:
+            factors = {other: _BEGUN for other in self.words if other.startswith(word.text)}
+        factors |= dict.fromkeys(self.words & word.forms, _INFLECTED)
+        factors |= dict.fromkeys(self.words & word.plurals, 1.0)
+
+        shares: dict[int, float] = {}
+        for other, factor in factors.items():
+            needs_title = factor == _BEGUN and len(word.text) < _MIN_KEYWORD_PREFIX
+            for position, share in self._shares[other].items():
+                if share == _IN_TITLE or not needs_title:
+                    shares[position] = max(shares.get(position, 0), share * factor)
+        return shares
 
 
 def _find_words(text: str) -> frozenset[str]:
@@ -151,38 +162,36 @@ def collect_palette_actions(
     record_actions: Sequence[PaletteAction] = (),
 ) -> PaletteActionIndex:
     """Collect all palette actions by priority: today's first, those that only give instructions last."""
+    commands = list(_iter_command_actions(context, dynamic.details))
+    suggestions = dynamic.suggestions
+
+    actions = [copy_fields(PaletteAction, suggestion) for suggestion in suggestions if suggestion.is_timely]
+    actions += [action for action in record_actions if action.keywords]
+    actions += [action for action in commands if not action.instructions]
+    actions += [copy_fields(PaletteAction, suggestion) for suggestion in suggestions if not suggestion.is_timely]
+    actions += _iter_menu_actions(menus)
+    actions += [action for action in record_actions if not action.keywords]
+    actions += [action for action in commands if action.instructions]
+    return PaletteActionIndex(actions)
+
+
+def _iter_command_actions(context: UiContext, details: Mapping[Route, str]) -> Iterator[PaletteAction]:
     is_club = not context.member_kind.has_organisations
-    commands = [
-        PaletteAction(
-            title=_(command.club_title if is_club and command.club_title else command.title),
-            keywords=_(command.keywords),
-            icon=command.icon,
-            key=command.title,
-            route=command.route,
-            is_common=command.is_common,
-            instructions=_(command.instructions) if command.instructions else "",
-            detail=_format_command_detail(command, dynamic.details),
-            about=_format_command_topic(command),
-        )
-        for list_commands in PALETTE_COMMANDS.enabled(context.features)
-        for command in list_commands()
-        if not (is_club and command.needs_organisations)
-    ]
-    direct, hints = (
-        [action for action in commands if bool(action.instructions) is is_hint] for is_hint in (False, True)
-    )
-    timely, lasting = (
-        [
-            copy_fields(PaletteAction, suggestion)
-            for suggestion in dynamic.suggestions
-            if suggestion.is_timely is is_timely
-        ]
-        for is_timely in (True, False)
-    )
-    with_keywords, others = (
-        [action for action in record_actions if bool(action.keywords) is has_keywords] for has_keywords in (True, False)
-    )
-    return PaletteActionIndex((*timely, *with_keywords, *direct, *lasting, *_iter_menu_actions(menus), *others, *hints))
+    for list_commands in PALETTE_COMMANDS.enabled(context.features):
+        for command in list_commands():
+            if is_club and command.needs_organisations:
+                continue
+            yield PaletteAction(
+                title=_(command.club_title if is_club and command.club_title else command.title),
+                keywords=_(command.keywords),
+                icon=command.icon,
+                key=command.title,
+                route=command.route,
+                is_common=command.is_common,
+                instructions=_(command.instructions) if command.instructions else "",
+                detail=_format_command_detail(command, details),
+                about=_format_command_topic(command),
+            )
 
 
 def _format_command_detail(command: PaletteCommand, details: Mapping[Route, str]) -> str:
@@ -224,6 +233,7 @@ def iter_record_actions(name: str, menu: QMenu, parent_title: str = "") -> Itera
             title = _("{name}: {value}", name=parent_title, value=strip_menu_markup(action.text()))
         else:
             title = strip_menu_markup(action.text())
+
         if isinstance(submenu := action.menu(), QMenu):
             is_group = isinstance(submenu, PlainMenu) and submenu.is_group
             yield from iter_record_actions(name, submenu, "" if is_group else title)
@@ -243,65 +253,104 @@ def list_frequent_actions(actions: Sequence[PaletteAction], uses: Mapping[str, i
     return sorted(candidates, key=lambda action: -uses.get(action.key, 0))[:_FREQUENT_COUNT]
 
 
+@dataclass(slots=True)
+class _Candidate:
+    """Accumulate how well one action matches the terms of a query."""
+
+    score: float = 0.0
+    qualities: dict[QueryTerm, MatchQuality] = field(default_factory=dict)
+    is_relevant: bool = False  # a needed term is in its title or keywords
+
+
 def match_palette_actions(actions: PaletteActionIndex, query: SearchQuery) -> list[PaletteActionMatch]:
     """Return the actions that match the most words of a query, best first.
 
     A word counts more in a title than among the keywords, and the more so as few actions have it. Vague words such as
     « faire » only decide between actions that have another word.
     """
-    scores: defaultdict[int, float] = defaultdict(float)
-    qualities: defaultdict[int, dict[QueryTerm, MatchQuality]] = defaultdict(dict)
-    relevant: set[int] = set()
     needed = [term for term in query.terms if not term.is_vague] or list(query.terms)
-    for term in query.terms:
-        # The last word may be unfinished; another one is a prefix only as an abbreviation.
-        is_known = not actions.words.isdisjoint(term.words[-1].forms)
-        if term.words[-1] == query.typed[-1]:
-            min_prefix = 1
-        elif is_known:
-            min_prefix = _NO_PREFIX
-        else:
-            min_prefix = _MIN_KEYWORD_PREFIX
-        literal = actions.find_shares(term.words, min_prefix)
-        near = _find_synonym_shares(actions, term)
-        shares = {
-            position: max(literal.get(position, 0), _SYNONYM * near.get(position, 0)) for position in literal | near
-        }
-        weight = 1 + 2 / math.log(len(shares) + 2) if term in needed else _VAGUE_WEIGHT
-        for position, share in shares.items():
-            scores[position] += weight * share
-            fit = MatchQuality.NAMED if share > _IN_KEYWORDS else MatchQuality.IN_TEXT
-            qualities[position][term] = fit if position in literal else MatchQuality.NEAR
-            if term in needed and max(literal.get(position, 0), near.get(position, 0)) > _IN_ABOUT:
-                relevant.add(position)
     phrases = {term for term in query.terms if term.is_phrase}
-    relevant = {position for position in relevant if phrases <= qualities[position].keys()}
+    candidates = {
+        position: candidate
+        for position, candidate in _score_terms(actions, query, needed).items()
+        if candidate.is_relevant and phrases <= candidate.qualities.keys()
+    }
+    _adjust_scores(candidates, actions, query)
+
+    threshold = _PARTIAL_SHARE * max((candidate.score for candidate in candidates.values()), default=0)
+    matches = []
+    for position in sorted(candidates, key=lambda key: (-round(candidates[key].score, _SCORE_DECIMALS), key)):
+        qualities = candidates[position].qualities
+        if set(needed) <= qualities.keys() or candidates[position].score >= threshold:
+            worst_quality = max(qualities[term] for term in needed if term in qualities)
+            matches.append(PaletteActionMatch(actions[position], worst_quality, tuple(qualities)))
+
+    # If the first two both lack a word, the second row goes to an action that has it.
+    missing = set(needed).difference(*(match.terms for match in matches[:2]))
+    for index, match in enumerate(matches):
+        if not missing.isdisjoint(match.terms):
+            matches.insert(1, matches.pop(index))
+            break
+    return matches
+
+
+def _score_terms(actions: PaletteActionIndex, query: SearchQuery, needed: list[QueryTerm]) -> dict[int, _Candidate]:
+    """Score, by position, the actions that have any term of the query or one of its synonyms."""
+    candidates: defaultdict[int, _Candidate] = defaultdict(_Candidate)
+    for term in query.terms:
+        literal = actions.find_shares(term.words, _choose_min_prefix(actions, query, term))
+        synonyms = _find_synonym_shares(actions, term)
+        positions = literal.keys() | synonyms.keys()
+        weight = 1 + 2 / math.log(len(positions) + 2) if term in needed else _VAGUE_WEIGHT
+
+        for position in positions:
+            literal_share = literal.get(position, 0)
+            synonym_share = synonyms.get(position, 0)
+            share = max(literal_share, _SYNONYM * synonym_share)
+
+            candidate = candidates[position]
+            candidate.score += weight * share
+            if position in literal:
+                candidate.qualities[term] = MatchQuality.NAMED if share > _IN_KEYWORDS else MatchQuality.IN_TEXT
+            else:
+                candidate.qualities[term] = MatchQuality.NEAR
+            if term in needed and max(literal_share, synonym_share) > _IN_ABOUT:
+                candidate.is_relevant = True
+    return candidates
+
+
+def _choose_min_prefix(actions: PaletteActionIndex, query: SearchQuery, term: QueryTerm) -> int:
+    # The last word may be unfinished; another one is a prefix only as an abbreviation.
+    if term.words[-1] == query.typed[-1]:
+        return 1
+    is_known = not actions.words.isdisjoint(term.words[-1].forms)
+    return _NO_PREFIX if is_known else _MIN_KEYWORD_PREFIX
+
+
+def _adjust_scores(candidates: dict[int, _Candidate], actions: PaletteActionIndex, query: SearchQuery) -> None:
+    """Favour the actions that a query of several words names, and those that change nothing if it only asks."""
     forms = query.highlight_terms[0].union(*(word.forms for word in query.typed))
-    for position in relevant:
+    for position, candidate in candidates.items():
         action = actions[position]
         title = actions.title_words[position]
-        if query.typed[1:] and title:
-            # « combien d’adhérents » is answered by « Adhérents » before « Nouvel adhérent »
-            scores[position] += 0 if action.instructions else _TITLE_BONUS * len(title & forms) / len(title)
-            is_its_page = "".join(tokenize(action.about)) == query.concatenated and action.key
-            # Keywords may begin with another name of the action, such as « export complet ».
-            is_other_name = "".join(tokenize(action.keywords)[: len(query.typed)]) == query.concatenated
-            if is_its_page or is_other_name or "".join(tokenize(action.title)).startswith(query.concatenated):
-                scores[position] += _IN_TITLE
-        if query.asks_for_facts and (action.instructions or (action.route and action.route.permission)):
-            scores[position] *= _CHANGE_SHARE
-    threshold = _PARTIAL_SHARE * max((scores[position] for position in relevant), default=0)
-    matches = [
-        PaletteActionMatch(actions[position], max(fits[term] for term in needed if term in fits), tuple(fits))
-        for position in sorted(relevant, key=lambda position: (-round(scores[position], 6), position))
-        if set(needed) <= (fits := qualities[position]).keys() or scores[position] >= threshold
-    ]
-    # If the first two both lack a word, the second row goes to an action that has it.
-    if missing := set(needed).difference(*(match.terms for match in matches[:2])):
-        others = (index for index, match in enumerate(matches) if not missing.isdisjoint(match.terms))
-        if index := next(others, 0):
-            matches.insert(1, matches.pop(index))
-    return matches
+        if len(query.typed) > 1 and title:
+            # « combien d’adhérents » is answered by « Adhérents » before « Nouvel adhérent ».
+            if not action.instructions:
+                candidate.score += _TITLE_BONUS * len(title & forms) / len(title)
+            if _is_named_by(action, query):
+                candidate.score += _IN_TITLE
+
+        changes_something = action.instructions or (action.route and action.route.permission)
+        if query.asks_for_facts and changes_something:
+            candidate.score *= _CHANGE_SHARE
+
+
+def _is_named_by(action: PaletteAction, query: SearchQuery) -> bool:
+    """Return whether the whole query is the name of an action's page, or the start of its title or keywords."""
+    is_its_page = bool(action.key) and "".join(tokenize(action.about)) == query.concatenated
+    # Keywords may begin with another name of the action, such as « export complet ».
+    is_other_name = "".join(tokenize(action.keywords)[: len(query.typed)]) == query.concatenated
+    return is_its_page or is_other_name or "".join(tokenize(action.title)).startswith(query.concatenated)
 
 
 def _find_synonym_shares(actions: PaletteActionIndex, term: QueryTerm) -> dict[int, float]:

@@ -15,12 +15,13 @@ from secretariat.core.routes import NewMemberRoute, NewTaskRoute
 from secretariat.core.search_query import QueryTerm, SearchQuery, parse_search_query
 from secretariat.core.search_words import tokenize
 from secretariat.core.user_guide import GuidePage, list_passage_names, load_all_pages, load_guide, search_guide
-from secretariat.features.search.rows import format_search_changes
+from secretariat.features.search.rows import SearchResults, format_search_changes
 from secretariat.features.search.rules import MatchQuality, count_precise_terms
 from secretariat.features.search.service import RESULTS_PER_GROUP
 from secretariat.features.search.ui.palette_actions import (
     DynamicPaletteActions,
     PaletteAction,
+    PaletteActionMatch,
     collect_palette_actions,
     iter_record_actions,
     list_frequent_actions,
@@ -71,14 +72,17 @@ class PaletteController(QObject):
         self._menus = menus
         self._search = context.opened.search
         self._search.drop_outdated_index(context.features)
+
         self._dynamic = DynamicPaletteActions()
         self._menu: QMenu | None = None
         self._record_actions: tuple[PaletteAction, ...] = ()
         self._actions = collect_palette_actions(context, menus(), self._dynamic)
+
         self._job: Job | None = None
         self._is_index_stale = False
         self._pending_documents = 0
         self.is_indexing = False  # tables only: documents may take minutes and are not waited for
+
         self._dynamic_query = LiveQuery(palette, context, load_dynamic_actions, self._on_dynamic_loaded)
         context.feed.changed.connect(self._on_data_changed)
 
@@ -98,22 +102,20 @@ class PaletteController(QObject):
         """
         query = parse_search_query(text)
         if not query.terms:
-            uses = self._context.settings.ui.get(_USES_SETTING) or {}
-            recent = tuple(PaletteItem(result, query, MatchQuality.EXACT) for result in self._search.recent_results())
-            frequent = tuple(
-                PaletteItem(action, query, MatchQuality.EXACT) for action in list_frequent_actions(self._actions, uses)
-            )
-            return PaletteResults(
-                PaletteResultsLayout(
-                    [
-                        part
-                        for part in (PaletteSection(_("Recent"), recent), PaletteSection(_("Frequent"), frequent))
-                        if part.hits
-                    ]
-                )
-            )
+            return self._build_default_results(query)
+
         results = self._search_records_and_actions(text, group)
         return results if group in results.counts else self._add_guide_pages(results, query)
+
+    def _build_default_results(self, query: SearchQuery) -> PaletteResults:
+        uses = self._context.settings.ui.get(_USES_SETTING) or {}
+        recent = [PaletteItem(result, query, MatchQuality.EXACT) for result in self._search.recent_results()]
+        frequent = [
+            PaletteItem(action, query, MatchQuality.EXACT) for action in list_frequent_actions(self._actions, uses)
+        ]
+
+        sections = (PaletteSection(_("Recent"), tuple(recent)), PaletteSection(_("Frequent"), tuple(frequent)))
+        return PaletteResults(PaletteResultsLayout([section for section in sections if section.hits]))
 
     def _add_guide_pages(self, results: PaletteResults, query: SearchQuery) -> PaletteResults:
         """Put the page that answers a query first, or else list the pages that mention it last."""
@@ -121,49 +123,56 @@ class PaletteController(QObject):
         pages = search_guide(guide.values(), query, reads_text=False)
         if not pages or len(query.concatenated) < _MIN_GUIDE_LETTERS:
             return results
+
         sections = [] if results.has_no_match and not _is_name(query) else list(results.listing.sections)
         if _is_best_answer(pages[0], query, sections):
-            sections.insert(0, build_guide_section(query, pages[:1]))
-        elif self.is_indexing:  # Enter must wait for the records
+            guide_section = build_guide_section(query, pages[:1])
+            return PaletteResults(PaletteResultsLayout([guide_section, *sections]), results.counts)
+        if self.is_indexing:  # Enter must wait for the records
             return results
-        else:
-            sections.insert(
-                0 if results.has_no_match else len(sections), build_guide_section(query, pages[:_MAX_PAGES])
-            )
-            if not results.has_no_match:
-                return replace(results, listing=PaletteResultsLayout(sections))
-        return PaletteResults(PaletteResultsLayout(sections), results.counts)
+
+        guide_section = build_guide_section(query, pages[:_MAX_PAGES])
+        if results.has_no_match:
+            return PaletteResults(PaletteResultsLayout([guide_section, *sections]), results.counts)
+        return replace(results, listing=PaletteResultsLayout([*sections, guide_section]))
 
     def _search_records_and_actions(self, text: str, group: SearchGroup | None) -> PaletteResults:
         results = self._search.search_index(text, is_forgiving=not self.is_indexing, other_words=self._actions.words)
-        query = results.query
-        sections = {section.group: section for section in results.sections}
-        matches = match_palette_actions(self._actions, query)
-        if matches and count_precise_terms(matches[0].terms) < count_precise_terms(query.terms):
-            first = results.sections[0] if results.sections else None
-            is_name = first is not None and first.is_named and not (first.query.is_partial or query.is_question)
-            if is_name or self.is_indexing:  # the other words may name a record that is not indexed yet
-                matches = []
+        matches = self._match_actions(results)
         parts = build_palette_sections(results, matches, RESULTS_PER_GROUP)
         if not parts:
             if self.is_indexing:
                 return PaletteResults(PaletteResultsLayout(()), message=_("Searching…"))
             return self._build_no_match_results(text)
+
         counts = {part.group: part.count for part in parts if part.group is not None}
-        # The first two sections share the top rows: a word that either one answers was not ignored.
-        matched: list[QueryTerm] = []
-        for part in parts[:2]:
-            terms = matches[0].terms if part.group is SearchGroup.ACTIONS else part.hits[0].query.terms
-            matched.extend(terms)
-        ignored = query.list_words_outside([*matched, *(term for term in query.terms if term.is_vague)])
+        ignored = _list_ignored_words(results.query, parts, matches)
+
+        sections = {section.group: section for section in results.sections}
         if group in sections:
             parts = [build_record_section(self._search.expand_section(sections[group], _MAX_GROUP_RESULTS))]
         elif group in counts:
-            parts = [build_action_section(query, matches, _MAX_GROUP_RESULTS)]
-        elif (ignored or results.corrected_text) and _is_name(typed := parse_search_query(text)):
-            parts += self._build_fallback_sections(typed, _("Not the one that you are looking for?"))
+            parts = [build_action_section(results.query, matches, _MAX_GROUP_RESULTS)]
+        elif ignored or results.corrected_text:
+            typed = parse_search_query(text)
+            if _is_name(typed):
+                parts += self._build_fallback_sections(typed, _("Not the one that you are looking for?"))
+
         message = format_search_changes(text, results.corrected_text, ignored)
         return PaletteResults(PaletteResultsLayout(parts, has_see_all=group not in counts), counts, message)
+
+    def _match_actions(self, results: SearchResults) -> list[PaletteActionMatch]:
+        """Return the matching actions; none if they answer only part of a query that names a record."""
+        query = results.query
+        matches = match_palette_actions(self._actions, query)
+        if not matches or count_precise_terms(matches[0].terms) >= count_precise_terms(query.terms):
+            return matches
+        if self.is_indexing:  # the other words may name a record that is not indexed yet
+            return []
+
+        first = results.sections[0] if results.sections else None
+        names_a_record = first is not None and first.is_named and not (first.query.is_partial or query.is_question)
+        return [] if names_a_record else matches
 
     def _build_no_match_results(self, text: str) -> PaletteResults:
         message = _(
@@ -176,9 +185,10 @@ class PaletteController(QObject):
     def _build_fallback_sections(self, query: SearchQuery, heading: str) -> list[PaletteSection]:
         """Offer to create a record from a name or a phone number, and the help for anything else."""
         typed = query.text.strip()
-        actions = list[PaletteAction]()
+        actions: list[PaletteAction] = []
         if not _is_name(query):
             actions += [action for action in self._actions if action.key == "show_help"]
+
         if not self._context.opened.store.is_read_only:
             if not query.is_question:
                 route = NewMemberRoute(phone=typed) if query.phone_digits else NewMemberRoute(name=typed)
@@ -190,6 +200,7 @@ class PaletteController(QObject):
             actions.append(
                 PaletteAction(title=_("Write a note"), detail=_("My tasks"), icon="note", route=NewTaskRoute(typed))
             )
+
         hits = tuple(PaletteItem(action, parse_search_query(""), MatchQuality.EXACT) for action in actions)
         return [PaletteSection(heading, hits)] if hits else []
 
@@ -210,16 +221,21 @@ class PaletteController(QObject):
         """Offer the actions of the current record, given as (name, context menu) or None."""
         if self._menu is not None and isValid(self._menu):
             self._menu.deleteLater()
-        self._menu, self._record_actions = (
-            (record_menu[1], tuple(iter_record_actions(*record_menu))) if record_menu else (None, ())
-        )
+
+        if record_menu is None:
+            self._menu = None
+            self._record_actions = ()
+        else:
+            name, self._menu = record_menu
+            self._record_actions = tuple(iter_record_actions(name, self._menu))
         self._actions = collect_palette_actions(self._context, self._menus(), self._dynamic, self._record_actions)
 
     # Index maintenance
 
     def update_index(self) -> None:
         """Start updating the search index in the background."""
-        self.is_indexing = self._is_index_stale = True
+        self.is_indexing = True
+        self._is_index_stale = True
         if self._job is None:
             self._start_job()
 
@@ -258,13 +274,25 @@ class PaletteController(QObject):
         self.changed.emit()
 
 
+def _list_ignored_words(
+    query: SearchQuery, sections: Sequence[PaletteSection], matches: Sequence[PaletteActionMatch]
+) -> tuple[str, ...]:
+    # The first two sections share the top rows: a word that either one answers was not ignored.
+    answered: list[QueryTerm] = []
+    for section in sections[:2]:
+        answered += matches[0].terms if section.group is SearchGroup.ACTIONS else section.hits[0].query.terms
+    answered += [term for term in query.terms if term.is_vague]
+    return query.list_words_outside(answered)
+
+
 def _is_best_answer(page: GuidePage, query: SearchQuery, sections: Sequence[PaletteSection]) -> bool:
     """Return whether a page of the guide goes before the other results of a query of several words."""
-    if not query.typed[1:]:
+    if len(query.typed) <= 1:
         return False
     first = next((section.hits[0] for section in sections if section.group is not None), None)
     if first is None or query.typed[0].text in tokenize(_("how help")):
         return True
+
     is_title = "".join(tokenize(page.title)).startswith(query.concatenated)
     if isinstance(first.target, PaletteAction):  # Enter must still start the actions of every day
         return is_title and not first.target.is_common
@@ -273,5 +301,7 @@ def _is_best_answer(page: GuidePage, query: SearchQuery, sections: Sequence[Pale
 
 def _is_name(query: SearchQuery) -> bool:
     """Return whether a text looks like a name or a number: one word, or words that start and end with a capital."""
+    if query.is_question:
+        return False
     words = query.text.split()
-    return not query.is_question and (len(query.typed) == 1 or (words[0][0].isupper() and words[-1][0].isupper()))
+    return len(query.typed) == 1 or (words[0][0].isupper() and words[-1][0].isupper())

@@ -54,7 +54,7 @@ class PaletteItem:
     def member(self) -> MemberRoute | None:
         """Return the route to the member if the row is a member or contact, else None."""
         is_person = self.result is not None and self.result.entry.group is SearchGroup.PEOPLE
-        return route if is_person and isinstance(route := self.route, MemberRoute) else None
+        return self.route if is_person and isinstance(self.route, MemberRoute) else None
 
     @property
     def identity(self) -> object:
@@ -90,11 +90,12 @@ class PaletteItem:
     def format_side_note(self, today: date) -> str:
         """Return the text at the right of the row: kind of phone, synonym note or date."""
         result = self.result
-        near = _("similar result") if self.quality is MatchQuality.NEAR else ""
         if result is not None and result.group is SearchGroup.PHONES:
             return result.matched_phone.kind
+
+        synonym_note = _("similar result") if self.quality is MatchQuality.NEAR else ""
         day = result.entry.day if result is not None and result.group is not SearchGroup.OCCASIONS else None
-        return join_details(near, format_short_day_month(day, today) if day else "")
+        return join_details(synonym_note, format_short_day_month(day, today) if day else "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,29 +138,45 @@ def build_palette_sections(
     """
     query = results.query
     sections = list(results.sections)
-    is_sentence = len(query.typed) > 1
     if not sections:
         return [build_action_section(query, matches, limit)] if matches else []
-    if is_sentence and (named := _find_named_record(sections, matches)) is not None:
+
+    is_sentence = len(query.typed) > 1
+    named = _find_named_record(sections, matches) if is_sentence else None
+    if named is not None:
         sections.remove(named)
         sections.insert(0 if matches else 1, named)
     parts = [build_record_section(section) for section in sections]
+
     if matches:
         actions = build_action_section(query, matches, limit)
         rank = compute_group_rank(SearchGroup.ACTIONS, min(hit.quality for hit in actions.hits))
         index = sum(compute_group_rank(section.group, section.results[0].quality) < rank for section in sections)
         if is_sentence:
-            lead = count_precise_terms(sections[0].query.terms) - count_precise_terms(matches[0].terms)
-            if query.is_question and not sections[0].is_named:  # a long text has one more word by chance
-                lead -= 1
-            is_dated = query.asks_when and sections[0].group is SearchGroup.OCCASIONS
-            is_person = sections[0].group is SearchGroup.PEOPLE and sections[0].is_named
-            adds_name = is_person and not set(sections[0].query.terms) <= set(matches[0].terms)
-            index = int(lead > 0 or (lead == 0 and (index > 0 or is_dated or adds_name)))
+            index = 1 if _is_record_first(query, sections[0], matches[0], outranks_actions=index > 0) else 0
         parts.insert(index, actions)
-    if is_sentence and parts[1:] and (matches or sections[0].query.terms != sections[1].query.terms):
-        parts[0] = replace(parts[0], hits=parts[0].hits[:_LEADING_ROWS])
+
+    if is_sentence and len(parts) > 1:
+        has_two_readings = bool(matches) or sections[0].query.terms != sections[1].query.terms
+        if has_two_readings:
+            parts[0] = replace(parts[0], hits=parts[0].hits[:_LEADING_ROWS])
     return parts
+
+
+def _is_record_first(
+    query: SearchQuery, section: SearchResultSection, match: PaletteActionMatch, *, outranks_actions: bool
+) -> bool:
+    """Return whether the best section of records goes before the actions: the one that matches more words does."""
+    extra_terms = count_precise_terms(section.query.terms) - count_precise_terms(match.terms)
+    if query.is_question and not section.is_named:  # a long text has one more word by chance
+        extra_terms -= 1
+    if extra_terms != 0:
+        return extra_terms > 0
+
+    is_dated = query.asks_when and section.group is SearchGroup.OCCASIONS
+    is_person = section.group is SearchGroup.PEOPLE and section.is_named
+    adds_name = is_person and not set(section.query.terms) <= set(match.terms)
+    return outranks_actions or is_dated or adds_name
 
 
 def _find_named_record(
@@ -168,12 +185,9 @@ def _find_named_record(
     """Return the first section whose titles have a word that the best action lacks, such as a member's name."""
     if sections[0].is_named or (matches and len(sections[0].query.terms) > len(matches[0].terms) + 1):
         return None
+
     answered = matches[0].terms if matches else ()
-    return next(
-        (
-            section
-            for section in sections
-            if section.is_named and count_precise_terms(term for term in section.query.terms if term not in answered)
-        ),
-        None,
-    )
+    for section in sections:
+        if section.is_named and count_precise_terms(term for term in section.query.terms if term not in answered):
+            return section
+    return None

@@ -24,8 +24,6 @@ _EDGE = 8
 _INSET = 12
 _ICON_LEFT = 20
 _TEXT_LEFT = 48
-
-
 RESULT_ROW_HEIGHT = 42
 RESULT_HEADING_HEIGHT = 26
 RESULTS_PADDING = 6
@@ -80,6 +78,7 @@ class _ShapedLine:
 
 @lru_cache(512)
 def _shape_line(text: str, font: FontSpec, width: int, _size: int) -> _ShapedLine:
+    """Return a shaped line from the cache; ``_size``, the theme's text scale, only serves as part of the key."""
     return _ShapedLine(text, font, width)
 
 
@@ -88,7 +87,9 @@ def build_text_item(
 ) -> DrawItem:
     """Build the draw item for one line of text, elided and vertically centred in a rectangle."""
     line = _shape_line(text, font, width, theme.current().px(100))
-    return DrawItem(DrawLayer.WORDS, left + (width - line.width) * is_right, top, line.width, height, token, line)
+    if is_right:
+        left += width - line.width
+    return DrawItem(DrawLayer.WORDS, left, top, line.width, height, token, line)
 
 
 def iter_highlight_items(text_item: DrawItem, spans: Iterable[tuple[int, int]]) -> Iterator[DrawItem]:
@@ -121,15 +122,20 @@ def paint_draw_items(widget: QWidget, clip: QRect, items: Iterable[DrawItem]) ->
     painter = QPainter(widget)
     x, y, clip_width, clip_height = cast(tuple[int, int, int, int], clip.getRect())
     painter.fillRect(clip, look.color("surface"))
+
     for layer, left, top, width, height, token, content in sorted(items, key=lambda item: item.layer):
-        if not (-width - _BLEED < left - x < clip_width + _BLEED and -height - _BLEED < top - y < clip_height + _BLEED):
+        overlaps_horizontally = -width - _BLEED < left - x < clip_width + _BLEED
+        overlaps_vertically = -height - _BLEED < top - y < clip_height + _BLEED
+        if not (overlaps_horizontally and overlaps_vertically):
             continue
+
+        is_between_corners = left + _CORNER <= x and x + clip_width <= left + width - _CORNER
         if isinstance(content, _ShapedLine):
             painter.setPen(look.color(token))
             content.shaped.draw(painter, QPointF(left, top + (height - content.height + 1) // 2))
         elif layer is DrawLayer.ICON:
             painter.drawPixmap(left, top, icon_pixmap(content, token, width, widget.devicePixelRatioF()))
-        elif layer is DrawLayer.BACKGROUND and not (left + _CORNER <= x and x + clip_width <= left + width - _CORNER):
+        elif layer is DrawLayer.BACKGROUND and not is_between_corners:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color(token))
@@ -150,6 +156,14 @@ class ResultsViewport(NamedTuple):
     today: date
 
 
+class _LayoutRow(NamedTuple):
+    """Place a row; ``content`` is the section of a heading, or the index of an item."""
+
+    top: int
+    height: int
+    content: PaletteSection | int
+
+
 class PaletteResultsLayout:
     """Stack result sections vertically; ``has_see_all`` adds a link to the heading of truncated groups."""
 
@@ -157,23 +171,24 @@ class PaletteResultsLayout:
         self.sections = sections
         self.has_see_all = has_see_all
         self.hits: list[PaletteItem] = []
-        # (top, height, section for a heading or index of an item)
-        self.rows: list[tuple[int, int, PaletteSection | int]] = []
-        look = theme.current()
+        self.rows: list[_LayoutRow] = []
+
+        heading_height = theme.current().px(RESULT_HEADING_HEIGHT)
+        row_height = theme.current().px(RESULT_ROW_HEIGHT)
         top = RESULTS_PADDING
         for section in sections:
-            for row in (
-                *([section] if section.heading else ()),
-                *range(len(self.hits), len(self.hits) + len(section.hits)),
-            ):
-                self.rows.append((top, look.px(RESULT_HEADING_HEIGHT if row is section else RESULT_ROW_HEIGHT), row))
-                top += self.rows[-1][1]
-            self.hits += section.hits
+            if section.heading:
+                self.rows.append(_LayoutRow(top, heading_height, section))
+                top += heading_height
+            for hit in section.hits:
+                self.rows.append(_LayoutRow(top, row_height, len(self.hits)))
+                self.hits.append(hit)
+                top += row_height
         self.height = top + RESULTS_PADDING if self.rows else 0
 
     def get_row_top(self, index: int) -> int:
         """Return the y position of the result with this index, or 0 if there is none."""
-        return next((top for top, _height, row in self.rows if row == index), 0)
+        return next((row.top for row in self.rows if row.content == index), 0)
 
     def has_more(self, section: PaletteSection) -> bool:
         """Return whether a section's heading shows « Tout voir »."""
@@ -185,12 +200,14 @@ class PaletteResultsLayout:
 
     def _iter_visible_items(self, viewport: ResultsViewport) -> Iterator[DrawItem]:
         line_height = theme.current().px(_LINE_HEIGHT)
-        for top, height, row in self.rows:
-            if -height < (top := top - viewport.scroll_offset) < viewport.height:
-                if isinstance(row, PaletteSection):
-                    yield from self._iter_heading_items(row, top + 2, height - 2, viewport.width)
-                else:
-                    yield from self._iter_row_items(row, top, height, viewport, line_height)
+        for row in self.rows:
+            top = row.top - viewport.scroll_offset
+            if not -row.height < top < viewport.height:
+                continue
+            if isinstance(row.content, PaletteSection):
+                yield from self._iter_heading_items(row.content, top + 2, row.height - 2, viewport.width)
+            else:
+                yield from self._iter_row_items(row.content, top, row.height, viewport, line_height)
 
     def _iter_heading_items(self, section: PaletteSection, top: int, height: int, width: int) -> Iterator[DrawItem]:
         text = section.heading
@@ -200,6 +217,7 @@ class PaletteResultsLayout:
             text = _(
                 "{group} · {shown} of {total}", group=text, shown=len(section.hits), total=format_number(section.count)
             )
+
         yield build_text_item(text, font, "text2", _ICON_LEFT, top, right - _ICON_LEFT, height)
         if self.has_more(section):
             yield build_text_item(
@@ -209,36 +227,30 @@ class PaletteResultsLayout:
     def _iter_row_items(
         self, index: int, top: int, height: int, viewport: ResultsViewport, line_height: int
     ) -> Iterator[DrawItem]:
-        width = viewport.width
-        today = viewport.today
         hit = self.hits[index]
-        text_width = width - _EDGE - _INSET - _TEXT_LEFT
         middle = top + (height - 1) // 2
         if index in (viewport.selected, viewport.hovered):
             background = "selected" if index == viewport.selected else "hover"
-            yield DrawItem(DrawLayer.BACKGROUND, _EDGE, top, width - 2 * _EDGE, height, background)
+            yield DrawItem(DrawLayer.BACKGROUND, _EDGE, top, viewport.width - 2 * _EDGE, height, background)
         yield DrawItem(DrawLayer.ICON, _ICON_LEFT, middle - 7, 16, 16, "text2", hit.icon)
-        if side_note := hit.format_side_note(today):
-            yield (
-                right := build_text_item(
-                    side_note, ("small", 0), "text2", _TEXT_LEFT, top, text_width, height, is_right=True
-                )
-            )
-            text_width -= right.width + 16
-        top = middle + 1 - (line_height if hit.detail.text else line_height // 2)
-        for highlighted, step, token in ((hit.title, "bodym", "text"), (hit.detail, "small", "text2")):
+
+        text_width = viewport.width - _EDGE - _INSET - _TEXT_LEFT
+        if side_note := hit.format_side_note(viewport.today):
+            note = build_text_item(side_note, ("small", 0), "text2", _TEXT_LEFT, top, text_width, height, is_right=True)
+            yield note
+            text_width -= note.width + 16
+
+        # The title and the detail are centred together; a title without a detail is centred alone.
+        line_top = middle + 1 - (line_height if hit.detail.text else line_height // 2)
+        for highlighted, font, token in ((hit.title, "bodym", "text"), (hit.detail, "small", "text2")):
             if highlighted.text:
-                piece = build_text_item(
-                    highlighted.text,
-                    (step, 0),
-                    "text3" if hit.is_greyed else token,
-                    _TEXT_LEFT,
-                    top,
-                    text_width,
-                    line_height,
+                color = "text3" if hit.is_greyed else token
+                line = build_text_item(
+                    highlighted.text, (font, 0), color, _TEXT_LEFT, line_top, text_width, line_height
                 )
-                yield from (piece, *iter_highlight_items(piece, highlighted.marks))
-            top += line_height
+                yield line
+                yield from iter_highlight_items(line, highlighted.marks)
+            line_top += line_height
 
 
 class PaletteResultsView(QAbstractScrollArea):
@@ -262,6 +274,7 @@ class PaletteResultsView(QAbstractScrollArea):
         self._scroll_offset = 0
         self._size = (0, 0)
         self._hovered_index = -1
+
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.setAccessibleName(_("Search results"))
@@ -291,23 +304,33 @@ class PaletteResultsView(QAbstractScrollArea):
 
         With ``keeps_position``, scroll so that it appears where the previous selection was.
         """
-        before = self._listing
-        scrolled = self._scroll_offset
-        above = before.get_row_top(self.current_index) - scrolled if keeps_position else 0
+        former_listing = self._listing
+        former_offset = self._scroll_offset
+        selection_y = former_listing.get_row_top(self.current_index) - former_offset if keeps_position else 0
+
         self._listing = listing
         self.current_index = index
         self._hovered_index = -1
-        if listing.height != before.height:
+        if listing.height != former_listing.height:
             self._update_scroll_range()
-        if keeps_position or scrolled:
-            self.verticalScrollBar().setValue(listing.get_row_top(index) - above if keeps_position else 0)
+
+        if keeps_position:
+            self.verticalScrollBar().setValue(listing.get_row_top(index) - selection_y)
+        elif former_offset:
+            self.verticalScrollBar().setValue(0)
         self._repaint_changes()
 
     def step(self, by: int) -> None:
         """Move the selection by some rows; a single step wraps around at the ends."""
-        if self.hits:
-            target = (self.current_index if self.current_index >= 0 or by > 0 else 0) + by
-            self.select_row(target % len(self.hits) if abs(by) == 1 else max(0, min(target, len(self.hits) - 1)))
+        if not self.hits:
+            return
+
+        # Without a selection, a step up starts from the first row, and so reaches the last.
+        start = 0 if self.current_index < 0 and by <= 0 else self.current_index
+        if abs(by) == 1:
+            self.select_row((start + by) % len(self.hits))
+        else:
+            self.select_row(max(0, min(start + by, len(self.hits) - 1)))
 
     def select_row(self, index: int) -> None:
         """Select a row and scroll it into view with its heading."""
@@ -332,8 +355,9 @@ class PaletteResultsView(QAbstractScrollArea):
         self._repaint_changes()
 
     def _hit_test(self, event: QMouseEvent) -> PaletteSection | int | None:
+        """Return the index of the item under the pointer, the section of a clickable heading, or None."""
         y = event.position().y() + self._scroll_offset
-        target = next((row for top, height, row in self._listing.rows if top <= y < top + height), None)
+        target = next((row.content for row in self._listing.rows if row.top <= y < row.top + row.height), None)
         return None if isinstance(target, PaletteSection) and not self._listing.has_more(target) else target
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
@@ -341,7 +365,8 @@ class PaletteResultsView(QAbstractScrollArea):
         # Hovering does not select, because the pointer crosses other rows on its way to the buttons.
         target = self._hit_test(event)
         self.viewport().setCursor(Qt.CursorShape.ArrowCursor if target is None else Qt.CursorShape.PointingHandCursor)
-        if (hovered := target if isinstance(target, int) else -1) != self._hovered_index:
+        hovered = target if isinstance(target, int) else -1
+        if hovered != self._hovered_index:
             self._hovered_index = hovered
             self._repaint_changes()
 
