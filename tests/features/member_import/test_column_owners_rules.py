@@ -1,4 +1,4 @@
-"""Whose a column is: the words that headers share, the line above them, or a second person tell it."""
+"""Test deciding whom a column describes, from its header, the line above it and the other columns."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ LISTS = {
         f"{CHILD};Blanc;Marc;m@example.org",
         "last_name first_name born_on extra extra email",
     ),
-    "so of two who are called alike": (
+    "of two people under the same headers, the first is the member": (
         "Nom;Prénom;Né le;Portable;Nom;Prénom;Portable",
         f"{CHILD};0612345601;Blanc;Marc;0612345602",
         "last_name first_name born_on mobile extra extra extra",
     ),
-    "the line above says whose": (
+    "the line above the headers names the owner": (
         "Adhérent;;;Responsable légal;;\nNom;Prénom;Né le;Nom;Prénom;Téléphone",
         f"{CHILD};Blanc;Marc;0612345602",
         "last_name first_name born_on extra extra extra",
     ),
-    "and so does what stands before a point": (
+    "the part of a header before a dot names the owner": (
         "Individu.Nom;Individu.Prenom;Individu.Adresse.Ligne1;Tuteur1.Adresse.CodePostal;Tuteur1.Courriel",
         "Aubert;Léo;12 rue Haute;16000;m@example.org",
         "last_name first_name street extra extra",
@@ -37,7 +37,7 @@ LISTS = {
         f"{CHILD};0545123401;0545123402;Cognac;0612345602",
         "last_name first_name born_on extra extra extra extra",
     ),
-    "who answers for a child, and is named first, is the member": (
+    "a guardian who is named before the child is the member": (
         "Nom responsable;Prénom responsable;CP responsable;Nom enfant;Prénom enfant",
         "Blanc;Marc;16000;Aubert;Léo",
         "last_name first_name postcode extra extra",
@@ -52,7 +52,7 @@ LISTS = {
         "Tannerie;Aubert;Claire;c@example.org",
         "name contact.1.last_name contact.1.first_name contact.1.email",
     ),
-    "a block of columns under a word that nobody knows": (
+    "columns that share an unknown prefix": (
         "avNom;avPrenom;cbAdresse1;cbAdresse2;cbCp;cbVille",
         "Aubert;Claire;12 rue Haute;BP 28;16000;Angoulême",
         "last_name first_name street building postcode city",
@@ -62,7 +62,7 @@ LISTS = {
         "Tannerie;12 rue Haute;16000;Angoulême;t@example.org",
         "name street postcode city email",
     ),
-    "a second one stays what it is called": (
+    "a second address keeps its own role": (
         "Société;Ville;Ville (facturation)",
         "Tannerie;Cognac;Angoulême",
         "name city billing.city",
@@ -77,12 +77,12 @@ LISTS = {
         "Aubert;Claire;PT;Gros caractères",
         "last_name first_name category notes",
     ),
-    "the people of a list, not the thing that has a name": (
+    "the person of each row is the member, not the named trip": (
         "Nom du séjour;Directeur;Né le",
         "Trappeurs;AUBERT Claire;12/03/1975\nTrappeurs;CARON Paul;02/04/1980",
         "extra full_name born_on",
     ),
-    "how somebody stands at a meeting is no category": (
+    "attendance at a meeting is not a category": (
         "Nom;Prénom;Statut",
         "Aubert;Claire;Présent\nCaron;Paul;Excusé",
         "last_name first_name extra",
@@ -97,17 +97,17 @@ LISTS = {
         "Tannerie;12;rue Haute\nVerrerie;3;quai du Port",
         "name street street",
     ),
-    "the letters that begin every header say nothing": (
+    "a prefix shared by every header is ignored": (
         "CT_NUM;CT_INTITULE;CT_ADRESSE;CT_VILLE",
         "C1;Tannerie;12 rue Haute;Niort\nC2;Verrerie;3 quai du Port;Pau",
         "number name street city",
     ),
-    "what stands first, where only a contact is named, is the organisation": (
+    "where only a contact is named, the first column is the organisation": (
         "Startup;Nom du contact;Mail",
         "Verdantis;Claire Aubert;c@example.org\nMediplume;Paul Caron;p@example.org",
         "name contact.1.name email",
     ),
-    "the state of a ticket and the address of its code are not the member's": (
+    "a ticket's status and QR code URL are not the member's": (
         "Nom;Prénom;Statut du billet;qr_code_url",
         "Aubert;Claire;Valide;https://example.org/1",
         "last_name first_name extra extra",
@@ -117,18 +117,18 @@ LISTS = {
 
 
 @pytest.mark.parametrize("name", LISTS)
-def test_each_column_goes_to_whom_it_belongs(name: str) -> None:
+def test_each_column_is_mapped_to_the_person_or_organisation_that_it_describes(name: str) -> None:
     headers, lines, expected = LISTS[name]
     table = read_table(f"{headers}\n{lines}\n".encode())
     assert [key or "-" for key in detect_column_mapping(table).keys] == expected.split()
 
 
-def test_the_few_clubs_beside_people_with_birthdays_employ_nobody() -> None:
-    lines = [f"Nom{at};Claire;12/03/{1970 + at};{'Roue Libre' if at % 2 else 'Val Club'}" for at in range(8)]
+def test_a_column_of_a_few_clubs_beside_people_with_birth_dates_is_not_read_as_their_employer() -> None:
+    lines = [f"Nom{i};Claire;12/03/{1970 + i};{'Roue Libre' if i % 2 else 'Val Club'}" for i in range(8)]
     table = read_table("\n".join(["Nom;Prénom;Né le;Structure", *lines, ""]).encode())
     assert detect_column_mapping(table).keys[-1] == "extra"
 
 
-def test_what_programs_put_around_cells_is_taken_off() -> None:
+def test_export_quotes_and_null_markers_are_removed_from_cells() -> None:
     assert read_table(b"Nom;CP;Tel\nAlpha;'01000;NULL\n").rows[0].cells == ("Alpha", "01000", "")
     assert read_table(b"'nom','ville'\n'Alpha','Niort'\n").rows[0].cells == ("Alpha", "Niort")

@@ -17,13 +17,13 @@ from tests.helpers.services.import_files import create_association, csv_file
 
 
 class Sample(NamedTuple):
-    """Hold a cell, and what differs from the usual: its stored key and text, its preview, the cells that it needs."""
+    """A cell to import for one field, with what is expected if it differs from the cell."""
 
     cell: str
-    stored_key: str = ""
-    stored: str = ""
-    shown: str = ""
-    beside: tuple[tuple[str, str], ...] = ()
+    stored_key: str = ""  # the field that receives the value, if it is another one
+    stored: str = ""  # the stored text
+    shown: str = ""  # the text in the preview
+    beside: tuple[tuple[str, str], ...] = ()  # the other cells that this one needs, as (key, cell)
 
 
 # By key, or by the last part of the key of a contact's or an address's field.
@@ -144,16 +144,17 @@ def load_stored_texts(app: Application) -> dict[str, dict[str, str]]:
             for key in KEYS:
                 if key.startswith("contact.") and member.contacts:
                     values[key] = getattr(member.contacts[0], key.rpartition(".")[2])
-            own = {key: format_field_value(key, value) for key, value in values.items()}
+
+            member_texts = {key: format_field_value(key, value) for key, value in values.items()}
             for consent in unit.session.scalars(select(Consent).where(Consent.party_id == member.party_id)):
-                own["refusals" if consent.withdrawn_on else "consents"] = consent.purpose
-            texts[values["name"]] = own
+                member_texts["refusals" if consent.withdrawn_on else "consents"] = consent.purpose
+            texts[values["name"]] = member_texts
     return texts
 
 
 @pytest.mark.parametrize("is_known", [False, True])
 def test_each_field_is_previewed_and_stored(app: Application, tmp_path: Path, is_known: bool) -> None:
-    """A known member may keep her value, provided that the line says so."""
+    """Test every field. An existing member may keep her value, provided that the preview warns of it."""
     create_association(app)
     keys = KEYS
     if is_known:

@@ -88,7 +88,7 @@ def test_a_custom_field_for_image_rights_is_refused_with_directions(app):
         app.members.save_custom_field(SaveCustomField(name="droit à l'image"))
 
 
-def test_an_empty_box_is_a_refusal_that_yields_to_any_answer(app, tmp_path):
+def test_an_empty_checkbox_is_a_refusal_that_a_later_tick_lifts(app, tmp_path):
     import_answers(app, tmp_path, ("x", "x", ""))
     assert read_answers(app) == [True, True, False]
     import_answers(app, tmp_path, ("", "x", "x"))

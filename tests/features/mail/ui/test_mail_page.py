@@ -1,4 +1,4 @@
-"""The Courrier tab on a real file: what was written, what came back, and writing again to those only."""
+"""Test the Courrier tab on a real file: the list of mailings, failed deliveries and resending."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ from tests.helpers.ui.windows import preview_shown
 pytestmark = pytest.mark.leaves_home
 
 
-def answer(app: Application, mailing_id: int, name: str, reply: str) -> None:
+def record_reply(app: Application, mailing_id: int, name: str, reply: str) -> None:
     """Record an SMTP reply for the named recipient's e-mail."""
     due = next(
         message for message in iter(lambda: app.outbox.claim_next_email(SENDER), None) if message.content.name == name
@@ -65,29 +65,32 @@ def driver(demo_window: MainWindow, user: SimulatedUser) -> MailPageDriver:
     return MailPageDriver(demo_window, user)
 
 
-def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done(driver: MailPageDriver) -> None:
+def test_the_list_shows_the_outcome_of_each_mailing_and_counts_those_to_check_or_post(driver: MailPageDriver) -> None:
     app = driver.app
     calls = write_to(app, EMAIL, EMAIL, PAPER)
     names = [row.name for row in app.outbox.messages(calls)]
     first, second = [name for _id, name, _email in members(app, 2)]
-    answer(app, calls, first, "250 taken")
-    answer(app, calls, second, "550 5.1.1 User unknown")
+    record_reply(app, calls, first, "250 taken")
+    record_reply(app, calls, second, "550 5.1.1 User unknown")
     letters = write_to(app, PAPER, PAPER, title="Cartes de membre 2027")
+
     page = driver.open()
     assert [row.title for row in page.model.shown_rows()] == ["Cartes de membre 2027", "Appel de cotisations 2027"]
     shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
     assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 à vérifier"]}
     assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["À vérifier 1", "À poster 2"]
     assert len(names) == 3
+
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
     assert_within_reach(driver.window)
 
 
-def test_what_is_leaving_opens_like_the_others_and_says_whom_it_did_not_reach(driver: MailPageDriver) -> None:
+def test_a_mailing_in_progress_shows_its_refused_emails_and_letters_to_post(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL, EMAIL, PAPER)
     ((_id, first, _email),) = members(driver.app, 1)
-    answer(driver.app, calls, first, "550 5.1.1 User unknown")
+    record_reply(driver.app, calls, first, "550 5.1.1 User unknown")
+
     page = driver.open()
     assert page.card.isVisible()
     assert page.card.details.text().startswith("1 e-mail refusé")
@@ -98,7 +101,7 @@ def test_what_is_leaving_opens_like_the_others_and_says_whom_it_did_not_reach(dr
     assert_no_cut_text(page, allow_elided=True)
 
 
-def test_no_sending_is_promised_while_the_file_can_only_be_read(driver: MailPageDriver) -> None:
+def test_the_card_promises_no_sending_while_the_file_is_read_only(driver: MailPageDriver) -> None:
     write_to(driver.app, EMAIL, EMAIL)
     driver.app.store.read_only_error = ReadOnlyError()
     card = driver.open().card
@@ -106,14 +109,16 @@ def test_no_sending_is_promised_while_the_file_can_only_be_read(driver: MailPage
     assert "déjà" in card.strip.detail.text()
 
 
-def test_a_person_is_found_as_well_as_a_subject(driver: MailPageDriver) -> None:
+def test_the_search_finds_mailings_by_subject_or_by_recipient(driver: MailPageDriver) -> None:
     write_to(driver.app, EMAIL, EMAIL)
     ((_id, name, _email),) = members(driver.app, 1)
     write_to(driver.app, EMAIL, title="Invitation au salon")
     page = driver.open()
+
     driver.user.press("Ctrl+F")
     driver.user.type("salon")
     assert [row.title for row in page.model.shown_rows()] == ["Invitation au salon"]
+
     driver.user.press("Esc")
     driver.user.type(name.split()[0])
     assert len(page.model.shown_rows()) == 2
@@ -121,26 +126,30 @@ def test_a_person_is_found_as_well_as_a_subject(driver: MailPageDriver) -> None:
     assert [line.text() for line in page.panel.recipients.lines() if line.isVisible()] == [name]
 
 
-def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_written_to_again(
+def test_a_refused_address_is_corrected_in_the_panel_and_only_its_email_is_resent(
     driver: MailPageDriver,
 ) -> None:
     app = driver.app
     calls = write_to(app, EMAIL, EMAIL)
-    (_one, first, _mail), (party_id, second, email) = members(app, 2)
-    answer(app, calls, first, "250 taken")
-    answer(app, calls, second, "550 5.1.1 User unknown")
+    (_first_id, first, _first_email), (party_id, second, email) = members(app, 2)
+    record_reply(app, calls, first, "250 taken")
+    record_reply(app, calls, second, "550 5.1.1 User unknown")
+
     page = driver.open(FailedDeliveriesRoute())
     assert page.chips.current() == "redo"
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+
     driver.user.click(line.fix_button)
     assert line.form is not None
     assert line.form.value("email") == email
     driver.user.type("rien")
     driver.user.press("Return")
     assert line.form.fields["email"].state == "error"
+
     driver.user.press("Ctrl+A")
     driver.user.type("contact@mal-tape.example")
     driver.user.press("Return")
+
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     driver.user.click(line.fix_button)
     assert line.form is not None
@@ -148,42 +157,48 @@ def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_wri
     driver.user.press("Ctrl+A")
     driver.user.type("contact@nouveau.example")
     driver.user.press("Return")
+
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     assert (line.resend_button.isVisible(), line.reply.isVisible()) == (True, False)
     assert page.panel.failed_deliveries.resend_button.text() == "Renvoyer à 1\xa0personne"
     driver.user.click(page.panel.failed_deliveries.resend_button)
     assert driver.window.overlay.notice.text.text().startswith("1 e-mail sera envoyé dans ")
+
     app.outbox.pause(calls)  # something else is done meanwhile
     driver.user.wait()
     driver.user.click(driver.window.overlay.notice.action)
     assert states(app.outbox.messages(calls)) == {first: "accepted", second: "refused"}
     assert app.outbox.mailing(calls).is_paused
+
     driver.user.click(page.panel.failed_deliveries.resend_button)
     assert states(app.outbox.messages(calls)) == {first: "accepted", second: "waiting"}
-    (again,) = [row for row in app.outbox.messages(calls) if row.party_id == party_id]
-    assert again.address == "contact@nouveau.example"
-    assert app.outbox.message_content(again.id).files[0].content == second.encode()
+    (resent,) = [row for row in app.outbox.messages(calls) if row.party_id == party_id]
+    assert resent.address == "contact@nouveau.example"
+    assert app.outbox.message_content(resent.id).files[0].content == second.encode()
 
 
-def test_an_address_that_is_given_up_stays_as_it_was(driver: MailPageDriver) -> None:
+def test_escape_abandons_the_correction_of_an_address(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
     ((_id, name, email),) = members(driver.app, 1)
-    answer(driver.app, calls, name, "550 5.1.1 User unknown")
+    record_reply(driver.app, calls, name, "550 5.1.1 User unknown")
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+
     driver.user.click(line.fix_button)
     driver.user.type("x")
     driver.user.press("Esc")
+
     assert line.form is None
     assert page.split.is_panel_shown
     assert members(driver.app, 1)[0][2] == email
 
 
-def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
+def test_an_uncertain_email_can_be_marked_as_received(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
     due = driver.app.outbox.claim_next_email(SENDER)
     assert due is not None
     driver.app.outbox.record_outcome(due.number, MessageState.UNCERTAIN)
+
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     driver.user.click(line.fix_button)
@@ -191,19 +206,22 @@ def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
     assert list(states(driver.app.outbox.messages(calls)).values()) == ["accepted"]
 
 
-def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDriver) -> None:
+def test_letters_are_marked_as_posted_selectively_or_all_at_once(driver: MailPageDriver) -> None:
     letters = write_to(driver.app, PAPER, PAPER, PAPER)
     page = driver.open(LettersToPostRoute())
+
     driver.user.click(page.panel.posted_all.more)
     driver.choose("Indiquer quels messages sont envoyés, et quand…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
     assert dialog.record.text() == "Marquer 3 messages comme envoyés"
+
     driver.user.press("Space")
     driver.user.click(dialog.record)
     rows = driver.app.outbox.messages(letters)
     assert sorted(str(row.state) for row in rows) == ["posted", "posted", "printed"]
     assert {row.sent_on for row in rows} == {driver.window.context.today(), None}
+
     driver.user.click(page.panel.posted_all.all)
     assert set(states(driver.app.outbox.messages(letters)).values()) == {"posted"}
 
@@ -244,36 +262,40 @@ def test_drafts_and_letters_of_one_mailing_are_marked_separately(
 
 
 @pytest.mark.parametrize("days", [3, -3])
-def test_letters_have_left_neither_on_a_day_to_come_nor_before_they_were_made(
-    driver: MailPageDriver, days: int
-) -> None:
+def test_a_posting_date_in_the_future_or_before_printing_is_refused(driver: MailPageDriver, days: int) -> None:
     letters = write_to(driver.app, PAPER)
     page = driver.open(LettersToPostRoute())
+
     driver.user.click(page.panel.posted_all.more)
     driver.choose("Indiquer quels messages sont envoyés, et quand…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
+
     driver.user.click(dialog.day)
     driver.user.type((driver.window.context.today() + timedelta(days=days)).strftime("%d/%m/%Y"))
     driver.user.click(dialog.record)
+
     assert dialog.isVisible()
     assert dialog._date_row.state == "error"
     assert set(states(driver.app.outbox.messages(letters)).values()) == {"printed"}
     dialog.reject()
 
 
-def test_a_letter_that_came_back_is_found_by_name_and_stands_among_what_is_to_be_redone(driver: MailPageDriver) -> None:
+def test_a_returned_letter_is_found_by_name_and_listed_among_the_failed_deliveries(driver: MailPageDriver) -> None:
     letters = write_to(driver.app, PAPER, PAPER)
     driver.app.outbox.mark_sent(letters)
     _other, (_id, name, _email) = members(driver.app, 2)
     page = driver.open(MailingRoute(letters))
+
     driver.user.click(page.panel.failed_deliveries.returned)
     dialog = driver.dialog(ReturnedLetterDialog)
     assert isinstance(dialog, ReturnedLetterDialog)
+
     driver.user.type(name)
     dialog.reason.choose(ReturnReason.UNCLAIMED.value)
     driver.user.click(dialog.record_button)
     assert name in dialog.status_label.text()
+
     dialog.reject()
     driver.user.wait()
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
@@ -281,7 +303,7 @@ def test_a_letter_that_came_back_is_found_by_name_and_stands_among_what_is_to_be
     assert line.message.return_reason == ReturnReason.UNCLAIMED
 
 
-def test_a_letter_that_came_back_is_found_by_a_scan_after_the_other(driver: MailPageDriver) -> None:
+def test_returned_letters_are_found_by_scanning_one_code_after_another(driver: MailPageDriver) -> None:
     letters = write_to(driver.app, PAPER, PAPER)
     driver.app.outbox.mark_sent(letters)
     driver.user.click(driver.open(MailingRoute(letters)).panel.failed_deliveries.returned)
@@ -295,12 +317,13 @@ def test_a_letter_that_came_back_is_found_by_a_scan_after_the_other(driver: Mail
     dialog.reject()
 
 
-def test_a_reason_that_was_noted_in_other_words_is_said_in_them(driver: MailPageDriver) -> None:
+def test_a_return_reason_is_shown_whether_it_is_free_text_or_a_known_value(driver: MailPageDriver) -> None:
     letters = write_to(driver.app, PAPER, PAPER)
     driver.app.outbox.mark_sent(letters)
     reasons = ("n’habite plus à l’adresse", ReturnReason.GONE.value)
     for message, reason in zip(driver.app.outbox.messages(letters), reasons, strict=True):
         driver.app.outbox.record_return(message.id, reason)
+
     reason_texts = [mailing_text.format_failure_reason(message) for message in driver.app.outbox.messages(letters)]
     assert [reason.replace("\u00a0", " ") for reason in reason_texts] == [
         "Lettre non distribuée : n’habite plus à l’adresse",
@@ -308,7 +331,7 @@ def test_a_reason_that_was_noted_in_other_words_is_said_in_them(driver: MailPage
     ]
 
 
-def test_enter_on_a_reader_shows_the_exact_message_with_its_files(driver: MailPageDriver) -> None:
+def test_clicking_a_recipient_shows_the_stored_message_with_its_files(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
     page = driver.open(MailingRoute(calls))
     driver.user.click(page.panel.recipients.lines()[0])
@@ -321,15 +344,17 @@ def test_enter_on_a_reader_shows_the_exact_message_with_its_files(driver: MailPa
     dialog.reject()
 
 
-def test_a_members_card_shows_what_he_was_written(driver: MailPageDriver) -> None:
+def test_a_members_record_lists_the_messages_sent_to_him(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
     ((party_id, name, _email),) = members(driver.app, 1)
-    answer(driver.app, calls, name, "552 5.2.2 Mailbox full")
+    record_reply(driver.app, calls, name, "552 5.2.2 Mailbox full")
+
     driver.window.go_to(MemberRoute(party_id))
     driver.user.wait(200)
     inspector = driver.window.current_page().inspector  # type: ignore[attr-defined]
     line = next(widget for widget in inspector._messages.lines() if widget.isVisible())
     assert line.accessibleName().startswith("Appel de cotisations 2027, Boîte du destinataire pleine")
+
     inspector.all_messages_requested.emit()
     driver.user.wait()
     dialog = driver.dialog(MessageListDialog)
@@ -338,20 +363,25 @@ def test_a_members_card_shows_what_he_was_written(driver: MailPageDriver) -> Non
     dialog.reject()
 
 
-def test_a_failure_report_dropped_on_the_window_ends_at_its_message(driver: MailPageDriver, tmp_path: Path) -> None:
+def test_a_bounce_report_opened_in_the_window_shows_its_message_and_another_email_gives_a_notice(
+    driver: MailPageDriver, tmp_path: Path
+) -> None:
     calls = write_to(driver.app, EMAIL)
     ((_id, name, _email),) = members(driver.app, 1)
     due = driver.app.outbox.claim_next_email(SENDER)
     assert due is not None
     driver.app.outbox.record_outcome(due.number, MessageState.ACCEPTED, "250 taken")
+
     report = tmp_path / "Undelivered.eml"
     report.write_text(f"From: MAILER-DAEMON@asso.example\n\n550 5.1.1 User unknown\n\nMessage-ID: {due.number}\n")
     driver.window.opening.open_or_import(report)
     driver.user.wait()
+
     page = driver.window.current_page()
     assert isinstance(page, MailPage)
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     assert line.message.name == name
+
     other = tmp_path / "Bonjour.eml"
     other.write_text("From: ami@asso.example\n\nBonjour\n")
     driver.window.opening.open_or_import(other)
@@ -360,10 +390,11 @@ def test_a_failure_report_dropped_on_the_window_ends_at_its_message(driver: Mail
     assert states(driver.app.outbox.messages(calls)) == {name: "refused"}
 
 
-def test_the_first_page_counts_what_is_to_be_redone_and_posted(driver: MailPageDriver) -> None:
+def test_the_dashboard_counts_the_mailings_to_check_and_the_letters_to_post(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL, PAPER)
     ((_id, name, _email),) = members(driver.app, 1)
-    answer(driver.app, calls, name, "550 5.1.1 User unknown")
+    record_reply(driver.app, calls, name, "550 5.1.1 User unknown")
+
     driver.window.show_tab("home")
     driver.user.wait()
     page = driver.window.current_page()
@@ -379,6 +410,7 @@ def test_a_letter_that_came_back_is_printed_again_for_the_new_address(driver: Ma
     driver.app.outbox.mark_sent(letters)
     (letter,) = driver.app.outbox.messages(letters)
     driver.app.outbox.record_return(letter.id, ReturnReason.GONE)
+
     page = driver.open(MailingRoute(letters))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     if line.resend_button.isHidden():
@@ -387,6 +419,7 @@ def test_a_letter_that_came_back_is_printed_again_for_the_new_address(driver: Ma
         line.form.focus("street")
         driver.user.type("12 rue Neuve")
         driver.user.press("Ctrl+Return")
+
     driver.user.click(page.panel.failed_deliveries.resend_button)
     preview = preview_shown()
     assert preview.preview.page_count
@@ -394,21 +427,24 @@ def test_a_letter_that_came_back_is_printed_again_for_the_new_address(driver: Ma
     assert list(states(driver.app.outbox.messages(letters)).values()) == ["printed"]
 
 
-def test_letters_whose_window_was_closed_are_printed_from_the_copies_that_were_kept(driver: MailPageDriver) -> None:
+def test_letters_can_be_printed_later_from_their_stored_copies(driver: MailPageDriver) -> None:
     buffer = BytesIO()
     with PdfWriter(buffer, title="Lettre", author="Amis") as document:
         document.add_page(document.new_canvas())
-    page_of = MailAttachment(name="Lettre.pdf", content=buffer.getvalue())
+    attachment = MailAttachment(name="Lettre.pdf", content=buffer.getvalue())
+
     messages = [
-        OutgoingMessage(party_id=party_id, name=name, channel=PAPER, address=name, files=(page_of,))
+        OutgoingMessage(party_id=party_id, name=name, channel=PAPER, address=name, files=(attachment,))
         for party_id, name, _email in members(driver.app, 2)
     ]
     letters = driver.app.outbox.enqueue(QueueMailing(title="Lettre", sender="", messages=messages, held_s=0))
+
     page = driver.open(MailingRoute(letters))
     driver.user.click(page.panel.print_all)
     preview = preview_shown()
     assert preview.preview.page_count == 2
     preview.reject()
+
     driver.user.click(page.panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
@@ -418,21 +454,26 @@ def test_letters_whose_window_was_closed_are_printed_from_the_copies_that_were_k
     dialog.reject()
 
 
-def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given_up(driver: MailPageDriver) -> None:
+def test_a_paused_mailing_shows_on_the_dashboard_and_its_rest_can_be_cancelled(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL, EMAIL, EMAIL, PAPER)
-    answer(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+    record_reply(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+
     page = driver.open()
     assert not page.card.cancel_button.isVisible()
     driver.user.click(page.card.pause_button)
+
     driver.window.show_tab("home")
     driver.user.wait()
     lines = driver.window.current_page().today.visible_items()  # type: ignore[attr-defined]
     assert "2 e-mails ne sont pas encore envoyés" in [line.title for line in lines]
-    asked: list[str] = []
-    driver.window.context.ask = lambda _parent, _title, text, **_options: asked.append(text) or len(asked) > 1
+
+    # The question is answered no, then yes.
+    ask = Mock(side_effect=[False, True])
+    driver.window.context.ask = ask
     driver.user.click(driver.open().card.cancel_button)
-    assert page.card.isVisible(), "its letter may lie in the letter box"
-    assert asked[0].startswith("1 lettre à poster sera aussi annulée")
+    assert page.card.isVisible(), "its letter may already have been posted"
+    assert ask.call_args_list[0].args[2].startswith("1 lettre à poster sera aussi annulée")
+
     driver.user.wait(600)
     driver.user.click(page.card.cancel_button)
     assert not page.card.isVisible()
@@ -442,17 +483,19 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     assert driver.app.undo_log.next_undo() is None, "its readers may be written to anew: they would get two"
 
 
-def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof(driver: MailPageDriver) -> None:
+def test_resending_an_accepted_email_queues_one_copy_and_keeps_the_original(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
-    answer(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+    record_reply(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
     driver.app.accounts = lambda: (account_at(1),)
     (first,) = driver.app.outbox.messages(calls)
+
     driver.user.click(driver.open(MailingRoute(calls)).panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
     driver.user.double_click(dialog.resend_button)
-    copy, kept = driver.app.outbox.party_messages(first.party_id)[:2]
-    assert (kept, copy.title) == (first, "Copie : Appel de cotisations 2027")
+
+    copy, original = driver.app.outbox.party_messages(first.party_id)[:2]
+    assert (original, copy.title) == (first, "Copie : Appel de cotisations 2027")
     assert driver.app.outbox.message_content(copy.id) == driver.app.outbox.message_content(first.id)
 
 
@@ -461,6 +504,7 @@ def test_mail_queued_on_another_computer_is_taken_over_once_the_risk_is_accepted
     store.is_shared = True
     with patch.object(store, "workstation", "another"):
         calls = write_to(driver.app, EMAIL, EMAIL)
+
     card = driver.open().card
     for accepts, hold in ((False, "elsewhere"), (True, None)):
         driver.window.context.ask = ask = Mock(return_value=accepts)
@@ -470,7 +514,7 @@ def test_mail_queued_on_another_computer_is_taken_over_once_the_risk_is_accepted
         assert (driver.app.outbox.mailing(calls).hold, card.release_button.isHidden()) == (hold, accepts)
 
 
-def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> None:
+def test_all_uncertain_emails_are_resent_with_one_choice(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL, EMAIL, EMAIL)
     driver.app.outbox.mark_queued_uncertain()
     driver.app.outbox.finish_delivery_run()
@@ -479,38 +523,43 @@ def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> N
     assert [row.state for row in driver.app.outbox.messages(calls)] == [MessageState.WAITING] * 3
 
 
-def test_the_number_of_a_registered_letter_is_typed_later_and_kept_however_the_sheet_is_left(
+def test_the_tracking_number_of_a_registered_letter_is_saved_even_on_escape(
     driver: MailPageDriver,
 ) -> None:
     letters = write_to(driver.app, Channel.REGISTERED)
     driver.app.outbox.mark_sent(letters)
     page = driver.open(MailingRoute(letters))
+
     driver.user.click(page.panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
     driver.user.click(dialog.tracking)
     driver.user.type("1a 123 456 7890 1")
     driver.user.press("Esc")
+
     (letter,) = driver.app.outbox.messages(letters)
     text = mailing_text.format_delivery_status(letter, driver.window.context.to_local_time, driver.app.today)
     assert text.startswith("Recommandé posté le ")
     assert text.endswith(" · 1A 123 456 7890 1")
 
 
-def test_a_full_mailbox_is_named_at_the_top_and_its_attempts_can_be_ended(driver: MailPageDriver) -> None:
+def test_a_deferred_email_is_listed_as_waiting_and_its_retries_can_be_stopped(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
     due = driver.app.outbox.claim_next_email(SENDER)
     assert due is not None
     driver.app.outbox.record_outcome(due.number, MessageState.LATER, "452 4.2.2 Mailbox full")
+
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.waiting_emails.findChildren(FailedDeliveryRow)
     assert not page.panel.failed_deliveries.isVisible()
     assert line.fix_button.text() == "Ne plus réessayer"
+
     driver.user.double_click(line.fix_button)
     (message,) = driver.app.outbox.messages(calls)
     assert (message.state, driver.app.outbox.find_next_due_time([SENDER])) == (MessageState.REFUSED, None)
     (line,) = [widget for widget in page.panel.failed_deliveries.findChildren(FailedDeliveryRow) if widget.isVisible()]
     assert (line.fix_button.isVisible(), line.fix_button.text()) == (True, "Corriger")
+
     with pytest.raises(UserError):
         driver.app.outbox.stop_retrying(message.id)
 
@@ -519,25 +568,29 @@ def test_a_refusal_is_quoted_and_can_be_forgotten_or_resent(driver: MailPageDriv
     calls = write_to(driver.app, EMAIL, EMAIL)
     reply = "550 5.1.1 The account does not exist. See https://support.example.com/mail/answer/6596?p=NoSuchUserAtAll"
     for _id, name, _email in members(driver.app, 2):
-        answer(driver.app, calls, name, reply)
+        record_reply(driver.app, calls, name, reply)
+
     section = driver.open(MailingRoute(calls)).panel.failed_deliveries
     line = section.findChildren(FailedDeliveryRow)[0]
     assert reply in line.reply.text()
     assert_within_reach(driver.window)
+
     driver.user.click(line.resend_button)
     assert sorted(states(driver.app.outbox.messages(calls)).values()) == ["refused", "waiting"]
+
     driver.user.click(section.forget_button)
     assert (driver.app.outbox.bounced_addresses(), section.forget_button.isVisible()) == ({}, False)
 
 
-def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: MailPageDriver, tmp_path: Path) -> None:
+def test_the_panel_warns_when_an_address_changed_after_printing(driver: MailPageDriver, tmp_path: Path) -> None:
     app = driver.app
     text = app.member_letters.build_letters([party_id for party_id, _name, _email in members(app, 2)]).with_body(
         "Bonjour."
     )
-    ways = {recipient.party_id: (Channel.PAPER,) for recipient in text.addressees}
-    page = driver.open(MailingRoute(queue_mailing(app, text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")))
+    channels = {recipient.party_id: (Channel.PAPER,) for recipient in text.addressees}
+    page = driver.open(MailingRoute(queue_mailing(app, text, channels, enclosures=(), letters_to=tmp_path / "a.pdf")))
     assert not page.panel.moved.isVisible()
+
     member = app.members.member(text.addressees[1].party_id)
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
     driver.user.wait(300)
@@ -545,7 +598,7 @@ def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: Mai
     assert page.panel.moved.text() == f"Corrigez l’enveloppe d’{member.name} : l’adresse a changé depuis l’impression."
 
 
-def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
+def test_the_panel_warns_of_a_reminder_to_a_member_who_has_paid_and_can_withdraw_it(
     driver: MailPageDriver, tmp_path: Path
 ) -> None:
     app = driver.app
@@ -553,37 +606,42 @@ def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
     paid, other = [
         recipient for recipient in text.addressees if recipient.address_lines and not recipient.exclusion_reason
     ][:2]
-    ways = {recipient.party_id: (Channel.PAPER,) for recipient in (paid, other)}
-    mailing = queue_mailing(app, text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")
+    channels = {recipient.party_id: (Channel.PAPER,) for recipient in (paid, other)}
+    mailing = queue_mailing(app, text, channels, enclosures=(), letters_to=tmp_path / "a.pdf")
     page = driver.open(MailingRoute(mailing))
     assert not page.panel.stale_warning.isVisible()
+
     app.dues.record_payment(
         RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today, method=PaymentMethod.TRANSFER)
     )
     driver.user.wait(300)
     assert page.panel.stale_warning.text() == f"La lettre n’est plus à jour pour {paid.name}."
+
     driver.user.double_click(page.panel.withdraw_button)
     assert states(app.outbox.messages(mailing)) == {paid.name: "withdrawn", other.name: "printed"}
 
 
-def test_one_letter_is_taken_out_and_the_export_says_so(driver: MailPageDriver, tmp_path: Path) -> None:
+def test_a_withdrawn_letter_is_marked_as_such_in_the_export(driver: MailPageDriver, tmp_path: Path) -> None:
     app = driver.app
     mailing = write_to(app, Channel.PAPER, Channel.PAPER)
-    kept, posted = app.outbox.messages(mailing)
+    withdrawn, posted = app.outbox.messages(mailing)
     page = driver.open(MailingRoute(mailing))
+
     driver.window.context.ask = lambda *_args, **_more: True
-    driver.user.click(open_sent_message(page, driver.window.context, kept).withdraw_button)
+    driver.user.click(open_sent_message(page, driver.window.context, withdrawn).withdraw_button)
     with pytest.raises(UserError, match="plus à poster"):
-        app.outbox.withdraw_letters([kept.id])
+        app.outbox.withdraw_letters([withdrawn.id])
+
     app.outbox.mark_sent(mailing)
     dialog = open_mailing_recipients(page, driver.window.context, app.outbox.mailing(mailing))
     driver.user.wait()
     write_list_spreadsheet(tmp_path / "a.csv", build_exportable_list(dialog.table), Progress())
     dialog.accept()
+
     table = read_table(tmp_path / "a.csv")
     assert list(table.headers) == ["Destinataire", "Envoi par", "Adresse", "État", "Date", "Détail"]
     statuses = {row.cells[0]: row.cells[-1] for row in table.rows}
-    assert (statuses[kept.name], statuses[posted.name][:13]) == (
+    assert (statuses[withdrawn.name], statuses[posted.name][:13]) == (
         "Lettre non postée : retirée de l’envoi",
         "Lettre postée",
     )

@@ -1,4 +1,4 @@
-"""What « Courrier » and the member's form show of the features that are switched off."""
+"""Test what « Courrier » and the member's form show of the features that are switched off."""
 
 from __future__ import annotations
 
@@ -44,9 +44,11 @@ def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(demo_
     mailing_id = app.outbox.enqueue(
         QueueMailing(kind="project_news", about_table="project", title="Des nouvelles", messages=[email])
     )
+
     switch_all_off(demo_window)
     demo_window.go_to(MailingRoute(mailing_id))
     settle(demo_window)
+
     page = demo_window.current_page()
     assert isinstance(page, MailPage)
     assert (page.panel.title.text(), page.panel.family.text) == ("Des nouvelles", "Courrier")

@@ -47,15 +47,19 @@ def open_question(composer: MailComposerPage) -> FormDialog:
     return dialog
 
 
-def test_answers_are_checked_then_shown_in_the_letter_before_it_leaves(composer: MailComposerPage) -> None:
+def test_the_senders_details_are_validated_then_shown_in_the_letter_without_sending_it(
+    composer: MailComposerPage,
+) -> None:
     dialog = open_question(composer)
     answers = {"street": "1 rue Basse", "city": "Riom", "signatory": "Anne Roy", "title": "Trésorière"}
     dialog.form.set_values(answers | {"email": "chorale"})
     dialog.submit()
     assert dialog.form.invalid_keys() == ("email",)
+
     dialog.form.set_values(answers | {"email": "chorale@example.org"})
     dialog.submit()
     settle(composer.window())
+
     letter = composer.correspondence.build_letter(composer.correspondence.addressees[0], by_email=False)
     assert letter.sender_lines[1:] == ("1 rue Basse", "Riom", "chorale@example.org")
     assert [signer.name for signer in letter.signatories] == ["Anne Roy"]

@@ -1,4 +1,4 @@
-"""The letter is changed as it reads, without code."""
+"""Test the template editor, which shows a letter as it reads, without template code."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def letter_editor(qtbot: QtBot) -> LetterTemplateEditor:
     return widget
 
 
-def _at(letter_editor: LetterTemplateEditor, words: str, *, after: bool = False) -> ParagraphEditor:
+def _place_cursor(letter_editor: LetterTemplateEditor, words: str, *, after: bool = False) -> ParagraphEditor:
     """Place the cursor before or after ``words`` and return their paragraph editor."""
     for text in letter_editor.editors():
         match = text.document().find(words)
@@ -50,54 +50,54 @@ def _at(letter_editor: LetterTemplateEditor, words: str, *, after: bool = False)
     raise AssertionError(words)
 
 
-def _focused(letter_editor: LetterTemplateEditor) -> ParagraphEditor:
+def _get_focused_editor(letter_editor: LetterTemplateEditor) -> ParagraphEditor:
     return next(text for text in letter_editor.editors() if text.hasFocus())
 
 
 @pytest.mark.parametrize("kind", [CONVOCATION, PROXY], ids=lambda kind: kind.name)
-def test_a_letter_that_was_touched_everywhere_is_written_back_sign_for_sign(kind: TemplateType, qtbot: QtBot) -> None:
-    """Whatever is true for the reader who is shown: a letter typed and taken away leaves the text as it was."""
+def test_a_template_rebuilt_from_the_editor_is_identical_whichever_conditions_hold(
+    kind: TemplateType, qtbot: QtBot
+) -> None:
     letter_editor = LetterTemplateEditor()
     qtbot.addWidget(letter_editor)
     names = ("place", "has_video", "is_first", "extraordinary_majority", "documents", "represents")
     values: dict[str, Any] = {**build_sample_convocation_values()}
+
     for truths in itertools.product((True, False), repeat=len(names)):
         letter_editor.set_merge_values({**values, **dict(zip(names, truths, strict=True))})
         letter_editor.set_template(TEXTS[kind.name])
         for text in letter_editor.editors():
-            text._initial_signature = ""  # as after a change: the text is put together again from its signs
+            text._initial_signature = ""  # as after an edit: the template is rebuilt from the editor's characters
         assert letter_editor.template() == TEXTS[kind.name]
 
 
 def test_no_code_and_no_english_name_is_ever_shown(letter_editor: LetterTemplateEditor) -> None:
     for text in letter_editor.editors():
         shown = text.toPlainText()
-        assert not any(sign in shown for sign in ("{", "}", "%", "**"))
+        assert not any(markup in shown for markup in ("{", "}", "%", "**"))
         assert not any(name in shown.split() for name in MERGE_FIELDS if "_" in name)
 
 
-def test_a_word_typed_inside_a_passage_that_adapts_changes_the_text_by_that_word(
+def test_a_word_typed_inside_a_conditional_passage_changes_only_that_word(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    _at(letter_editor, "par visioconférence", after=True)
+    _place_cursor(letter_editor, "par visioconférence", after=True)
     user.type(" simple")
     assert letter_editor.template() == TEXTS["convocation"].replace(
         "par visioconférence", "par visioconférence simple", 1
     )
 
 
-def test_signs_that_would_be_code_cannot_be_typed_or_pasted(
-    letter_editor: LetterTemplateEditor, user: SimulatedUser
-) -> None:
-    _at(letter_editor, "Vous êtes")
+def test_template_syntax_is_stripped_from_typed_text(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
+    _place_cursor(letter_editor, "Vous êtes")
     user.type("a{{ b {% c ** d")
     assert "a{ b { c * dVous êtes" in letter_editor.template()
 
 
-def test_a_field_is_put_in_by_a_stroke_and_its_first_letters(
+def test_a_merge_field_is_inserted_with_a_slash_and_its_first_letters(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    _at(letter_editor, "Vous êtes")
+    _place_cursor(letter_editor, "Vous êtes")
     user.type("/")
     assert letter_editor.menu.isVisible()
     user.type("numéro d’ad")
@@ -106,24 +106,26 @@ def test_a_field_is_put_in_by_a_stroke_and_its_first_letters(
     assert letter_editor.menu.isHidden()
 
 
-def test_escape_keeps_the_stroke_as_a_sign(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
-    _at(letter_editor, "Vous êtes")
+def test_escape_keeps_the_slash_as_text(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
+    _place_cursor(letter_editor, "Vous êtes")
     user.type("et/")
     user.press("Esc")
     user.type("ou ")
     assert "et/ou Vous êtes" in letter_editor.template()
 
 
-def test_a_paragraph_is_cut_by_return_joined_by_backspace_and_taken_back(
+def test_a_paragraph_is_split_by_return_joined_by_backspace_and_restored_by_undo(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     original = letter_editor.template()
-    _at(letter_editor, "de l’association")
+    _place_cursor(letter_editor, "de l’association")
     user.press("Return")
     assert "{{ to_meeting }}\n\nde l’association" in letter_editor.template()
-    _at(letter_editor, "de l’association")
+
+    _place_cursor(letter_editor, "de l’association")
     user.press("Backspace")
     assert letter_editor.template() == original
+
     user.press("Ctrl+Z")
     user.press("Ctrl+Z")
     assert letter_editor.template() == original
@@ -133,24 +135,26 @@ def test_an_unticked_paragraph_is_not_printed_and_its_text_is_kept(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     box = next(
-        held.box
-        for held in letter_editor._paragraph_rows
-        if held.box is not None and "has_quorum" in held.paragraph.condition
+        row.box
+        for row in letter_editor._paragraph_rows
+        if row.box is not None and "has_quorum" in row.paragraph.condition
     )
+
     box.click()
     notices = CompiledTemplate(CONVOCATION, letter_editor.template()).render_part(
         "notices", build_sample_convocation_values()
     )
     assert not any("Quorum" in text for text in notices)
     assert "{{ quorum_count }}" in letter_editor.template()
-    box = next(held.box for held in letter_editor._paragraph_rows if held.paragraph.is_off)
+
+    box = next(row.box for row in letter_editor._paragraph_rows if row.paragraph.is_off)
     assert box is not None
     box.click()
     assert letter_editor.template() == TEXTS["convocation"]
 
 
-def test_what_was_typed_is_taken_back_word_by_word(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
-    _at(letter_editor, "Vous êtes")
+def test_typed_text_is_undone_step_by_step_and_redone(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
+    _place_cursor(letter_editor, "Vous êtes")
     user.type("Bonjour à tous. ")
     while letter_editor.template() != TEXTS["convocation"]:
         before = letter_editor.template()
@@ -160,26 +164,30 @@ def test_what_was_typed_is_taken_back_word_by_word(letter_editor: LetterTemplate
     assert letter_editor.template() != TEXTS["convocation"]
 
 
-def test_bold_and_copied_tiles_are_kept(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
-    text = _at(letter_editor, "Vous êtes")
+def test_bold_is_written_to_the_template_and_copied_merge_fields_are_pasted_as_fields(
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
+) -> None:
+    text = _place_cursor(letter_editor, "Vous êtes")
     cursor = text.textCursor()
     cursor.movePosition(QTextCursor.MoveOperation.NextCharacter, QTextCursor.MoveMode.KeepAnchor, 4)
     text.setTextCursor(cursor)
     user.press("Ctrl+B")
     assert "**Vous** êtes convoqué{{ e }}" in letter_editor.template()
+
     text.selectAll()
     data = text.createMimeDataFromSelection()
-    text = _at(letter_editor, "Nous vous prions")
+    text = _place_cursor(letter_editor, "Nous vous prions")
     text.insertFromMimeData(data)
     assert letter_editor.template().count("{{ association }}") == 2
 
 
-def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
+def test_the_hidden_case_of_a_conditional_passage_is_edited_in_a_popup(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
-    text = _at(letter_editor, ", et à distance", after=True)
+    text = _place_cursor(letter_editor, ", et à distance", after=True)
+
     text.case_requested.emit(text.textCursor().position() - 1)
     popup = letter_editor.window().findChild(ConditionalCasesPopup)
     assert popup is not None
@@ -187,6 +195,7 @@ def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
         "Un lieu est indiqué",
         "Aucun lieu n’est indiqué",
     ]
+
     other = popup.fields[1][2]
     user.click(other)
     user.press("End")
@@ -196,21 +205,23 @@ def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
 
 
 @pytest.mark.parametrize("last_key", ["Return", "Ctrl+Return"])
-def test_a_passage_is_opened_changed_and_left_by_keys(
+def test_the_popup_of_a_conditional_passage_is_used_from_the_keyboard(
     letter_editor: LetterTemplateEditor, user: SimulatedUser, last_key: str
 ) -> None:
-    _at(letter_editor, ", et à distance")
+    _place_cursor(letter_editor, ", et à distance")
     letter_editor.open_popup_at_cursor()
     user.press("Tab", "End")
     user.type(" seulement")
     user.press(last_key)
     assert "{% else %}, à distance seulement{% endif %}" in letter_editor.template()
-    assert ", et à distance" in _focused(letter_editor).toPlainText()
+    assert ", et à distance" in _get_focused_editor(letter_editor).toPlainText()
 
 
-def test_what_is_typed_between_two_ctrl_b_is_bold(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
+def test_text_typed_between_two_presses_of_ctrl_b_is_bold(
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
+) -> None:
     letter_editor.set_template("Venez tous.")
-    _at(letter_editor, "tous")
+    _place_cursor(letter_editor, "tous")
     user.press("Ctrl+B")
     user.type("donc")
     user.press("Ctrl+B")
@@ -218,7 +229,7 @@ def test_what_is_typed_between_two_ctrl_b_is_bold(letter_editor: LetterTemplateE
     assert letter_editor.template() == "Venez **donc** tous."
 
 
-def _is_in_sight(letter_editor: LetterTemplateEditor, text: ParagraphEditor) -> bool:
+def _is_cursor_visible(letter_editor: LetterTemplateEditor, text: ParagraphEditor) -> bool:
     """Return whether the cursor's line is inside the viewport."""
     line = text.cursorRect()
     corners = (
@@ -227,45 +238,50 @@ def _is_in_sight(letter_editor: LetterTemplateEditor, text: ParagraphEditor) -> 
     return all(letter_editor.viewport().rect().contains(corner) for corner in corners)
 
 
-def test_the_line_that_one_types_in_stays_in_sight(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
-    """Return and Ctrl+Z threw the text back to its top, and the next words were written blind."""
+def test_the_cursor_stays_visible_after_return_undo_and_redo(
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
+) -> None:
     letter_editor.resize(640, 240)
-    text = _at(letter_editor, "Nous vous prions", after=True)
+    text = _place_cursor(letter_editor, "Nous vous prions", after=True)
     user.press("End")
-    assert _is_in_sight(letter_editor, text)
+    assert _is_cursor_visible(letter_editor, text)
+
     for keys in (("Return",), ("Return",), ("Ctrl+Z",), ("Ctrl+Z",), ("Ctrl+Shift+Z",)):
         user.press(*keys)
         text = letter_editor._paragraph_rows[letter_editor._current].text
         assert text is not None
         assert text.hasFocus()
-        assert _is_in_sight(letter_editor, text), keys
+        assert _is_cursor_visible(letter_editor, text), keys
         assert letter_editor.verticalScrollBar().value() > 0
+
     user.type("Un verre de l’amitié suivra la réunion, et chacun y est le bienvenu avec les siens. ")
-    assert _is_in_sight(letter_editor, text)
+    assert _is_cursor_visible(letter_editor, text)
 
 
-def test_taking_back_a_cut_leaves_the_cursor_where_it_was_cut(
+def test_undoing_a_split_leaves_the_cursor_in_the_same_paragraph(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    _at(letter_editor, "Vous êtes", after=True)
+    _place_cursor(letter_editor, "Vous êtes", after=True)
     rank = letter_editor._current
     user.press("End", "Return", "Ctrl+Z")
     assert letter_editor._current == rank
 
 
-def test_a_click_beside_the_words_only_puts_the_cursor_there(
+def test_a_click_after_a_conditional_passage_places_the_cursor_and_a_click_on_it_opens_its_popup(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
-    text = _at(letter_editor, "consultables sur demande")
+    text = _place_cursor(letter_editor, "consultables sur demande")
     letter_editor.ensureWidgetVisible(text)
     user.wait()
+
     text.moveCursor(QTextCursor.MoveOperation.End)
     end = text.cursorRect().center()
     user.click(text.viewport(), end + QPoint(30, 0))
     assert letter_editor.window().findChild(ConditionalCasesPopup) is None
     assert text.textCursor().atEnd()
+
     user.click(text.viewport(), end - QPoint(12, 0))
     popup = letter_editor.window().findChild(ConditionalCasesPopup)
     assert popup is not None
@@ -274,70 +290,74 @@ def test_a_click_beside_the_words_only_puts_the_cursor_there(
     assert popup.height() >= layout.minimumSize().height(), "none of it is cut off"
 
 
-def test_escape_leaves_a_passage_as_it_was(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
-    text = _at(letter_editor, ", et à distance", after=True)
+def test_escape_discards_the_changes_made_in_the_popup(
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
+) -> None:
+    text = _place_cursor(letter_editor, ", et à distance", after=True)
     text.case_requested.emit(text.textCursor().position() - 1)
     user.type("mot perdu ")
     user.press("Esc")
     assert letter_editor.template() == TEXTS["convocation"]
 
 
-def test_a_hint_goes_at_the_first_letter_and_is_no_text(
-    letter_editor: LetterTemplateEditor, user: SimulatedUser
-) -> None:
-    """« Écrivez ici voNos bureaux déménagent…tre message. » was sent to members."""
+def test_typing_in_the_hint_replaces_all_of_it(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     letter_editor.set_template_type(LETTER)
     letter_editor.set_template(TEXTS["letter"])
     user.wait()
-    text = _at(letter_editor, LETTER.hint)
+    text = _place_cursor(letter_editor, LETTER.hint)
+
     user.click(text.viewport(), text.cursorRect().center() + QPoint(40, 0))
     user.type("Nos bureaux déménagent.")
     assert letter_editor.template() == TEXTS["letter"].replace(f"{LETTER.hint}.", "Nos bureaux déménagent.")
-    assert {form.foreground().color().name() for _sign, form in text._iter_chars()} == {
+    assert {char_format.foreground().color().name() for _character, char_format in text._iter_chars()} == {
         theme.current().color("text").name()
     }
+
     user.press("Return")
     assert "…" not in letter_editor.template()
 
 
-def test_the_letter_follows_the_theme_that_is_chosen_while_it_is_open(letter_editor: LetterTemplateEditor) -> None:
-    """Written in the colours of day, it was black on black by night."""
-    look = theme.current()
+def test_the_text_colours_follow_a_change_of_theme(letter_editor: LetterTemplateEditor) -> None:
+    current_theme = theme.current()
     before = letter_editor.template()
     try:
         for scheme in ("dark", "light"):
-            look.choose(scheme=scheme)
+            current_theme.choose(scheme=scheme)
             for text in letter_editor.editors():
-                colours = {form.foreground().color().name() for _sign, form in text._iter_chars()}
-                assert colours <= {look.color("text").name(), look.color("text3").name()}
+                colours = {char_format.foreground().color().name() for _character, char_format in text._iter_chars()}
+                assert colours <= {current_theme.color("text").name(), current_theme.color("text3").name()}
         assert letter_editor.template() == before
     finally:
-        look.choose(scheme="light")
+        current_theme.choose(scheme="light")
 
 
-def test_a_ready_paragraph_stands_below_where_one_types_and_is_taken_back(
+def test_a_stock_paragraph_is_inserted_below_the_cursor_and_can_be_undone(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    offered = MergeFieldList()
-    letter_editor.connect_field_list(offered)
-    offered.set_template_type(CONVOCATION)
-    offered.apply_filter("vos donn")
-    _at(letter_editor, "Majorité")
-    offered.activated.emit(offered.currentIndex())
+    field_list = MergeFieldList()
+    letter_editor.connect_field_list(field_list)
+    field_list.set_template_type(CONVOCATION)
+    field_list.apply_filter("vos donn")
+    _place_cursor(letter_editor, "Majorité")
+
+    field_list.activated.emit(field_list.currentIndex())
     user.wait()
     paragraph = load_stock_paragraphs("convocation")["Vos données"]
     assert "{% endif %}\n\n" + paragraph + "\n\n{% if requires_up_to_date" in letter_editor.template()
-    assert "Vos données" in _focused(letter_editor).toPlainText()
+    assert "Vos données" in _get_focused_editor(letter_editor).toPlainText()
+
     user.press("Ctrl+Z")
     assert letter_editor.template() == TEXTS["convocation"]
 
 
-def test_from_the_salutation_a_ready_paragraph_goes_above_the_last_words(letter_editor: LetterTemplateEditor) -> None:
+def test_with_the_cursor_in_the_greeting_a_stock_paragraph_goes_above_the_closing(
+    letter_editor: LetterTemplateEditor,
+) -> None:
     letter_editor.insert_paragraph("Merci.")
     assert "\n\nMerci.\n\nNous vous prions d’agréer" in letter_editor.template()
 
 
-def test_a_ready_paragraph_takes_the_place_of_one_that_waits_for_its_words(
+def test_a_stock_paragraph_replaces_a_hint_or_an_empty_paragraph(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.set_template_type(LETTER)
@@ -348,47 +368,52 @@ def test_a_ready_paragraph_takes_the_place_of_one_that_waits_for_its_words(
         letter_editor.template().strip()
         == TEXTS["letter"].replace(f"{LETTER.hint}.", "Nos bureaux déménagent.").strip()
     )
+
     user.press("Return")
     letter_editor.insert_paragraph("Merci.")
     assert letter_editor.template() == "{{ greeting }}\n\nNos bureaux déménagent.\n\nMerci."
 
 
-def test_a_click_on_a_tile_tells_what_it_says_here_while_one_types_on(
+def test_a_merge_field_opens_a_popup_with_its_value_without_taking_the_focus(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.shows_origins = True
-    text = _at(letter_editor, "Vous êtes")
-    asked: list[str] = []
-    letter_editor.origin_requested.connect(asked.append)
+    text = _place_cursor(letter_editor, "Vous êtes")
+    requested_fields: list[str] = []
+    letter_editor.origin_requested.connect(requested_fields.append)
+
     text.tile_requested.emit("day")
     popup = letter_editor.window().findChild(FieldOriginPopup)
     assert popup is not None
     assert build_sample_convocation_values()["day"] in [label.text() for label in popup.findChildren(QLabel)]
     assert text.hasFocus()
+
     user.click(popup.open)
-    assert asked == ["day"]
+    assert requested_fields == ["day"]
+
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)
     text.setTextCursor(text.document().find("\ufffc"))
     text.moveCursor(QTextCursor.MoveOperation.Left)
     letter_editor.open_popup_at_cursor()
     assert letter_editor.window().findChild(FieldOriginPopup) is not None
+
     user.press("Esc")
     assert letter_editor.window().findChild(FieldOriginPopup) is None
     assert letter_editor.template() == TEXTS["convocation"]
 
 
-def test_the_stroke_opens_a_list_that_says_what_each_field_says_here(
+def test_the_slash_menu_shows_the_current_value_of_each_field(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    _at(letter_editor, "Vous êtes")
+    _place_cursor(letter_editor, "Vous êtes")
     user.type("/jour de la r")
     row = letter_editor.menu.rows[letter_editor.menu.currentRow()]
     assert letter_editor.menu.hints[row.name] == build_sample_convocation_values()["day"]
 
 
 def test_a_letter_that_is_pasted_keeps_its_paragraphs(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
-    _at(letter_editor, "Vous êtes")
+    _place_cursor(letter_editor, "Vous êtes")
     QGuiApplication.clipboard().setText("Un.\r\n\r\nDeux.\r\nTrois.")
     user.press("Ctrl+V")
     assert "Un.\n\nDeux.\n\nTrois. Vous êtes" in letter_editor.template()
@@ -398,20 +423,19 @@ def test_return_twice_at_the_end_of_a_paragraph_opens_one_new_one(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.set_template("Un.\n\nTrois.")
-    _at(letter_editor, "Un.", after=True)
+    _place_cursor(letter_editor, "Un.", after=True)
     user.press("Return", "Return")
     user.type("Deux.")
     assert letter_editor.template() == "Un.\n\nDeux.\n\nTrois."
 
 
-def test_what_was_pasted_is_taken_back_and_brought_back_in_one_step(
-    letter_editor: LetterTemplateEditor, user: SimulatedUser
-) -> None:
+def test_a_paste_is_undone_and_redone_in_one_step(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     letter_editor.set_template("Un.")
-    _at(letter_editor, "Un.", after=True)
+    _place_cursor(letter_editor, "Un.", after=True)
     QGuiApplication.clipboard().setText("Deux.\nTrois.\nQuatre.")
     user.press("Ctrl+V")
     pasted = letter_editor.template()
+
     user.press("Ctrl+Z")
     assert letter_editor.template() == "Un."
     user.press("Ctrl+Y")
