@@ -18,7 +18,7 @@ from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.startup.ui.help_window import HelpWindow
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.base import ModalDialog
-from tests.helpers.club_window import create_club
+from tests.helpers.club import create_club
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle
 

@@ -31,7 +31,7 @@ def read_tabs(window: MainWindow) -> dict[str, list[str]]:
     return labels
 
 
-def switch(window: MainWindow, name: str, is_enabled: bool) -> None:
+def switch_feature(window: MainWindow, name: str, is_enabled: bool) -> None:
     window.context.opened.association.set_feature_enabled(name, is_enabled)
     settle(window)
 
@@ -59,12 +59,14 @@ def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(demo_window: Ma
 @pytest.mark.quick
 def test_features_that_are_off_have_no_tab_and_their_routes_say_so(demo_window: MainWindow) -> None:
     switch_all_off(demo_window)
+
     tabs = read_tabs(demo_window)
     assert "Réseau" not in tabs
     assert "tab:network" not in demo_window.menus.actions
     assert tabs["Cotisations"] == ["À encaisser", "Cotisations", "Paiements", "Tarifs"]
     assert "Comptes" not in tabs
     assert tabs["Courrier"] == ["Envois", "Modèles"]
+
     notices: list[Any] = []
     demo_window.context.notices.posted.connect(notices.append)
     hidden = [spec for spec in PAGES.all() if spec not in PAGES.enabled(ALWAYS_ON)]
@@ -72,22 +74,25 @@ def test_features_that_are_off_have_no_tab_and_their_routes_say_so(demo_window: 
         demo_window.go_to(spec.routes[0]())
     assert demo_window.page_key == "mail"
     assert [notice.text for notice in notices] == ["Cette fonctionnalité est désactivée."] * len(hidden)
-    switch(demo_window, "projects", True)
+
+    switch_feature(demo_window, "projects", True)
     assert read_tabs(demo_window)["Réseau"] == []
     assert demo_window.page_key == "projects"
 
 
-def test_a_switch_in_the_settings_removes_the_page_shown_and_undo_brings_it_back(
+def test_feature_switched_off_in_the_settings_removes_its_page_and_undo_brings_it_back(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.show_page("press")
     demo_window.go_to(FeatureSettingsRoute())
     settle(demo_window)
     section: Any = find_settings(demo_window).section("features")
+
     section.switches["press"].click()
     settle(demo_window)
     assert "press" not in demo_window.context.features
     assert demo_window.page_key == "mail"
+
     user.press("Ctrl+Z")
     settle(demo_window)
     assert section.isVisible()
@@ -97,7 +102,7 @@ def test_a_switch_in_the_settings_removes_the_page_shown_and_undo_brings_it_back
     find_settings(demo_window).accept()
 
 
-def test_a_switch_at_another_workstation_keeps_what_is_being_typed(
+def test_feature_switched_off_at_another_workstation_keeps_what_is_being_typed(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.show_page("members")
@@ -106,40 +111,45 @@ def test_a_switch_at_another_workstation_keeps_what_is_being_typed(
     settle(demo_window)
     user.type("Atelier")
     field = QApplication.focusWidget()
+
     other = bootstrap.open_association(demo_window.context.opened.store.target, Settings(seat="other"))
     other.association.set_feature_enabled("press", False)
     other.store.close()
     demo_window._poll_changes()
     settle(demo_window)
+
     assert "press" not in demo_window.context.features
     assert isinstance(field, QLineEdit)
     assert (field.text(), field.hasFocus()) == ("Atelier", True)
 
 
-def test_a_tab_returns_to_its_last_page_and_keys_go_through_the_row(
+def test_tab_returns_to_its_last_page_and_shortcuts_move_between_its_sub_tabs(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.go_to(PaymentsRoute())
     user.press("Ctrl+1", "Ctrl+3")
     assert demo_window.page_key == "payments"
+
     user.press("Ctrl+Tab", "Ctrl+Tab")
     assert demo_window.page_key == "debts"
+
     user.press("Ctrl+5", "Ctrl+F")
     assert demo_window.subtabs is not None
     assert demo_window.subtabs.current() == "event_list"
 
 
-def test_data_requests_are_in_the_settings_which_close_for_a_page(demo_window: MainWindow) -> None:
+def test_data_requests_open_in_the_settings_which_close_when_a_page_is_opened(demo_window: MainWindow) -> None:
     demo_window.go_to(DataRequestsRoute())
     settings = find_settings(demo_window)
     assert settings.section("requests").isVisible()
+
     demo_window.go_to(MembersRoute())
     assert not settings.isVisible()
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
 def test_the_statutes_mention_advance_votes_only_with_online_voting(demo_window: MainWindow, is_enabled: bool) -> None:
-    switch(demo_window, "evoting", is_enabled)
+    switch_feature(demo_window, "evoting", is_enabled)
     demo_window.show_settings("statutes")
     settle(demo_window)
     settings = find_settings(demo_window)
@@ -147,15 +157,17 @@ def test_the_statutes_mention_advance_votes_only_with_online_voting(demo_window:
     settings.reject()
 
 
-def test_a_switch_keeps_the_search_and_the_row_of_the_page_shown(demo_window: MainWindow) -> None:
+def test_switching_a_feature_keeps_the_search_and_the_selected_row_of_the_page(demo_window: MainWindow) -> None:
     demo_window.show_page("members")
     settle(demo_window)
     demo_window.current_page().search_field().setText("at")
     view = demo_window.current_page().view
     member = view.shown_rows()[-1]
     view.select_id(member.id)
+
     demo_window.context.opened.association.set_feature_enabled("press", False)
     settle(demo_window)
+
     assert "press" not in demo_window.context.features
     assert demo_window.current_page().search_field().text() == "at"
     assert demo_window.current_page().view.current_row().id == member.id

@@ -1,4 +1,4 @@
-"""The creation page, then the checklist, tabs and settings of the club that it creates."""
+"""Test the creation page, then the checklist, tabs and settings of the club that it creates."""
 
 from __future__ import annotations
 
@@ -28,11 +28,11 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
-Create = Callable[[Callable[[NewAssociationDialog], object]], None]
+RunCreation = Callable[[Callable[[NewAssociationDialog], object]], None]
 
 
 @pytest.fixture
-def create(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> Create:
+def run_creation(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> RunCreation:
     """Return a function that opens the creation page and lets its argument answer it."""
     monkeypatch.setattr("secretariat.startup.ui.new_association_dialog.get_default_database_folder", lambda: home)
 
@@ -60,7 +60,7 @@ def _start_club(dialog: NewAssociationDialog) -> None:
 
 @pytest.mark.quick
 def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
-    window: MainWindow, create: Create, user: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, run_creation: RunCreation, user: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     imported: list[Path] = []
     monkeypatch.setattr(import_wizard, "open_member_import", lambda _w, _c, file, _p, **_options: imported.append(file))
@@ -83,7 +83,8 @@ def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
         user.type("Catherine Bertin")
         user.press("Return", "Return")
 
-    create(answer)
+    run_creation(answer)
+
     app = window.context.opened
     detail = app.association.detail()
     assert (detail.name, detail.member_kind, detail.year_start_month) == ("La Clé des Champs", MemberKind.PERSONS, 9)
@@ -99,7 +100,7 @@ def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
 
 
 def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_a_rate(
-    window: MainWindow, create: Create, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, run_creation: RunCreation, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(SystemClock, "now", lambda _clock: datetime(2026, 12, 30, 10, tzinfo=UTC))
     monkeypatch.setattr(window.context, "ask_open", lambda *_given: Path(__file__).parent / "data" / "basket.xlsx")
@@ -117,7 +118,8 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
         user.type("Nathalie")
         click(dialog.import_button)
 
-    create(answer)
+    run_creation(answer)
+
     (wizard,) = window.findChildren(import_wizard.MemberImportWizard)
     review = wizard.review_step
     click(review.proposals.accept_all)
@@ -126,8 +128,10 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     settle(window)
     assert review.season.discounts.text.text().startswith("10 montants")
     assert "785,70" in review.totals.text()
+
     click(wizard.next)
     settle(window)
+
     with window.context.opened.store.read() as unit:
         dues = load_called_dues(unit.session, [2026]).values()
         discounts = Counter(load_discounts(unit.session).values())
@@ -139,11 +143,13 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     assert len(clicks) == 9
 
 
-def test_the_month_follows_the_members_until_it_is_chosen(window: MainWindow) -> None:
+def test_first_month_follows_the_kind_of_members_until_the_user_chooses_one(window: MainWindow) -> None:
     dialog = NewAssociationDialog(window, window.context)
     assert dialog.month.value() == 9
+
     dialog.member_kind.buttons[MemberKind.ORGANISATIONS].click()
     assert dialog.month.value() == 1
+
     dialog.month.set_value(4)
     dialog.month.activated.emit(3)
     dialog.member_kind.buttons[MemberKind.PERSONS].click()
@@ -151,7 +157,9 @@ def test_the_month_follows_the_members_until_it_is_chosen(window: MainWindow) ->
     dialog.deleteLater()
 
 
-def test_wrong_answers_are_explained_and_create_nothing(window: MainWindow, create: Create, home: Path) -> None:
+def test_wrong_answers_are_explained_and_create_nothing(
+    window: MainWindow, run_creation: RunCreation, home: Path
+) -> None:
     def answer(dialog: NewAssociationDialog) -> None:
         typed = [("Normal", "40"), ("normal", "25"), ("", "10"), ("Jeune", "dix"), ("Ami", ""), ("Bis", "-5")]
         for _extra in range(3):
@@ -160,18 +168,21 @@ def test_wrong_answers_are_explained_and_create_nothing(window: MainWindow, crea
             line.name.setText(name)
             line.amount.setText(amount)
         dialog.start_empty()
+
         assert dialog.name.error
         errors = [line.error for line in dialog.rates.lines]
         expected = ("Deux tarifs", "Donnez un nom", "dix", "ou 0", "négatif")
         assert errors[0] == ""
         assert all(part in error for part, error in zip(expected, errors[1:], strict=True)), errors
 
-    create(answer)
+    run_creation(answer)
     assert window.context.app is None
     assert not list(home.glob("*.secretariat"))
 
 
-def test_giving_up_the_choice_of_a_list_keeps_the_page(window: MainWindow, create: Create) -> None:
+def test_cancelling_the_choice_of_a_member_list_keeps_the_creation_page_open(
+    window: MainWindow, run_creation: RunCreation
+) -> None:
     window.context.ask_open = lambda *_given: None
 
     def answer(dialog: NewAssociationDialog) -> None:
@@ -179,21 +190,23 @@ def test_giving_up_the_choice_of_a_list_keeps_the_page(window: MainWindow, creat
         dialog.import_list()
         assert dialog.isVisible()
 
-    create(answer)
+    run_creation(answer)
     assert window.context.app is None
 
 
-def test_a_failed_creation_leaves_no_file(create: Create, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failed_creation_leaves_no_file(
+    run_creation: RunCreation, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def fail(*_given: object) -> None:
         raise UserError("Disk full")
 
     monkeypatch.setattr(InitialSetup, "perform", fail)
-    create(_start_club)
+    run_creation(_start_club)
     assert not list(home.glob("*.secretariat*"))
 
 
 def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
-    window: MainWindow, create: Create, home: Path
+    window: MainWindow, run_creation: RunCreation, home: Path
 ) -> None:
     (home / "cluster.secretariat").write_text("kept")
 
@@ -208,7 +221,8 @@ def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
         assert_no_cut_text(dialog)
         dialog.start_empty()
 
-    create(answer)
+    run_creation(answer)
+
     app = window.context.opened
     detail = app.association.detail()
     assert (detail.territory, detail.currency, detail.time_zone) == (Territory.CALEDONIE, "XPF", "Pacific/Noumea")
@@ -218,11 +232,14 @@ def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
     assert window.header.tab("network").accessibleName() == "Réseau"
 
 
-def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(window: MainWindow, create: Create) -> None:
-    create(_start_club)
+def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(
+    window: MainWindow, run_creation: RunCreation
+) -> None:
+    run_creation(_start_club)
     app = window.context.opened
     card = window.page("home").first_steps
     assert list(card.buttons) == ["members", "board", "account", "backup"]
+
     category_id = app.members.categories()[0].id
     app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category_id, joined_on=None)])
     card.buttons["backup"].click()
@@ -231,52 +248,64 @@ def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(window: Main
     window.show_settings("backups").accept()
     settle(window)
     assert list(card.buttons) == ["board", "account"]
+
     card.head.link.click()
     assert card.isHidden()
+
     window.open_target(app.store.target)
     settle(window)
     assert window.page("home").first_steps.isHidden()
 
 
-def test_a_club_sets_only_votes_and_keeps_its_household_rate(window: MainWindow, create: Create) -> None:
-    create(_start_club)
+def test_club_category_settings_change_the_vote_and_keep_the_household_rate(
+    window: MainWindow, run_creation: RunCreation
+) -> None:
+    run_creation(_start_club)
     app = window.context.opened
     section = window.show_settings("categories").section("categories")
     settle(window)
     assert not section.add_category.isVisible()
     assert not section.add_college.isVisible()
     (card,) = section.categories.cards
+
     card.is_voting.click()
     card.save()
     settle(window)
     assert [(row.is_voting, row.is_per_household) for row in app.members.categories()] == [(False, True)]
+
     app.members.save_college(SaveCollege(name="Anciens"))
     settle(window)
     assert section.add_college.isVisible()
     section.window().close()
 
 
-def test_changing_the_kind_of_members_is_explained_and_followed(window: MainWindow, create: Create) -> None:
-    create(_start_club)
+def test_changing_the_kind_of_members_is_explained_and_updates_the_tabs_and_fields(
+    window: MainWindow, run_creation: RunCreation
+) -> None:
+    run_creation(_start_club)
     section = window.show_settings("association").section("association")
     settle(window)
     assert not any(section.form.fields[key].isVisible() for key in ("siret", "departements"))
+
     section.member_kind.set_value(MemberKind.BOTH)
     section.member_kind.activated.emit(2)
     assert "cotisation" in section.form.fields["member_kind"].message
+
     section.save()
     settle(window)
     assert window.context.member_kind is MemberKind.BOTH
     assert window.header.tab("network").accessibleName() == "Réseau"
+
     section = window.show_settings("association").section("association")
     settle(window)
     assert section.form.fields["siret"].isVisible()
     section.window().close()
 
 
-def test_persons_are_refused_while_organisations_are_members(demo_window: MainWindow) -> None:
+def test_kind_of_members_cannot_become_persons_while_organisations_are_members(demo_window: MainWindow) -> None:
     section = demo_window.show_settings("association").section("association")
     settle(demo_window)
+
     section.member_kind.set_value(MemberKind.PERSONS)
     section.save()
     settle(demo_window)

@@ -1,4 +1,4 @@
-"""A notice says what was done, beside what people do next; and the window is that of today."""
+"""Test where notices and progress bars appear, what their buttons do, and the change of day."""
 
 from __future__ import annotations
 
@@ -29,17 +29,18 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
 
-def covered(window: MainWindow) -> list[str]:
+def list_covered_buttons(window: MainWindow) -> list[str]:
     """List the buttons that the notice overlaps."""
     notice = window.overlay.notice
     assert notice.isVisible()
     page = window.current_page()
     assert page is not None
+
     overlaps = []
     for button in page.findChildren(QAbstractButton):
-        seen = button.visibleRegion().boundingRect()
-        if button.isVisible() and not seen.isEmpty():
-            rect = seen.translated(button.mapTo(window.stack, seen.topLeft() - seen.topLeft()))
+        visible_rect = button.visibleRegion().boundingRect()
+        if button.isVisible() and not visible_rect.isEmpty():
+            rect = visible_rect.translated(button.mapTo(window.stack, visible_rect.topLeft() - visible_rect.topLeft()))
             if rect.intersects(notice.geometry()):
                 overlaps.append(f"{type(page).__name__}: {button.text() or button.accessibleName()}")
     return overlaps
@@ -51,43 +52,44 @@ def covered(window: MainWindow) -> list[str]:
 def test_a_notice_covers_no_button_of_any_page(
     demo_window: MainWindow, user: SimulatedUser, part: object, size: object
 ) -> None:
-    """It lay on the actions that one takes next."""
     demo_window.resize(*size)  # type: ignore[misc]
     overlaps: list[str] = []
     for _shown in part(demo_window):  # type: ignore[operator]
         settle(demo_window)
         demo_window.context.notify("Fiche de « Caillou & Fils » enregistrée", undo=True)
         user.wait(300)
-        overlaps += covered(demo_window)
+        overlaps += list_covered_buttons(demo_window)
     assert not overlaps
 
 
 @pytest.mark.leaves_home
-def test_what_two_ticked_members_bring_is_free_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """Change a member, then select two."""
+def test_notice_moves_off_the_bulk_actions_when_they_appear(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.show_tab("members")
     settle(demo_window)
     demo_window.context.notify("Fiche enregistrée", undo=True)
     user.wait(300)
+
     page = demo_window.page("members")
     page.view.setFocus()  # type: ignore[attr-defined]
     user.press("Shift+Down", "Shift+Down")
     assert page.bulk.isVisible()  # type: ignore[attr-defined]
-    assert covered(demo_window) == []
+    assert list_covered_buttons(demo_window) == []
 
 
-def test_what_is_done_in_a_dialog_is_said_over_it(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """The sentence stood behind the settings, with its « Défaire »."""
+def test_notice_is_shown_over_an_open_dialog_then_returns_to_the_window(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = demo_window.context.app
     notice = demo_window.overlay.notice
     assert app is not None
     dialog = demo_window.show_settings("categories")
     settle(demo_window)
+
     app.members.save_college(SaveCollege(name="Usagers"))
     user.wait(300)
     assert notice.isVisible()
     assert notice.window() is dialog
-    lies_on = [
+    covered_buttons = [
         widget
         for widget in dialog.findChildren(QAbstractButton)
         if widget.isVisible()
@@ -95,32 +97,35 @@ def test_what_is_done_in_a_dialog_is_said_over_it(demo_window: MainWindow, user:
         and not widget.visibleRegion().isEmpty()
         and widget.rect().translated(widget.mapTo(dialog, QPoint())).intersects(notice.geometry())
     ]
-    assert not lies_on
+    assert not covered_buttons
+
     user.press("Esc")
     user.wait(300)
     assert notice.isVisible()
     assert notice.window() is demo_window
+
     user.click(notice.action)
     assert "Usagers" not in [college.name for college in app.members.colleges()]
 
 
-def test_a_notice_takes_back_what_it_names_whatever_was_done_since(demo_window: MainWindow) -> None:
+def test_notice_undoes_its_own_action_and_not_a_later_one(demo_window: MainWindow) -> None:
     app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Usagers"))
     settle(demo_window)
+
     app.members.save_college(SaveCollege(name="Voisins"))
     demo_window.overlay.notice.action.click()
     settle(demo_window)
+
     names = [college.name for college in app.members.colleges()]
     assert "Voisins" in names
     assert "Usagers" not in names
 
 
-def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
+def test_progress_of_a_job_is_shown_and_stopped_over_the_open_dialog(
     demo_window: MainWindow, user: SimulatedUser, qtbot: QtBot
 ) -> None:
-    """The progress of a backup, with its « Arrêter », stood behind the settings."""
     dialog = demo_window.show_settings("backups")
     jobs = demo_window.overlay.jobs
     settle(demo_window)
@@ -136,68 +141,73 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
     assert began.wait(60)
     qtbot.waitUntil(jobs.isVisible)
     assert jobs.window() is dialog
-    assert not any(key.isVisible() for key in jobs.findChildren(KeyCap))  # here it leaves the dialog
+    assert not any(key.isVisible() for key in jobs.findChildren(KeyCap))  # here, Escape closes the dialog instead
+
     stop = next(widget for widget in jobs.findChildren(QPushButton) if widget.isVisible())
     QTest.mouseClick(stop, Qt.MouseButton.LeftButton)
     settle(demo_window)
     assert not ended.is_set()
     assert jobs.isHidden()
+
     user.press("Esc")
     assert jobs.window() is demo_window
 
 
-def test_after_midnight_the_window_is_that_of_the_new_day(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """Left open over New Year, it stayed on the 31st and in the year that had ended."""
+def test_window_shows_the_new_day_and_year_after_midnight(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.app
     assert app is not None
     clock = app.store.clock = FixedClock(datetime(2026, 12, 31, 22, 59, tzinfo=UTC))
     demo_window.refresh()
     user.wait(4_000)
 
-    def shown() -> str:
+    def read_labels() -> str:
         return "\n".join(widget.text() for widget in demo_window.findChildren(QLabel) if widget.isVisible())
 
-    assert "jeudi 31 décembre 2026" in shown()
+    assert "jeudi 31 décembre 2026" in read_labels()
+
     clock.instant = datetime(2026, 12, 31, 23, 1, tzinfo=UTC)
     user.wait(4_000)
-    assert "vendredi 1" in shown()
-    assert "janvier 2027" in shown()
-    assert "Exercice 2027" in shown()
+    assert "vendredi 1" in read_labels()
+    assert "janvier 2027" in read_labels()
+    assert "Exercice 2027" in read_labels()
 
 
 @given(st.lists(st.builds(QRect, *[st.integers(-20, 280)] * 2, *[st.integers(1, 200)] * 2), max_size=12))
 def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -> None:
-    def hidden(rect: QRect) -> int:
+    def compute_covered_area(rect: QRect) -> int:
         return sum(part.width() * part.height() for part in map(rect.intersected, taken) if not part.isEmpty())
 
     size = QSize(100, 40)
     lefts = (MARGIN, 200 - MARGIN, 100)
     rects = [QRect(QPoint(left, top), size) for top in range(160 - MARGIN, MARGIN, -4) for left in lefts]
-    assert find_free_rect(QRect(0, 0, 300, 200), size, taken) == min(rects, key=hidden)
+    assert find_free_rect(QRect(0, 0, 300, 200), size, taken) == min(rects, key=compute_covered_area)
 
 
 @pytest.mark.leaves_home
-def test_on_a_small_desk_a_notice_stands_just_above_the_foot(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """It lay across the readers and the message, in the middle of the window."""
+def test_notice_stands_just_above_the_footer_of_a_small_composer(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.resize(911, 500)
     composer = show(demo_window, "desk")
     user.wait(300)
+
     demo_window.context.notify(
         "Vos modifications ne sont pas encore validées. Cliquez sur « Modifier le texte », puis validez-les."
     )
     user.wait(300)
     assert demo_window.overlay.notice.geometry().bottom() > composer.foot.y() - 16  # type: ignore[attr-defined]
-    assert covered(demo_window) == []
+    assert list_covered_buttons(demo_window) == []
 
 
 @pytest.mark.leaves_home
-def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_notice_of_a_form_opened_over_a_dialog_is_shown_over_that_dialog(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     section = show(demo_window, "privacy requests")
     section.new_request()  # type: ignore[attr-defined]
     user.wait(300)
     user.type("Xavier Ailleurs")
     user.press("Ctrl+Return")
     user.wait(300)
+
     notice = demo_window.overlay.notice
     dialog = section.window()
     assert (notice.isVisible(), notice.window()) == (True, dialog)
@@ -205,7 +215,7 @@ def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(demo_window: Mai
 
 
 @pytest.mark.leaves_home
-def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(
+def test_resolutions_that_the_online_voting_dialog_creates_show_no_notice(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.opened
@@ -214,8 +224,10 @@ def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN))
     user.wait()
     demo_window.overlay.notice.dismiss()
+
     evoting_dialog = open_evoting_dialog(demo_window, demo_window.context, meeting)
     user.wait()
     evoting_dialog.accept()
+
     assert app.voting.resolutions(meeting)
     assert not demo_window.overlay.notice.isVisible()

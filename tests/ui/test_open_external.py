@@ -1,4 +1,4 @@
-"""Whatever is handed to another program may be refused: one door, and what works instead."""
+"""Test that one module starts other programs, and what it offers when none of them answers."""
 
 from __future__ import annotations
 
@@ -15,24 +15,26 @@ from tests.helpers.discovery import (
     find_modules,
 )
 
-_WAYS_OUT = re.compile(
+_EXTERNAL_CALL = re.compile(
     r"openUrl|QDesktopServices|setOpenExternalLinks\(True|startDetached|startfile|webbrowser|xdg-open|os\.system"
 )
 
 
 @pytest.fixture
-def nobody_answers(monkeypatch: pytest.MonkeyPatch) -> None:
+def no_external_program(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(QDesktopServices, "openUrl", lambda _url: False)
 
 
-def test_there_is_one_door_to_other_programs() -> None:
-    assert find_modules(_WAYS_OUT) == {secretariat.ui.open_external}
+def test_only_open_external_starts_other_programs() -> None:
+    assert find_modules(_EXTERNAL_CALL) == {secretariat.ui.open_external}
 
 
-def test_a_file_that_no_program_opens_can_be_found(window: MainWindow, home: Path, nobody_answers: None) -> None:
+def test_file_that_no_program_opens_offers_its_folder_then_its_path(
+    window: MainWindow, home: Path, no_external_program: None
+) -> None:
     open_file(window.context, home / "agenda.ics")
     notice = window.overlay.notice
     assert "agenda.ics" in notice.text.text()
     assert notice.folder.isVisible()
     notice.folder.click()
-    assert str(home / "agenda.ics") in notice.text.text(), "no window shows folders either: the path is said"
+    assert str(home / "agenda.ics") in notice.text.text(), "no program shows folders either, so the path is given"

@@ -1,4 +1,4 @@
-"""What « Ouvrir » and a dropped file do."""
+"""Test opening, switching and closing associations, their copies, and dropped files."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def record_imports(monkeypatch: pytest.MonkeyPatch, files: list[Path | None]) ->
     )
 
 
-def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_import(
+def test_member_list_opened_on_the_welcome_page_creates_an_association_then_is_imported(
     window: MainWindow, home: Path, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     imported: list[Path | None] = []
@@ -69,14 +69,16 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
         lambda _window, _context, given: NewAssociationRequest(home / "amis.secretariat", SETUP, member_list=given),
     )
     record_imports(monkeypatch, imported)
+
     window.choose_file()
     settle(window)
+
     assert window.context.app is not None
     assert "Amis du marais" in window.windowTitle()
     assert imported == [members_file]
 
 
-def test_a_list_opened_beside_an_association_is_imported_into_it(
+def test_member_list_opened_in_an_association_is_imported_into_it(
     demo_window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     imported: list[Path | None] = []
@@ -86,7 +88,7 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
     assert imported == [members_file]
 
 
-def test_giving_up_the_assistant_leaves_the_welcome_page(
+def test_cancelling_the_creation_page_opens_no_association(
     window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("secretariat.startup.ui.new_association_dialog.ask_new_association", lambda *_args: None)
@@ -95,7 +97,7 @@ def test_giving_up_the_assistant_leaves_the_welcome_page(
     assert window.context.app is None
 
 
-def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
+def test_picture_or_folder_dropped_on_the_welcome_page_is_refused(
     window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[object] = []
@@ -104,21 +106,23 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
     )
     picture = home / "logo.png"
     picture.write_bytes(b"\x89PNG")
+
     window.opening.open_or_import(picture)
     window.opening.open_or_import(home)
     settle(window)
+
     assert asked == []
     assert window.overlay.notice.isVisible()
     assert "ni une association" in window.overlay.notice.text.text()
 
 
-def test_the_assistant_says_that_the_dropped_list_comes_next(window: MainWindow, members_file: Path) -> None:
+def test_creation_page_names_the_dropped_member_list(window: MainWindow, members_file: Path) -> None:
     dialog = NewAssociationDialog(window, window.context, members_file)
     assert members_file.name in dialog.subtitle.text()
     dialog.deleteLater()
 
 
-def test_a_long_notice_is_read_whole(window: MainWindow) -> None:
+def test_long_notice_is_not_cut(window: MainWindow) -> None:
     notice = window.overlay.notice
     window.context.notify(
         "Arrivée de Marie-Antoinette de La Rochefoucauld à « Visite de l’usine » enregistrée "
@@ -131,7 +135,7 @@ def test_a_long_notice_is_read_whole(window: MainWindow) -> None:
 
 
 @pytest.fixture
-def in_dropbox(window: MainWindow, demonstration: Path, home: Path) -> Path:
+def dropbox_file(window: MainWindow, demonstration: Path, home: Path) -> Path:
     """Open a copy of the demo association in a Dropbox folder."""
     file = home / "Dropbox" / "Été des amis.secretariat"
     file.parent.mkdir()
@@ -141,53 +145,62 @@ def in_dropbox(window: MainWindow, demonstration: Path, home: Path) -> Path:
     return file
 
 
-def warned(window: MainWindow) -> UnsafeLocationBanner | None:
-    safer = window.opening._file_warning
-    return safer if safer is not None and safer.strip.isVisible() else None
+def find_location_warning(window: MainWindow) -> UnsafeLocationBanner | None:
+    banner = window.opening._file_warning
+    return banner if banner is not None and banner.strip.isVisible() else None
 
 
-def test_a_file_in_a_synchronised_folder_is_opened_and_warned_of_once(window: MainWindow, in_dropbox: Path) -> None:
+def test_file_in_a_synchronised_folder_opens_with_a_warning_until_it_is_dismissed(
+    window: MainWindow, dropbox_file: Path
+) -> None:
     assert window.context.app is not None
-    safer = warned(window)
-    assert safer is not None
-    assert "Été des amis.secretariat" in safer.strip.text.text()
-    safer.stay_button.click()
-    assert warned(window) is None
-    window.open_target(str(in_dropbox))
+    banner = find_location_warning(window)
+    assert banner is not None
+    assert "Été des amis.secretariat" in banner.strip.text.text()
+
+    banner.stay_button.click()
+    assert find_location_warning(window) is None
+
+    window.open_target(str(dropbox_file))
     settle(window)
-    assert warned(window) is None
+    assert find_location_warning(window) is None
 
 
-def test_the_warning_goes_with_its_association(window: MainWindow, in_dropbox: Path) -> None:
+def test_location_warning_closes_with_its_association_and_returns_if_unanswered(
+    window: MainWindow, dropbox_file: Path
+) -> None:
     window.close_association()
     settle(window)
-    assert warned(window) is None
-    window.open_target(str(in_dropbox))
+    assert find_location_warning(window) is None
+
+    window.open_target(str(dropbox_file))
     settle(window)
-    assert warned(window) is not None, "it was not answered"
+    assert find_location_warning(window) is not None, "it was not answered"
 
 
 def test_a_file_in_a_synchronised_folder_is_shared_through_it_with_its_drafts(
-    window: MainWindow, in_dropbox: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, dropbox_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     window.context.drafts.save("member:new", {"name": "Brouillon et Fils"})
-    typed = _tagline(window, " du marais")
-    safer = warned(window)
-    assert safer is not None
-    safer.share_button.click()
+    typed = _type_tagline(window, " du marais")
+
+    banner = find_location_warning(window)
+    assert banner is not None
+    banner.share_button.click()
     settle(window)
+
     local_file = window.context.opened.store.file
-    assert in_dropbox.parent not in local_file.parents
+    assert dropbox_file.parent not in local_file.parents
     assert window.context.drafts.get("member:new") == {"name": "Brouillon et Fils"}
     assert typed.endswith(" du marais")
-    assert _tagline(window) == typed
+    assert _type_tagline(window) == typed
     assert window.settings.recent_files == [str(local_file)]
-    assert sorted(path.name for path in in_dropbox.parent.iterdir()) == ["Été des amis (partage)", in_dropbox.name]
+    assert sorted(path.name for path in dropbox_file.parent.iterdir()) == ["Été des amis (partage)", dropbox_file.name]
     assert not window.opening._file_warning.isVisible()
 
 
-def _tagline(window: MainWindow, typed: str = "") -> str:
+def _type_tagline(window: MainWindow, typed: str = "") -> str:
     """Type in the tagline setting, close without saving, and return the value that was shown."""
     dialog = window.show_settings("association")
     settle(window)
@@ -210,9 +223,10 @@ def test_a_file_created_in_a_synchronised_folder_is_offered_sharing(
         "secretariat.startup.ui.new_association_dialog.ask_new_association",
         lambda *_args: NewAssociationRequest(folder / "amis.secretariat", SETUP),
     )
+
     window.create_association()
     settle(window)
-    assert warned(window).share_button.isVisible()
+    assert find_location_warning(window).share_button.isVisible()
 
 
 def test_an_association_that_was_being_opened_is_closed_with_the_window(
@@ -227,43 +241,45 @@ def test_an_association_that_was_being_opened_is_closed_with_the_window(
     assert not file.with_name("amis.secretariat-wal").exists()
 
 
-def test_a_backup_that_cannot_be_made_is_said_before_closing(
-    demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_failed_backup_asks_before_closing(demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[str] = []
     app = demo_window.context.app
     assert app is not None
     app.association.set_template(SetTemplate(name="convocation", body=app.association.template("convocation") + "\n"))
-    monkeypatch.setattr(
-        app.backup_manager, "create_backup", lambda: (_ for _ in ()).throw(InfrastructureError("The disk is full."))
-    )
+
+    def fail() -> None:
+        raise InfrastructureError("The disk is full.")
 
     def decline(_parent: object, title: str, text: str, **_options: object) -> bool:
         asked.append(f"{title}: {text}")
         return False
 
+    monkeypatch.setattr(app.backup_manager, "create_backup", fail)
     monkeypatch.setattr(demo_window.context, "ask", decline)
     demo_window.close()
     settle(demo_window)
+
     assert len(asked) == 1
     assert "The disk is full." in asked[0]
     assert demo_window.isVisible()
     assert demo_window.context.app is not None
+
+    # Let the window close at the end of the test.
     monkeypatch.setattr(demo_window.context, "ask", lambda *_args, **_options: True)
 
 
-def test_a_server_that_wants_another_password_has_it_typed_here(
+def test_password_refused_by_the_server_is_asked_for_and_saved(
     window: MainWindow, demonstration: Path, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The address is kept and shown without its password."""
     address = "postgresql://camille@base.exemple/asso"
     file = shutil.copy(demonstration, home / "a.secretariat")
-    kept: list[tuple[str, ...]] = []
+    saved_passwords: list[tuple[str, ...]] = []
     shown: list[tuple[str, str]] = []
     opener = window.opening.open_with
 
     def open_with(target: str, settings: Settings) -> Application:
-        if not kept:
+        if not saved_passwords:
             raise WrongPasswordError("The server refuses this password.")
         return opener(str(file), settings)
 
@@ -273,49 +289,55 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
 
     monkeypatch.setattr(window.opening, "open_with", open_with)
     monkeypatch.setattr("secretariat.ui.dialogs.password_dialog.ask_password", answer)
-    monkeypatch.setattr("secretariat.startup.ui.association_opener.save_password", lambda *given: kept.append(given))
+    monkeypatch.setattr(
+        "secretariat.startup.ui.association_opener.save_password", lambda *given: saved_passwords.append(given)
+    )
+
     window.open_target(address)
     settle(window)
-    assert kept == [(address, "secret")]
+
+    assert saved_passwords == [(address, "secret")]
     assert [asked for asked, _reason in shown] == ["asso sur le serveur base.exemple (camille)"]
     assert window.context.app is not None
 
 
 @pytest.fixture
-def another(demonstration: Path, home: Path) -> Path:
+def other_file(demonstration: Path, home: Path) -> Path:
     """Create the file of another association."""
     return another_association(demonstration, home / "autre.secretariat")
 
 
-def test_a_copy_of_the_file_one_works_in_is_only_looked_at(demo_window: MainWindow, home: Path, qtbot: QtBot) -> None:
-    """The copy on a stick that was opened to see whether it opens was the last association the next morning."""
+def test_copy_of_the_current_file_opens_read_only_until_the_user_switches_to_it(
+    demo_window: MainWindow, home: Path, qtbot: QtBot
+) -> None:
     app = demo_window.context.app
     original = home / "demo.secretariat"
     assert app is not None
     copy = home / "clé" / "copie.secretariat"
     copy.parent.mkdir()
     app.copy_to(copy)
+
     demo_window.open_target(str(copy))
     settle(demo_window)
-    (look,) = demo_window.backup_viewers
-    settle(look)
-    assert look.context.app.store.is_read_only  # type: ignore[union-attr]
+    (viewer,) = demo_window.backup_viewers
+    settle(viewer)
+    assert viewer.context.app.store.is_read_only  # type: ignore[union-attr]
     assert demo_window.context.app is app
     assert load_settings().last_file == demo_window.settings.last_file == str(original)
+
     button_text = "Travailler désormais dans cette copie"
-    (take,) = (button for button in look.findChildren(QPushButton) if button.text() == button_text)
-    take.click()
+    (switch_button,) = (button for button in viewer.findChildren(QPushButton) if button.text() == button_text)
+    switch_button.click()
     qtbot.waitUntil(lambda: not demo_window.backup_viewers)
     settle(demo_window)
     assert demo_window.settings.last_file == demo_window.context.app.store.target == str(copy)  # type: ignore[union-attr]
 
 
-def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
-    window: MainWindow, demonstration: Path, home: Path
-) -> None:
-    """It holds what the restored one lacks, and so was no copy: work went on in both."""
+def test_file_put_aside_by_a_restore_opens_in_a_viewer(window: MainWindow, demonstration: Path, home: Path) -> None:
+    """That file holds actions that the restored one lacks, and must still count as a copy."""
     file = another_association(demonstration, home / "amis.secretariat")
     aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1))
+
     for path in (file, aside):
         window.open_target(str(path))
         settle(window)
@@ -323,22 +345,24 @@ def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
     window.backup_viewers[0].close()
 
 
-def test_a_copy_opened_first_leaves_the_association_in_its_window(demo_window: MainWindow, home: Path) -> None:
+def test_copy_given_at_startup_opens_in_a_viewer_beside_the_original(demo_window: MainWindow, home: Path) -> None:
     copy = home / "copie.secretariat"
     demo_window.context.app.copy_to(copy)  # type: ignore[union-attr]
     demo_window.close_association()
     settle(demo_window)
+
     demo_window.opening.open_at_startup(str(copy))
     settle(demo_window)
+
     assert demo_window.context.app.store.target == str(home / "demo.secretariat")  # type: ignore[union-attr]
     assert len(demo_window.backup_viewers) == 1
     demo_window.backup_viewers[0].close()
 
 
-def test_a_notice_goes_with_the_association_it_speaks_of(demo_window: MainWindow, another: Path) -> None:
-    """Its button took back the last action of the next one, or wrote into the one that was closed."""
+def test_notice_closes_when_its_association_is_left(demo_window: MainWindow, other_file: Path) -> None:
+    """Otherwise its button would act on the next association, or on a closed one."""
     notice = demo_window.overlay.notice
-    for leave in (lambda: demo_window.open_target(str(another)), demo_window.close_association):
+    for leave in (lambda: demo_window.open_target(str(other_file)), demo_window.close_association):
         demo_window.context.app.members.save_college(SaveCollege(name="Nouveau collège"))  # type: ignore[union-attr]
         settle(demo_window)
         assert notice.isVisible()
@@ -347,13 +371,13 @@ def test_a_notice_goes_with_the_association_it_speaks_of(demo_window: MainWindow
         assert not notice.isVisible()
 
 
-def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(
-    demo_window: MainWindow, another: Path
+def test_action_that_fails_after_its_association_was_left_offers_no_retry(
+    demo_window: MainWindow, other_file: Path
 ) -> None:
     def fail(_progress: object) -> None:
         raise InfrastructureError("Le disque est plein.")
 
-    demo_window.open_target(str(another))
+    demo_window.open_target(str(other_file))
     act(demo_window.context, fail)
     settle(demo_window)
     assert demo_window.overlay.notice.text.text() == "Le disque est plein."
@@ -361,20 +385,22 @@ def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody move a file that is open")
-def test_a_file_that_was_replaced_is_said_once_and_opened_again(
-    demo_window: MainWindow, another: Path, home: Path
+def test_replaced_file_is_reported_once_and_can_be_reopened(
+    demo_window: MainWindow, other_file: Path, home: Path
 ) -> None:
     notice = demo_window.overlay.notice
-    with QSignalBlocker(demo_window._poll_timer):  # it would look between two of these gestures
+    with QSignalBlocker(demo_window._poll_timer):  # it must not poll between the renames
         settle(demo_window)
         for path in home.glob("demo.secretariat*"):
             path.rename(home / path.name.replace("demo", "ailleurs"))
-        another.rename(home / "demo.secretariat")
+        other_file.rename(home / "demo.secretariat")
+
     demo_window._poll_changes()
     settle(demo_window)
     assert "a été remplacé" in notice.text.text()
     assert not demo_window._poll_timer.isActive()
     assert notice.action.text() == "Rouvrir le fichier"
+
     before = demo_window.context.app
     notice.action.click()
     settle(demo_window)
@@ -383,13 +409,13 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(
     assert demo_window._poll_timer.isActive()
 
 
-def test_an_association_is_left_in_one_way() -> None:
-    """Whoever lets go of it by himself forgets the e-mails that leave, or what is typed."""
+def test_only_window_navigation_releases_the_association() -> None:
+    """Other code could forget to stop the e-mails being sent, or to keep what is being typed."""
     closing = rf"\.{attribute_name(lambda: UiContext.app)} = None"
     assert find_modules(closing, UI) == {secretariat.startup.ui.window_navigation}
 
 
-def test_no_e_mail_leaves_from_an_association_that_was_left(
+def test_mail_sender_is_stopped_before_the_association_is_left(
     demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ended: list[bool] = []
@@ -398,29 +424,31 @@ def test_no_e_mail_leaves_from_an_association_that_was_left(
         "stop",
         lambda: ended.append(demo_window.context.app is not None),
     )
+
     app = demo_window.context.opened
     demo_window.leave_association()
     app.close_without_backup()
     assert ended == [True]
 
 
-def test_nothing_is_opened_under_the_banner_of_a_copy(demo_window: MainWindow, home: Path, qtbot: QtBot) -> None:
-    """The real file took payments under « Rien ne peut être modifié ici »."""
+def test_file_opened_from_a_viewer_closes_it_and_opens_in_the_main_window(
+    demo_window: MainWindow, home: Path, qtbot: QtBot
+) -> None:
     original = home / "demo.secretariat"
     before = demo_window.context.app
     demo_window.opening.open_read_only_copy(original, "Copie")
     settle(demo_window)
-    (look,) = demo_window.backup_viewers
-    settle(look)
-    look.open_target(str(original))
+    (viewer,) = demo_window.backup_viewers
+    settle(viewer)
+
+    viewer.open_target(str(original))
     qtbot.waitUntil(lambda: not demo_window.backup_viewers and demo_window.context.app is not before)
     settle(demo_window)
 
 
-def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_worked_in(
+def test_missing_file_is_recreated_from_its_last_backup_which_stays_unchanged(
     demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
     monkeypatch.setattr(
         "secretariat.startup.ui.unsafe_database_location_banner.get_default_database_folder", lambda: home
     )
@@ -428,48 +456,54 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     backup = demo_window.context.opened.backup_manager.create_backup()
     notices = []
     before = backup.path.read_bytes()
+
     demo_window.close_association()
     settle(demo_window)
     file.unlink()
     demo_window.context.notices.posted.connect(notices.append)
+
     report_missing_file(demo_window, file)
     settle(demo_window)
     notices[-1].on_action()
     settle(demo_window)
-    (look,) = demo_window.backup_viewers
-    settle(look)
-    next(button for button in look.findChildren(QPushButton) if "Travailler" in button.text()).click()
+    (viewer,) = demo_window.backup_viewers
+    settle(viewer)
+
+    next(button for button in viewer.findChildren(QPushButton) if "Travailler" in button.text()).click()
     qtbot.waitUntil(lambda: not demo_window.backup_viewers and demo_window.context.app is not None)
     settle(demo_window)
     assert (demo_window.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
+
     by_command = bootstrap.open_association(backup.path, demo_window.settings)
     by_command.close()
     assert (by_command.store.is_read_only, backup.path.read_bytes()) == (True, before)
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open")
-def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(demo_window: MainWindow) -> None:
+def test_cancelled_closing_of_a_deleted_file_offers_its_last_backup(demo_window: MainWindow) -> None:
     app = demo_window.context.opened
     messages = list[str]()
     app.backup_now()
     demo_window.context.notices.posted.connect(lambda notice: messages.append(notice.action))
     demo_window.context.ask = lambda *_question, **_options: False
+
     Path(app.store.target).unlink()
     demo_window.close()
     settle(demo_window)
+
     assert isinstance(demo_window.current_page(), WelcomePage)
     assert messages[-1] == "Voir la dernière sauvegarde"
 
 
-def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
+def test_viewer_of_a_copy_fits_on_a_small_screen(
     demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area = QRect(0, 0, 911, 472)
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [area])
     demo_window.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
     settle(demo_window)
-    (look,) = demo_window.backup_viewers
-    settle(look)
-    heights = look.minimumHeight(), look.normalGeometry().height()
-    look.close()
+    (viewer,) = demo_window.backup_viewers
+    settle(viewer)
+    heights = viewer.minimumHeight(), viewer.normalGeometry().height()
+    viewer.close()
     assert max(heights) < area.height()

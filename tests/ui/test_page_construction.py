@@ -28,13 +28,15 @@ def test_a_list_and_its_inspector_are_not_styled_until_shown(qtbot: QtBot, app_t
     qtbot.addWidget(page)
     polished = Qt.WidgetAttribute.WA_WState_Polished
     assert [child.text() for child in page.findChildren(QLabel) if child.testAttribute(polished)] == []
+
     page.show()
     assert content.isVisible()
 
 
-def test_the_lists_of_the_book_are_built_when_first_shown(demo_window: MainWindow) -> None:
+def test_lists_of_the_accounts_page_are_built_when_first_shown(demo_window: MainWindow) -> None:
     page = show_book(demo_window)
     assert page.findChildren(BookList) == [page.transactions]
+
     show_book(demo_window, AccountListRoute())
     assert len(page.findChildren(BookList)) == 2
     assert page.accounts.isVisible()
@@ -48,6 +50,7 @@ def test_the_editors_beside_mandates_are_built_when_first_opened(demo_window: Ma
     page = demo_window.current_page()
     assert isinstance(page, MandatesPage)
     assert page.findChildren(FormPanel) == []
+
     page.new_mandate()
     assert page.findChildren(FormPanel) == [page.mandate_editor]
     assert page.mandate_editor.isVisible()

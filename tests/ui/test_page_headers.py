@@ -1,4 +1,4 @@
-"""Every page of every tab starts with the same header, and the tabs above keep their names."""
+"""Test that every page starts with the same header, and that the tabs keep their names in a narrow window."""
 
 from __future__ import annotations
 
@@ -29,12 +29,14 @@ def check_header(window: MainWindow) -> None:
     assert header.mapTo(page, QPoint()) == QPoint(), key
     assert header.width() == window.width(), key
     assert header.height() <= MAX_HEIGHT, key
+
     buttons = [child for child in page.findChildren(QPushButton) if child.isVisible()]
     exports = [
         button for button in buttons if (button.text() or button.accessibleName()).startswith(("Export", "Excel"))
     ]
     if exports or any(table.isVisible() for table in page.findChildren(RowTableView)):
         assert exports == [header.export_button], key
+
     in_header = sorted(filter(header.isAncestorOf, buttons), key=lambda button: button.mapTo(header, QPoint()).x())
     main_count = 2 if "Recette" in [button.text() for button in in_header] else 1  # it goes with « Dépense »
     assert header.export_button not in in_header[: -1 - main_count], key

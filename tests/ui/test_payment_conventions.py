@@ -49,7 +49,7 @@ def add_member(book: BookDriver, name: str) -> int:
     )
 
 
-def assert_kept(book: BookDriver, form: PaymentForm, **preset: Any) -> None:
+def assert_draft_survives_escape(book: BookDriver, form: PaymentForm, **preset: Any) -> None:
     """Leave a form, and find it the same after its draft went through a file."""
     entry = form.read_entry()
     name = form.name.text()
@@ -57,34 +57,39 @@ def assert_kept(book: BookDriver, form: PaymentForm, **preset: Any) -> None:
     drafts = book.window.context.drafts
     (key,) = drafts.names()
     drafts.save(key, json.loads(json.dumps(drafts.get(key))))
+
     form = open_form(book, **preset)
     assert (replace(form.read_entry(), operation=entry.operation), form.name.text()) == (entry, name)
+
     form.window().form_footer.discard_button.click()
     assert drafts.names() == ()
 
 
 @pytest.mark.parametrize("preset", [{"category": CategoryKey.GIFTS}, {"is_income": True}])
-def test_an_income_outlives_a_refusal_and_escape(book: BookDriver, preset: dict[str, Any]) -> None:
+def test_typed_income_survives_a_refusal_and_escape(book: BookDriver, preset: dict[str, Any]) -> None:
     form = open_form(book, **preset)
     assert form.name.hasFocus()
     assert book.window.context.drafts.names() == ()
+
     fill_payment(book.window, "37", method="cash", category="Dons", name="Jeanne Moreau", paid_on="hier")
     form.income.receipt.set_value("ticket.jpg")
     book.user.type("Quête", into=form.income.description)
+
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", Mock(side_effect=UserError("Refusé")))
         book.user.press("Ctrl+Return")
         settle(book.window)
     assert form.strip.text.text() == "Refusé"
-    assert_kept(book, form, **preset)
+    assert_draft_survives_escape(book, form, **preset)
 
 
-def test_the_ticks_cheques_and_other_members_of_a_debt_outlive_escape(book: BookDriver) -> None:
+def test_ticked_debts_cheques_and_other_members_survive_escape(book: BookDriver) -> None:
     party_id = add_member(book, "Martin-Delacroix de la Tour du Pin de Saint-Exupéry")
     add_member(book, "Roux")
     sale_id = add_sale(book.app, "Stage", 80, party_id=party_id)
     form = open_form(book, receivable_id=sale_id)
     assert (form.amount.hasFocus(), form.name.cursorPosition()) == (True, 0)
+
     form.debts._lines[0].box.click()
     form.add_other_member()
     book.user.type("roux")
@@ -93,10 +98,11 @@ def test_the_ticks_cheques_and_other_members_of_a_debt_outlive_escape(book: Book
     book.user.type("123")
     form.focus(form.cheques.lines[1].amount)
     book.user.type("37")
-    assert_kept(book, form, receivable_id=sale_id)
+
+    assert_draft_survives_escape(book, form, receivable_id=sale_id)
 
 
-def test_what_is_sent_twice_then_left_is_recorded_once_and_is_no_draft(book: BookDriver) -> None:
+def test_payment_submitted_twice_then_closed_is_recorded_once_and_leaves_no_draft(book: BookDriver) -> None:
     open_form(book, category=CategoryKey.GIFTS)
     fill_payment(book.window, "37", method="cash")
     with book.user.slow_computer():
@@ -105,25 +111,28 @@ def test_what_is_sent_twice_then_left_is_recorded_once_and_is_no_draft(book: Boo
     assert (book.app.ledger.report().income, book.window.context.drafts.names()) == (37, ())
 
 
-def test_the_keys_do_what_they_do_in_every_form(book: BookDriver) -> None:
+def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) -> None:
     book.window.resize(1280, 640)
     form = open_form(book, party_id=add_member(book, "Martin"), category=CategoryKey.GIFTS)
     dialog = form.window()
     sent: list[object] = []
     form.submitted.disconnect()
     form.submitted.connect(lambda _entry, command: sent.append(command))
+
     book.user.type("90")
     form.focus(form.name)
     for following in (form.number, form.number):
         book.user.press("Return")
         assert following.hasFocus()
     assert len(sent) == 1
+
     for _cheque in range(3):
         form.add_cheque()
     book.user.wait()
     assert_accessible(dialog)
     assert_no_cut_text(dialog, allow_elided=True)
     assert "Prélèvement" in [part.text() for part in form.method.findChildren(QPushButton)]
+
     fields = [field for field in dialog.findChildren(QLineEdit) if field.isVisible()]
     fields.sort(key=lambda field: (field.mapTo(dialog, QPoint()).y() // 24, field.mapTo(dialog, QPoint()).x()))
     fields[0].setFocus()
@@ -146,12 +155,14 @@ def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) 
         book.user.type("ASSO1|M")
         book.user.press("Return")
         assert (field.text(), field.hasFocus(), book.app.history(limit=1)) == before
+
     form.add_cheque()
     for amount in form.findChildren(MoneyEdit):
         amount.clear()
         QTest.keyClicks(amount, "12")
         QTest.keyClick(amount, Qt.Key.Key_Period, Qt.KeyboardModifier.KeypadModifier)
         assert amount.text() == "12,"
+
     for day in (form.paid_on, form.later.day, form.cheques.lines[0].day):
         day.setText("15/10")
         assert (day.value() < TODAY) == (day is form.paid_on)

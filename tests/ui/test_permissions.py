@@ -28,6 +28,7 @@ from secretariat.core.routes import MembersRoute, NewPaymentRoute
 from secretariat.db.errors import ReadOnlyError
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.settings import backups
+from secretariat.ui.context import Notice
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.table_view import RowTableView
@@ -116,9 +117,17 @@ class Walk:
                 self._outcomes.append("tries to write")
             check(permission)
 
+        def note_refusal(notice: Notice) -> None:
+            if notice.text == reason:
+                self._outcomes.append("is refused")
+
+        def decline(*_arguments: object, **_options: object) -> bool:
+            self._outcomes.append("asks to confirm")
+            return False
+
         monkeypatch.setattr(store, "check_permission", check_and_note)
-        context.notices.posted.connect(lambda notice: notice.text == reason and self._outcomes.append("is refused"))
-        context.ask = lambda *_arguments, **_options: bool(self._outcomes.append("asks to confirm"))
+        context.notices.posted.connect(note_refusal)
+        context.ask = decline
         context.ask_open = lambda *_arguments, **_options: self._outcomes.append("asks for a file")
         context.ask_save = lambda *_arguments, **_options: None
         monkeypatch.setattr(backups, "ask_folder", context.ask_save)
@@ -130,8 +139,10 @@ class Walk:
         if name in FORBIDDEN_SCREENS:
             assert self._outcomes == ["is refused"]
             return
+
         self.faults += [f"{name}: opening it {outcome}" for outcome in self._outcomes]
         self.faults += [f"{name}: can type in {field}" for field in list_open_fields(self.screen)]
+
         buttons = list_buttons(self.screen).items()
         labels = {label: isinstance(button, QPushButton) for label, button in buttons if button.isEnabled()}
         for label, is_push_button in labels.items():
@@ -139,10 +150,12 @@ class Walk:
                 self._used.add((type(self.screen), label))
                 # The rows of a list stay readable, so a click on one may end with the reason.
                 self._use(label, partial(self._click, label), may_refuse=not is_push_button)
+
         for index, _table in enumerate(self._list_tables()):
             self._use(f"menu of table {index}", partial(self._open_table_menu, index))
             for key in (Qt.Key.Key_Return, Qt.Key.Key_Delete, Qt.Key.Key_Space):
                 self._use(f"{key.name} in table {index}", partial(self._press, index, key), may_refuse=True)
+
         if self.screen is self.window.current_page():
             for action in ("new_record", "edit_record", "repeat_record", "undo"):
                 self._use(action, self.window.menus.actions[action].trigger, may_refuse=True)
@@ -164,7 +177,10 @@ class Walk:
             self._show()
         if (button := list_buttons(self.screen).get(label)) is not None and button.isEnabled():
             menu = button.menu() if isinstance(button, QPushButton) else None
-            button.click() if menu is None else menu.popup(self.window.pos())
+            if menu is None:
+                button.click()
+            else:
+                menu.popup(self.window.pos())
 
     def _open_table_menu(self, index: int) -> None:
         for table in self._list_tables()[index : index + 1]:
@@ -181,6 +197,7 @@ class Walk:
         forms = set(self._iter_forms())
         use()
         settle(self.window)
+
         if isinstance(menu := QApplication.activePopupWidget(), QMenu):
             items = [item.text() for item in list_entries(menu) if item.isEnabled()]
             self.faults += list_unexplained(self._name, list_entries(menu), self.reason)
@@ -190,9 +207,11 @@ class Walk:
                     self._used.add((type(self.screen), text))
                     self._use(f"{label} > {text}", partial(self._choose, use, text))
             return
+
         outcomes = {outcome for outcome in self._outcomes if not (may_refuse and outcome == "is refused")}
         outcomes |= {f"opens « {form.window().windowTitle()} »" for form in set(self._iter_forms()) - forms}
         self.faults += [f"{self._name}: {label} {outcome}" for outcome in outcomes]
+
         self._close_dialogs(kept=self.screen.window() if isValid(self.screen) else None)
         if not isValid(self.screen) or not self.screen.isVisible() or self.window.page_key != self._page_key:
             self._show()
@@ -219,7 +238,10 @@ class Walk:
     def _close_dialogs(self, kept: QWidget | None) -> None:
         for dialog in QApplication.topLevelWidgets():
             if dialog.isVisible() and dialog not in (self.window, kept):
-                dialog.reject() if isinstance(dialog, QDialog) else dialog.close()
+                if isinstance(dialog, QDialog):
+                    dialog.reject()
+                else:
+                    dialog.close()
         QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
 
 
@@ -243,7 +265,9 @@ def test_nothing_leads_to_a_refusal_in_a_read_only_file(
 
 
 @pytest.mark.parametrize("role", [Role.MONEY, Role.SECRETARIAT, Role.READ_ONLY])
-def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(demo_window: MainWindow, role: Role) -> None:
+def test_role_keeps_its_own_buttons_and_the_others_are_disabled_with_the_reason(
+    demo_window: MainWindow, role: Role
+) -> None:
     reason = restrict_window(demo_window, role)
     faults = []
     for group, names in GROUPS.items():
@@ -267,12 +291,14 @@ def test_a_forbidden_button_stays_disabled_and_a_click_says_why(demo_window: Mai
     page = show(demo_window, "home")
     notices: list[str] = []
     demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+
     page.payment_button.setEnabled(True)
     page.payment_button.setToolTip("Ctrl+N")
     assert not page.payment_button.isEnabled()
     assert page.payment_button.toolTip() == page.payment_button.accessibleDescription() == reason
     assert page.event_button.isEnabled()
     assert page.member_button.isEnabled()
+
     QTest.mouseClick(
         demo_window.windowHandle(),
         Qt.MouseButton.LeftButton,
@@ -291,10 +317,12 @@ def test_a_forbidden_menu_entry_is_disabled_and_its_shortcut_says_why(demo_windo
     demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
     actions = [demo_window.menus.actions[name] for name in ("undo", "new_record", "edit_record")]
     menu = next(menu for menu in demo_window.menuBar().findChildren(QMenu) if actions[0] in menu.actions())
+
     menu.popup(demo_window.pos())
     assert [(action.isEnabled(), action.toolTip()) for action in actions] == [(False, reason)] * 3
     assert demo_window.menus.actions["find_here"].isEnabled()
     assert not demo_window.header.undo.isEnabled()
+
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(actions[0]).center())
     menu.close()
     for action in actions:

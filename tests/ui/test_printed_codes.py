@@ -1,4 +1,4 @@
-"""What the program prints is scanned at its doors: the codes are read from the pixels of the pages themselves."""
+"""Test checking in with printed cards and proxy forms, whose codes are decoded from the rendered pages."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 EXPIRED = "Cette carte a expiré le 31 décembre 2025"
 FORGED = "Ce QR code n’est pas reconnu"
-ABSENT = "Ce document est le pouvoir de Tramontane"
-ELSEWHERE = "Ce pouvoir a été établi pour une autre réunion (2026-AGO-01)"
+PROXY_FORM = "Ce document est le pouvoir de Tramontane"
+OTHER_MEETING = "Ce pouvoir a été établi pour une autre réunion (2026-AGO-01)"
 
 
 @pytest.fixture
@@ -54,49 +54,49 @@ def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
 
 @pytest.fixture
 def sample(app: Application) -> MeetingSample:
-    """Members, and the assembly of the 17th."""
+    """Create members and an assembly on ``HELD_ON``."""
     return prepare(app)
 
 
 @pytest.fixture
-def heard() -> list[str]:
+def notices() -> list[str]:
     """Provide a list for collecting notices."""
     return []
 
 
 @pytest.fixture
-def context(app: Application, runner: JobRunner, app_theme: Theme, heard: list[str]) -> Iterator[UiContext]:
-    yield from recording_context(app, runner, app_theme, heard)
+def context(app: Application, runner: JobRunner, app_theme: Theme, notices: list[str]) -> Iterator[UiContext]:
+    yield from recording_context(app, runner, app_theme, notices)
 
 
-def scanned(pdf_path: Path, page: int = 0) -> tuple[str, ...]:
+def decode_page(pdf_path: Path, page: int = 0) -> tuple[str, ...]:
     """Decode the barcodes on a PDF page."""
     return tuple(code.text for code in zxingcpp.read_barcodes(render_grey_page(pdf_path.read_bytes(), page)))
 
 
-def card(app: Application, folder: Path, party_id: int, *, year: int = 2027, key: str = "") -> str:
+def print_card_code(app: Application, folder: Path, party_id: int, *, year: int = 2027, key: str = "") -> str:
     """Print a member's card and return its decoded barcode."""
     draft = app.cards.draft(year=year, party_ids=[party_id])
     if key:
         draft = replace(draft, association=replace(draft.association, card_key=key))
     target = folder / "carte.pdf"
     app.cards.print_cards(draft, target)
-    (code,) = scanned(target)
+    (code,) = decode_page(target)
     return code
 
 
-def pouvoir(app: Application, folder: Path, reference: str, party_id: int) -> str:
+def print_proxy_code(app: Application, folder: Path, reference: str, party_id: int) -> str:
     """Print the convocations and return the decoded barcode of a member's proxy form."""
     target = folder / "convocations.pdf"
     print_convocations(app, reference, target)
     (row,) = app.cards.draft(party_ids=[party_id]).cards
-    codes = [code for page in range(len(texts(target.read_bytes()))) for code in scanned(target, page)]
+    codes = [code for page in range(len(texts(target.read_bytes()))) for code in decode_page(target, page)]
     (code,) = (code for code in codes if f"|{row.number}|" in code)
     return code
 
 
 @pytest.fixture
-def shown(context: UiContext, user: SimulatedUser) -> Iterator[Callable[[type[QWidget]], QWidget]]:
+def show_page(context: UiContext, user: SimulatedUser) -> Iterator[Callable[[type[QWidget]], QWidget]]:
     pages = []
 
     def show(kind: type[QWidget]) -> QWidget:
@@ -114,16 +114,16 @@ def shown(context: UiContext, user: SimulatedUser) -> Iterator[Callable[[type[QW
         page.deleteLater()
 
 
-def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
-    shown: Callable[[type], QWidget],
+def test_printed_codes_check_their_holder_in_and_invalid_codes_are_refused_with_a_reason(
+    show_page: Callable[[type], QWidget],
     user: SimulatedUser,
     app: Application,
     clock: FixedClock,
     sample: MeetingSample,
     tmp_path: Path,
-    heard: list[str],
+    notices: list[str],
 ) -> None:
-    """The card at an event and at an assembly, the pouvoir at its desk only."""
+    """A card is accepted at an event and at an assembly; a proxy form only where proxies are recorded."""
     abeille = sample.members["Abeille"]
     tramontane = sample.members["Tramontane"]
     app.meetings.save_meeting(build_assembly(held_on=HELD_ON.replace(year=2026), proxies_due_on=None))
@@ -131,19 +131,21 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
         CreateEvent(title="Accueil", starts_on=HELD_ON, starts=time(17), ends_on=HELD_ON, ends=time(19))
     )
     app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
-    good = card(app, tmp_path, abeille)
-    expired = card(app, tmp_path, abeille, year=2025)
-    last_years = card(app, tmp_path, abeille, year=2026)
-    forged = card(app, tmp_path, abeille, key="une autre clé")
-    form, old_form = (pouvoir(app, tmp_path, f"{year}-AGO-01", tramontane) for year in (2027, 2026))
+
+    valid = print_card_code(app, tmp_path, abeille)
+    expired = print_card_code(app, tmp_path, abeille, year=2025)
+    last_years = print_card_code(app, tmp_path, abeille, year=2026)
+    forged = print_card_code(app, tmp_path, abeille, key="une autre clé")
+    form, old_form = (print_proxy_code(app, tmp_path, f"{year}-AGO-01", tramontane) for year in (2027, 2026))
 
     def scan(code: str, field: QWidget) -> None:
         if not field.hasFocus():
             user.click(field)
-        user.type(code)  # over what was refused
+        user.type(code)  # replaces a refused code
         user.press("Return")
 
-    meetings = shown(MeetingsPage)
+    # Record a proxy.
+    meetings = show_page(MeetingsPage)
     assert isinstance(meetings, MeetingsPage)
     meetings.activate()
     user.wait()
@@ -151,76 +153,85 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     meetings.go_to_step("proxies")
     user.wait()
     proxies_view = meetings.proxies
-    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE)):
+    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, OTHER_MEETING)):
         scan(code, proxies_view.giver.field)
         assert reason in proxies_view.status_strip.text.text().replace("\u00a0", " ")
+
     scan(form, proxies_view.giver.field)
-    scan(good, proxies_view.holder.field)
+    scan(valid, proxies_view.holder.field)
     user.press("Return")
     ((giver, holder),) = ((row.giver, row.holder) for row in app.proxies.detail(sample.meeting_id).rows)
     assert (giver, holder) == ("Tramontane", "Abeille Data")
 
+    # Fill in the attendance list.
     meetings.go_to_step("attend")
     user.wait()
-    heard.clear()
-    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
+    notices.clear()
+    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, OTHER_MEETING), (form, PROXY_FORM)):
         scan(code, meetings.attendance.search)
-        assert reason in heard[-1].replace("\u00a0", " ")
+        assert reason in notices[-1].replace("\u00a0", " ")
     assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id))
+
     scan(last_years, meetings.attendance.search)
-    assert "l’an dernier" in heard[-1]
+    assert "l’an dernier" in notices[-1]
     present = [row for row in app.meetings.attendance(sample.meeting_id) if row.presence is AttendanceStatus.PRESENT]
     assert [row.party_id for row in present] == [abeille]
     assert meetings.attendance.search.text() == ""
     app.meetings.remove_presence(present[0].attendance_id or 0)
 
+    # Check in at the event.
     clock.instant += timedelta(days=3)
-    events = shown(EventsPage)
+    events = show_page(EventsPage)
     assert isinstance(events, EventsPage)
     events.activate()
     events.show_record(event_id)
     user.wait()
-    door = events.panel.check_in
-    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE)):
-        scan(code, door.field)
-        assert reason in door.result.text.text().replace("\u00a0", " ")
+    check_in_panel = events.panel.check_in
+    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, OTHER_MEETING)):
+        scan(code, check_in_panel.field)
+        assert reason in check_in_panel.result.text.text().replace("\u00a0", " ")
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.REGISTERED}
-    heard.clear()
-    scan(last_years, door.field)
-    assert any("l’an dernier" in text for text in heard)
+
+    notices.clear()
+    scan(last_years, check_in_panel.field)
+    assert any("l’an dernier" in text for text in notices)
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}
 
-    live_meeting = shown(LiveMeetingPage)
+    # Check in at the live meeting.
+    live_meeting = show_page(LiveMeetingPage)
     assert isinstance(live_meeting, LiveMeetingPage)
     live_meeting.show_record(sample.meeting_id)
     user.wait()
     arrivals = live_meeting.presence.check_in
-    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
+    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, OTHER_MEETING), (form, PROXY_FORM)):
         scan(code, arrivals.arrival.field)
         assert reason in arrivals.status_strip.text.text().replace("\u00a0", " ")
-        assert (arrivals.arrival.field.selectedText() == "Abeille Data") is (code == expired), "one Entrée admits her"
+        assert (arrivals.arrival.field.selectedText() == "Abeille Data") is (code == expired), "Enter would admit her"
     assert live_meeting.live is not None
     assert not live_meeting.live.is_present(abeille)
+
     scan(last_years, arrivals.arrival.field)
     assert live_meeting.live.is_present(abeille)
     assert "l’an dernier" in arrivals.status_strip.accessibleName()
     assert not live_meeting.live.is_present(tramontane)
 
 
-def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_attendance_list(
-    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
+def test_card_number_of_a_contact_identifies_the_contact_at_a_meeting_and_at_an_event(
+    show_page: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     abeille = sample.members["Abeille"]
     paul = NewContact(first_name="Paul", last_name="Martin")
     app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
     number = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
     assert app.live_meeting.find_card_holder(sample.meeting_id, number) == (abeille, "Paul Martin")
+
     event_id = app.events.create_event(
         CreateEvent(title="Accueil", starts_on=app.today, starts=time(17), ends_on=app.today, ends=time(19))
     )
     for name in ("Claire Aubert", "Paul Martin"):
         app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name=name))
-    events = shown(EventsPage)
+
+    events = show_page(EventsPage)
     events.show_record(event_id)
     user.wait()
     user.type(number, into=events.panel.check_in.field)
@@ -230,13 +241,14 @@ def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_at
 
 
 def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
-    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
+    show_page: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
-    page = shown(MeetingsPage)
+    page = show_page(MeetingsPage)
     user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")
     view = page.attendance
+
     for name in ("perdue", "doyenne", "abeille", "dupont", "perrier", "adam", "roux"):
         view.search.clear()
         user.wait(300)
@@ -247,8 +259,12 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
         assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id)), name
 
 
-def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
-    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample, clock: FixedClock
+def test_card_checks_only_board_members_into_a_board_meeting(
+    show_page: Callable[[type], QWidget],
+    user: SimulatedUser,
+    app: Application,
+    sample: MeetingSample,
+    clock: FixedClock,
 ) -> None:
     abeille = sample.members["Abeille"]
     paul = NewContact(first_name="Paul", last_name="Martin")
@@ -261,34 +277,39 @@ def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
         SaveMandate(body_id=board, person_id=person, function=MandateFunction.MEMBER, starts_on=app.today)
     )
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(15)))
-    his = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
-    assert app.live_meeting.find_card_holder(meeting, his) == (person, "")
-    named = app.members.member(abeille).contacts[0]
-    with pytest.raises(NotOnRollError, match=named.name):
-        app.live_meeting.find_card_holder(meeting, his[:-3])
+
+    paul_number = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
+    assert app.live_meeting.find_card_holder(meeting, paul_number) == (person, "")
+
+    first_contact = app.members.member(abeille).contacts[0]
+    with pytest.raises(NotOnRollError, match=first_contact.name):
+        app.live_meeting.find_card_holder(meeting, paul_number[:-3])
+
     mandate = SaveMandate(
-        body_id=board, person_id=named.person_id, function=MandateFunction.MEMBER, starts_on=app.today
+        body_id=board, person_id=first_contact.person_id, function=MandateFunction.MEMBER, starts_on=app.today
     )
     app.committees.save_mandate(mandate)
-    assert app.live_meeting.find_card_holder(meeting, his[:-3]) == (named.person_id, "")
+    assert app.live_meeting.find_card_holder(meeting, paul_number[:-3]) == (first_contact.person_id, "")
+
     clock.instant += timedelta(days=3)
-    live_meeting = shown(LiveMeetingPage)
+    live_meeting = show_page(LiveMeetingPage)
     live_meeting.show_record(meeting)
     user.wait()
-    for number in (his, his[:-3], "0002"):
+    for number in (paul_number, paul_number[:-3], "0002"):
         user.type(build_card_code(app.association.detail().card_key, number, HELD_ON))
         user.press("Return")
-    assert set(live_meeting.live.attendee_ids()) == {person, named.person_id}
+    assert set(live_meeting.live.attendee_ids()) == {person, first_contact.person_id}
 
 
-def test_keys_that_marked_lines_stay_when_a_name_follows_them(
-    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
+def test_presence_keys_keep_their_marks_when_a_name_is_typed_right_after(
+    show_page: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
-    page = shown(MeetingsPage)
+    page = show_page(MeetingsPage)
     user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")
     user.wait()
+
     page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
     page.attendance.table.setFocus()
     user.type("ppppjarry")
@@ -296,46 +317,51 @@ def test_keys_that_marked_lines_stay_when_a_name_follows_them(
 
 
 @pytest.mark.parametrize("where", ["guest", "holder"])
-def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
-    shown: Callable[[type], QWidget],
+def test_card_scanned_in_a_name_field_of_the_attendance_list_marks_its_member_present(
+    show_page: Callable[[type], QWidget],
     user: SimulatedUser,
     app: Application,
     sample: MeetingSample,
     tmp_path: Path,
     where: str,
 ) -> None:
-    page = shown(MeetingsPage)
+    page = show_page(MeetingsPage)
     abeille = sample.members["Abeille"]
     user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")
     user.wait()
-    user.type(card(app, tmp_path, abeille), into=getattr(page.attendance, where))
+
+    user.type(print_card_code(app, tmp_path, abeille), into=getattr(page.attendance, where))
     user.press("Return")
     assert [row.party_id for row in app.meetings.attendance(sample.meeting_id) if row.presence] == [abeille]
     assert getattr(page.attendance, where).text() == ""
 
 
 @pytest.mark.parametrize("stray", ["31/02/2027", "form at the date", "form at the holder"])
-def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
-    shown: Callable[[type], QWidget],
+def test_no_proxy_is_recorded_after_an_invalid_date_or_a_form_scanned_in_the_wrong_field(
+    show_page: Callable[[type], QWidget],
     user: SimulatedUser,
     app: Application,
     sample: MeetingSample,
     tmp_path: Path,
     stray: str,
 ) -> None:
-    page = shown(MeetingsPage)
+    page = show_page(MeetingsPage)
     user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("proxies")
     user.wait()
     proxies_view = page.proxies
+
     user.type("tram", into=proxies_view.giver.field)
-    user.press("Return", *(() if "holder" in stray else ("Return",)))
-    day = proxies_view.dated.text()
-    user.type(pouvoir(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
     user.press("Return")
+    if "holder" not in stray:
+        user.press("Return")
+    day = proxies_view.dated.text()
+    user.type(print_proxy_code(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
+    user.press("Return")
+
     assert not app.proxies.detail(sample.meeting_id).rows
     assert proxies_view.status_strip.isVisible()
     if "form" in stray:
@@ -343,33 +369,35 @@ def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
         assert (proxies_view.dated.text(), proxies_view.holder.field.text()) == (day, "")
 
 
-def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
-    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample, tmp_path: Path
+def test_card_scanned_on_the_calendar_checks_in_at_the_selected_event(
+    show_page: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample, tmp_path: Path
 ) -> None:
     abeille = sample.members["Abeille"]
     event_id = app.events.create_event(
         CreateEvent(title="Accueil", starts_on=app.today, starts=time(17), ends_on=app.today, ends=time(19))
     )
     app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
-    events = shown(EventsPage)
+    events = show_page(EventsPage)
     events.show_record(event_id)
     user.wait()
+
     events.month.setFocus()
-    user.type(card(app, tmp_path, abeille))
+    user.type(print_card_code(app, tmp_path, abeille))
     user.press("Return")
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}
 
 
-def test_the_door_says_who_comes_in_from_the_waiting_list(
-    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
+def test_check_in_says_when_the_participant_was_on_the_waiting_list(
+    show_page: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     hours = {"starts_on": app.today, "starts": time(17), "ends_on": app.today, "ends": time(19)}
     event_id = app.events.create_event(CreateEvent(title="Accueil", capacity=1, **hours))
     for name in ("Anne Roy", "Paul Martin"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
-    events = shown(EventsPage)
+    events = show_page(EventsPage)
     events.show_record(event_id)
     user.wait()
+
     for name in ("roy", "martin"):
         user.type(name, into=events.panel.check_in.field)
         user.press("Return")
