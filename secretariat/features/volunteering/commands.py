@@ -36,6 +36,7 @@ class SaveHours:
             check.add_error("minutes", N_("Type a duration, for example 2 h 30 or 1,5."))
         if self.body_id is None and self.event_id is None and not self.task.strip():
             check.add_error("task", N_("Choose a committee or an event, or enter a task."))
+
         check.finish()
 
 

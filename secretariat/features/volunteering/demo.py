@@ -81,8 +81,8 @@ def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iter
 def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> Iterator[SaveHours]:
     random = Random(_SEED)
     for year in range(today.year - 2, today.year + 1):
-        for seat, committee_kind, task, rank, minutes in _DUTIES:
-            for day in iter_monthly_dates(profile, rank, year):
+        for seat, committee_kind, task, day_of_month, minutes in _DUTIES:
+            for day in iter_monthly_dates(profile, day_of_month, year):
                 if day < today:
                     yield copy_fields(
                         SaveHours,

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from datetime import date
+from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
@@ -46,12 +47,6 @@ def build_timesheet(
 
     Entries are grouped by month if they would not fit on one page.
     """
-    lines: dict[tuple[object, str, str], int] = defaultdict(int)
-    for entry in entries:
-        if len(entries) <= _LINES_ON_A_PAGE:
-            lines[entry.id, format_short_date(entry.given_on), format_hours_purpose(entry)] += entry.minutes
-        else:
-            lines[None, format_month_year(entry.given_on), entry.body or entry.event or entry.task] += entry.minutes
     minutes = sum_volunteer_hours(entries).minutes
     person = entries[0].person
     firms = dict.fromkeys(entry.organisation for entry in entries if entry.organisation)
@@ -62,11 +57,9 @@ def build_timesheet(
             PdfColumn(title=_("Volunteer activity"), width=7),
             _build_time_column(),
         ),
-        rows=[
-            *((when, what, format_duration(time)) for (_id, when, what), time in lines.items()),
-            (_("Total"), "", format_duration(minutes)),
-        ],
+        rows=[*_build_timesheet_rows(entries), (_("Total"), "", format_duration(minutes))],
     )
+
     declaration = _(
         "I certify that I volunteered {time} for the association between {first} and {last}, as detailed above.",
         time=format_hours(minutes),
@@ -85,25 +78,43 @@ def build_timesheet(
     )
 
 
+def _build_timesheet_rows(entries: Sequence[HoursRow]) -> list[tuple[str, ...]]:
+    if len(entries) <= _LINES_ON_A_PAGE:
+        return [
+            (format_short_date(entry.given_on), format_hours_purpose(entry), format_duration(entry.minutes))
+            for entry in entries
+        ]
+
+    totals: Counter[tuple[str, str]] = Counter()
+    for entry in entries:
+        totals[format_month_year(entry.given_on), _get_activity(entry)] += entry.minutes
+    return [(month, activity, format_duration(minutes)) for (month, activity), minutes in totals.items()]
+
+
+def _get_activity(entry: HoursRow) -> str:
+    return entry.body or entry.event or entry.task
+
+
 def build_volunteer_certificate(
     entries: Sequence[HoursRow], year: MembershipPeriod, stationery: Stationery
 ) -> SectionedSummaryContent:
     """Build the certificate of one person's volunteer hours for a year, without monetary value."""
     association = stationery.association
-    lines = defaultdict[str, int](int)
+    minutes_by_activity: Counter[str] = Counter()
     for entry in entries:
-        lines[entry.body or entry.event or entry.task] += entry.minutes
+        minutes_by_activity[_get_activity(entry)] += entry.minutes
+    table = SummarySection(
+        title=_("Volunteer time"),
+        columns=(PdfColumn(title=_("Volunteer activity"), width=8.6), _build_time_column()),
+        rows=[(activity, format_duration(minutes)) for activity, minutes in minutes_by_activity.most_common()],
+    )
+
     statement = _(
         "{association} certifies that {person} volunteered {time} between {first} and {last}.",
         association=association.name,
         time=format_hours(sum_volunteer_hours(entries).minutes),
         person=entries[0].person,
         **_format_period(entries, year, stationery.on),
-    )
-    table = SummarySection(
-        title=_("Volunteer time"),
-        columns=(PdfColumn(title=_("Volunteer activity"), width=8.6), _build_time_column()),
-        rows=[(what, format_duration(time)) for what, time in sorted(lines.items(), key=lambda line: -line[1])],
     )
     dated = _("{city}, {date}", city=association.city, date=format_date(stationery.on))
     return SectionedSummaryContent(
@@ -121,75 +132,16 @@ def build_volunteering_annex(
 ) -> SectionedSummaryContent:
     """Build the annex to the accounts on contributions in kind, without names (ANC 2018-06, NET-51)."""
     totals = sum_volunteer_hours(year.entries)
-    code = year.currency
-    worth = format_money(totals.worth, code)
-    people = len({entry.person_id for entry in year.entries})
-    amount = PdfColumn(title=pgettext("hours", "Value of the time"), width=1.8, align=Align.RIGHT)
-    purposes = defaultdict(list)
-    for entry in year.entries:
-        purposes[entry.body or (_("Events") if entry.event else _("Other tasks"))].append(entry)
-    sums = sorted(
-        ((name, sum_volunteer_hours(lines)) for name, lines in purposes.items()), key=lambda line: -line[1].minutes
-    )
-    last = (_("Total"), format_duration(totals.minutes), worth)
-    entry_rows = []
-    entry_notes: tuple[str, ...] = ()
-    if totals.worth:
-        entry_rows = [("864000 " + _("Unpaid staff"), worth, ""), ("875000 " + _("Volunteering"), "", worth)]
-        entry_notes = (
-            _(
-                "Both accounts appear at the foot of the income statement and do not affect the result. Ask your "
-                "accountant whether time paid by an employer counts as volunteering."
-            ),
-        )
     parts = (
-        SummarySection(
-            title=_("Volunteer time"),
-            columns=(PdfColumn(title=_("Volunteer activity"), width=6.8), _build_time_column(), amount),
-            rows=[
-                *(
-                    (name, format_duration(subtotal.minutes), format_money(subtotal.worth, code))
-                    for name, subtotal in sums
-                ),
-                last,
-            ],
-        ),
-        SummarySection(
-            title=_("Hourly rates"),
-            columns=(
-                PdfColumn(title=_("Period"), width=5),
-                PdfColumn(title=_("Hourly rate"), width=1.8, align=Align.RIGHT),
-                _build_time_column(),
-                amount,
-            ),
-            rows=[
-                (
-                    f"{format_short_date(period.first_on)} – {format_short_date(period.last_on)}",
-                    format_money(period.rate, code),
-                    format_duration(period.minutes),
-                    format_money(period.worth, code),
-                )
-                for period in periods
-            ],
-            texts=tuple(filter(None, (_describe_valuation(year), format_rate_warning(year)))),
-        ),
-        SummarySection(
-            title=_("Suggested accounting entry"),
-            columns=(
-                PdfColumn(title=pgettext("books", "Account"), width=6.4),
-                *(
-                    PdfColumn(title=title, width=1.8, align=Align.RIGHT)
-                    for title in (pgettext("books", "Debit"), pgettext("books", "Credit"))
-                ),
-            ),
-            rows=entry_rows,
-            texts=entry_notes,
-        ),
+        _build_activities_section(year),
+        _build_rates_section(year, periods),
+        _build_accounting_section(totals.worth, year.currency),
     )
+
     counted = ngettext(
         "{count} person gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
         "{count} persons gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
-        people,
+        len({entry.person_id for entry in year.entries}),
         time=format_hours(totals.minutes),
         days=format_number(minutes_to_workdays(totals.minutes)),
         fte=format_number(totals.fte),
@@ -202,13 +154,84 @@ def build_volunteering_annex(
     )
 
 
-def _describe_valuation(year: AnnualVolunteerHours) -> str:
-    kinds = {entry.rate.is_own for entry in year.entries if entry.rate}
-    sentences = (
-        _("The same rate applies to everyone: the rate in force on the day worked.") if kinds else "",
-        _("If the association set no rate, the gross minimum wage is used.") if False in kinds else "",
+def _build_activities_section(year: AnnualVolunteerHours) -> SummarySection:
+    """Build the table of time and value by committee, events and other tasks, the longest first."""
+    entries_by_purpose = defaultdict(list)
+    for entry in year.entries:
+        entries_by_purpose[entry.body or (_("Events") if entry.event else _("Other tasks"))].append(entry)
+
+    subtotals = {name: sum_volunteer_hours(entries) for name, entries in entries_by_purpose.items()}
+    lines = [(name, subtotals[name]) for name in sorted(subtotals, key=lambda name: -subtotals[name].minutes)]
+    lines.append((_("Total"), sum_volunteer_hours(year.entries)))
+    return SummarySection(
+        title=_("Volunteer time"),
+        columns=(PdfColumn(title=_("Volunteer activity"), width=6.8), _build_time_column(), _build_value_column()),
+        rows=[
+            (name, format_duration(total.minutes), format_money(total.worth, year.currency)) for name, total in lines
+        ],
     )
-    return " ".join(filter(None, sentences))
+
+
+def _build_rates_section(year: AnnualVolunteerHours, periods: Sequence[VolunteerPeriodRow]) -> SummarySection:
+    return SummarySection(
+        title=_("Hourly rates"),
+        columns=(
+            PdfColumn(title=_("Period"), width=5),
+            PdfColumn(title=_("Hourly rate"), width=1.8, align=Align.RIGHT),
+            _build_time_column(),
+            _build_value_column(),
+        ),
+        rows=[
+            (
+                f"{format_short_date(period.first_on)} – {format_short_date(period.last_on)}",
+                format_money(period.rate, year.currency),
+                format_duration(period.minutes),
+                format_money(period.worth, year.currency),
+            )
+            for period in periods
+        ],
+        texts=tuple(filter(None, (_describe_valuation(year), format_rate_warning(year)))),
+    )
+
+
+def _build_accounting_section(worth: Decimal, currency: str) -> SummarySection:
+    """Build the suggested accounting entry, which has no rows if the time has no value."""
+    rows = []
+    notes: tuple[str, ...] = ()
+    if worth:
+        amount = format_money(worth, currency)
+        rows = [("864000 " + _("Unpaid staff"), amount, ""), ("875000 " + _("Volunteering"), "", amount)]
+        notes = (
+            _(
+                "Both accounts appear at the foot of the income statement and do not affect the result. Ask your "
+                "accountant whether time paid by an employer counts as volunteering."
+            ),
+        )
+
+    return SummarySection(
+        title=_("Suggested accounting entry"),
+        columns=(
+            PdfColumn(title=pgettext("books", "Account"), width=6.4),
+            PdfColumn(title=pgettext("books", "Debit"), width=1.8, align=Align.RIGHT),
+            PdfColumn(title=pgettext("books", "Credit"), width=1.8, align=Align.RIGHT),
+        ),
+        rows=rows,
+        texts=notes,
+    )
+
+
+def _describe_valuation(year: AnnualVolunteerHours) -> str:
+    rates = [entry.rate for entry in year.entries if entry.rate]
+    sentences = []
+    if rates:
+        sentences.append(_("The same rate applies to everyone: the rate in force on the day worked."))
+    if not all(rate.is_own for rate in rates):
+        sentences.append(_("If the association set no rate, the gross minimum wage is used."))
+    return " ".join(sentences)
+
+
+def _build_value_column() -> PdfColumn:
+    return PdfColumn(title=pgettext("hours", "Value of the time"), width=1.8, align=Align.RIGHT)
 
 
 def _build_time_column() -> PdfColumn:

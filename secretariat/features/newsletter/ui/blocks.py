@@ -97,6 +97,7 @@ class BlockFrame(Panel):
         super().__init__("surface", margins=(0,), spacing=0)
         self.block = block
         self.body = body
+
         name = _(block.kind.label)
         self.grip = BlockDragHandle()
         self.box = QCheckBox()
@@ -106,6 +107,7 @@ class BlockFrame(Panel):
         self.typed_by = label("", "small", tone="accent")
         self.link = button("", "link", compact=True)
         self.remove = icon_button("x", _("Remove this part"), on=self.removed.emit, compact=True)
+
         self._head = wrap_layout(
             row(
                 self.grip,
@@ -124,6 +126,7 @@ class BlockFrame(Panel):
         self._head.setFixedHeight(28)
         self._holder = wrap_layout(column(body, spacing=0, margins=(_INDENT, 4, _RIGHT_MARGIN, 0)))
         self.add(9, self._head, self._holder, 10, divider_line())
+
         self.box.toggled.connect(self._holder.setVisible)
         self.box.toggled.connect(self.switched)
         set_shown(self.link, False)
@@ -185,12 +188,14 @@ class NewsletterBlockList(ScrollColumn):
                 self._container.content.removeWidget(frame)
                 frame.hide()
                 frame.deleteLater()
+
         for index, frame in enumerate(frames):
             if frame not in self.frames:
                 frame.grip.dragged.connect(lambda y, frame=frame: self._drag(frame, y))
                 frame.grip.dropped.connect(self.flush_move)
             if self._container.content.indexOf(frame) != index:
                 self._container.content.insertWidget(index, frame)
+
         self.frames = list(frames)
         self._adjust_margins(0, self.verticalScrollBar().maximum())
 
@@ -199,23 +204,25 @@ class NewsletterBlockList(ScrollColumn):
         for frame in self.frames:
             frame.set_right_margin(_RIGHT_MARGIN - _SCROLLBAR_WIDTH if maximum else _RIGHT_MARGIN)
 
-    def move_focused_block(self, by: int) -> None:
+    def move_focused_block(self, step: int) -> None:
         """Move the block that has the focus up (-1) or down (1)."""
         focus = QApplication.focusWidget()
         focused_frame = next((frame for frame in self.frames if focus is not None and frame.isAncestorOf(focus)), None)
         if focused_frame is not None:
-            self._move_frame(focused_frame, self.frames.index(focused_frame) + by)
+            self._move_frame(focused_frame, self.frames.index(focused_frame) + step)
 
     def _drag(self, frame: BlockFrame, y: int) -> None:
         """Move the dragged frame when the pointer passes the middle of a neighbour."""
         local_y = self._container.mapFromGlobal(QPoint(0, y)).y()
-        self._move_frame(
-            frame, sum(other.geometry().center().y() < local_y for other in self.frames if other is not frame)
-        )
+        others_above = [
+            other for other in self.frames if other is not frame and other.geometry().center().y() < local_y
+        ]
+        self._move_frame(frame, len(others_above))
 
     def _move_frame(self, frame: BlockFrame, index: int) -> None:
         if frame.grip.isHidden() or not 0 <= index < len(self.frames) or index == self.frames.index(frame):
             return
+
         if self._moved is not frame:
             self.flush_move()
         self.frames.remove(frame)
@@ -250,7 +257,8 @@ class _LinkAwareEditor(LetterTemplateEditor):
             link = get_clipboard_link() if event.matches(QKeySequence.StandardKey.Paste) else ""
             # A link pasted after other text (« Inscrivez-vous ici : ») is part of the sentence.
             cursor = watched.textCursor() if isinstance(watched, QTextEdit) else None
-            if link and not (cursor is not None and cursor.selectionStart() > cursor.block().position()):
+            follows_text = cursor is not None and cursor.selectionStart() > cursor.block().position()
+            if link and not follows_text:
                 self.link_pasted.emit(link)
                 return True
         return super().eventFilter(watched, event)
@@ -270,12 +278,14 @@ class NewsletterTextField(QFrame):
         self.editor.setAccessibleName(name)
         self.editor.menu.set_container(menu_parent)
         self.has_cursor = False
+
         self._typing_timer = make_debounce_timer(self, _PAUSE_MS, self.typed)
         self._focus_out_timer = make_debounce_timer(self, 0, lambda: self._set_focused(False))
         self.editor.changed.connect(self._typing_timer.start)
         self.editor.changed.connect(self._scroll_into_view)
         self.setFocusProxy(self.editor)
         self.setLayout(column(self.editor, spacing=0, margins=(7, 5, 7, 5)))
+
         application = QApplication.instance()
         assert isinstance(application, QApplication)
         application.focusChanged.connect(self._on_focus_changed)
@@ -340,6 +350,7 @@ class NewsletterTextField(QFrame):
     def _set_focused(self, has_cursor: bool) -> None:
         if has_cursor == self.has_cursor:
             return
+
         self.has_cursor = has_cursor
         set_prop(self, within=has_cursor)
         edge = 6 if has_cursor else 7
@@ -366,6 +377,7 @@ class UpcomingDatesBlock(QWidget):
         self._grid.setColumnMinimumWidth(0, _DAY_WIDTH)
         self._grid.setColumnStretch(1, 1)
         self.setLayout(self._grid)
+
         self._dates: tuple[NewsletterProgrammeLine, ...] = ()
         self._dropped: tuple[str, ...] = ()
         self.is_choosing = False
@@ -388,28 +400,39 @@ class UpcomingDatesBlock(QWidget):
 
     def _refresh(self) -> None:
         visible_dates = [date_line for date_line in self._dates if date_line.is_chosen or self.is_choosing]
+
+        # The check boxes are kept while they list the same dates.
         if self.is_choosing and list(self.boxes) == [date_line.key for date_line in visible_dates]:
             for date_line in visible_dates:
                 self.boxes[date_line.key].blockSignals(True)
                 self.boxes[date_line.key].setChecked(date_line.is_chosen)
                 self.boxes[date_line.key].blockSignals(False)
             return
+
         clear_layout(self._grid)
         self.boxes.clear()
         for index, date_line in enumerate(visible_dates):
-            day = label(format_programme_date(date_line.on), "small")
-            if self.is_choosing:
-                box = self.boxes[date_line.key] = QCheckBox(format_programme_date(date_line.on))
-                box.setChecked(date_line.is_chosen)
-                box.setAccessibleName(f"{format_programme_date(date_line.on)}, {date_line.title}")
-                box.toggled.connect(self._emit_selection)
-            self._grid.addWidget(self.boxes.get(date_line.key, day), index, 0)
+            self._grid.addWidget(self._build_day_widget(date_line), index, 0)
             self._grid.addWidget(ElidedLabel(date_line.title), index, 1)
             self._grid.addWidget(label(format_time(date_line.at), "small"), index, 2, Qt.AlignmentFlag.AlignRight)
             self._grid.setRowMinimumHeight(index, _LINE_HEIGHT)
+
         if self._dropped:
             dropped_text = _("Removed: {titles}", titles=", ".join(self._dropped))
             self._grid.addWidget(label(dropped_text, "small", tone="warn", wrap=True), len(visible_dates), 0, 1, 3)
+
+    def _build_day_widget(self, date_line: NewsletterProgrammeLine) -> QWidget:
+        """Build the label of a date or, in selection mode, its check box."""
+        day = format_programme_date(date_line.on)
+        if not self.is_choosing:
+            return label(day, "small")
+
+        box = QCheckBox(day)
+        box.setChecked(date_line.is_chosen)
+        box.setAccessibleName(f"{day}, {date_line.title}")
+        box.toggled.connect(self._emit_selection)
+        self.boxes[date_line.key] = box
+        return box
 
     def _emit_selection(self) -> None:
         self.chosen.emit(tuple(key for key, box in self.boxes.items() if box.isChecked()))
@@ -468,7 +491,9 @@ class TenderForm(QWidget):
         super().__init__()
         self._context = context
         self.tender = tender
-        self.form = form = FormWidget(context)
+
+        form = FormWidget(context)
+        self.form = form
         form.add_text("title", _("Title"), required=True)
         self._link = QLineEdit()
         form.add("link", _("Link to the notice"), self._link, 7)
@@ -482,11 +507,13 @@ class TenderForm(QWidget):
         )
         form.set_values(_build_form_values(tender))
         form.submitted.connect(self.save)
+
         self.remove_button = button(_("Remove"), "quiet", on=self._remove, compact=True)
         set_shown(self.remove_button, bool(tender.id))
         footer = FormFooter()
         footer.buttons.insertWidget(0, self.remove_button)
         self.save_button = footer.add_form_buttons(_("Save"), on=self.save, on_close=self.closed.emit)
+
         self._draft = FormDraft(context.drafts, form)
         footer.follow_draft(self._draft, self.closed.emit)
         self._draft.begin(f"tender:{tender.id or 'new'}")
@@ -505,6 +532,7 @@ class TenderForm(QWidget):
                 owner=self,
                 lane="files",
             ).hide_progress()
+
         if self.tender.id:
             self.form.focus("title")
         else:
@@ -612,6 +640,7 @@ class TendersBlock(QWidget):
         self._context = context
         self._tenders: tuple[TenderRow, ...] = ()
         self._domains: tuple[str, ...] = ()
+
         self._lines = column(spacing=5)
         self.link = TenderLinkField()
         self.link.submitted.connect(self.start_new_tender)
@@ -620,6 +649,7 @@ class TendersBlock(QWidget):
         self._unreached_label = label("", "small")
         complete = button(_("Complete"), "link", compact=True, on=self.unreached_members_requested.emit)
         self._unreached_row = wrap_layout(row(self._unreached_label, complete, None, spacing=4))
+
         self.setLayout(column(self._lines, self._form_layout, self._unreached_row, spacing=8))
         self._is_read_only = False
 
@@ -634,24 +664,26 @@ class TendersBlock(QWidget):
         has_targeted = any(not tender.is_for_all for tender in tenders)
         set_shown(self._unreached_row, bool(unreached_count) and has_targeted and not is_read_only)
         set_shown(self.link, not is_read_only and self.form is None)
+
         if tenders == self._tenders and is_read_only == self._is_read_only:
             return
         self._tenders = tenders
         self._is_read_only = is_read_only
         clear_layout(self._lines)
         for tender in tenders:
-            entry = ListEntryButton()
-            entry.set_entry(
-                ListEntry(
-                    title=tender.title, detail=format_tender_summary(tender), tip="" if is_read_only else _("Change")
-                )
-            )
-            entry.setEnabled(not is_read_only)
-            entry.clicked.connect(lambda _checked=False, tender=tender: self.edit(tender))
-            count = ngettext("{count} recipient", "{count} recipients", tender.reader_count)
-            readers = button(count, "link", compact=True, on=lambda tender=tender: self.readers_requested.emit(tender))
-            readers.setAccessibleDescription(tender.title)
-            self._lines.addWidget(wrap_layout(row((entry, 1), readers, spacing=8)))
+            self._lines.addWidget(self._build_tender_line(tender))
+
+    def _build_tender_line(self, tender: TenderRow) -> QWidget:
+        entry = ListEntryButton()
+        tip = "" if self._is_read_only else _("Change")
+        entry.set_entry(ListEntry(title=tender.title, detail=format_tender_summary(tender), tip=tip))
+        entry.setEnabled(not self._is_read_only)
+        entry.clicked.connect(lambda: self.edit(tender))
+
+        count = ngettext("{count} recipient", "{count} recipients", tender.reader_count)
+        readers = button(count, "link", compact=True, on=lambda: self.readers_requested.emit(tender))
+        readers.setAccessibleDescription(tender.title)
+        return wrap_layout(row((entry, 1), readers, spacing=8))
 
     def start_new_tender(self, link_or_title: str) -> None:
         """Open the form for a new call for tenders, prefilled from a URL or a title."""

@@ -11,7 +11,6 @@ from PySide6.QtWidgets import QFrame, QLabel, QLineEdit, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_time, format_weekday
 from secretariat.core.roles import Permission
-from secretariat.core.tones import Tone
 from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
@@ -59,21 +58,17 @@ class NewsletterIssueHeader(PageHeader):
         """Show an issue's week, readership and status; ``left_out_count`` readers have nothing to read."""
         left_out_count = min(left_out_count, issue.reader_count) if issue.state is IssueState.DRAFT else 0
         self.set_texts(_("Newsletter, week {week}", week=issue.number), format_reader_counts(issue, left_out_count))
-        pills: dict[IssueState, tuple[str, Tone, str]] = {
-            IssueState.DRAFT: (pgettext("letter", "Ready"), "ok", "done"),
-            IssueState.SENT: (pgettext("letter", "Sent"), "neutral", "done"),
-            IssueState.SKIPPED: (pgettext("letter", "Skipped"), "neutral", "none"),
-        }
-        text, tone, sign = pills[issue.state]
+
         if issue.state is IssueState.DRAFT and not has_recipients:
-            text = pgettext("letter", "Not ready")
-            tone = "warn"
-            sign = "part"
+            self.status.set_state(pgettext("letter", "Not ready"), "warn", "part")
         elif issue.unsent_count:
-            text = _("Sending not finished")
-            tone = "warn"
-            sign = "part"
-        self.status.set_state(text, tone, sign)
+            self.status.set_state(_("Sending not finished"), "warn", "part")
+        elif issue.state is IssueState.DRAFT:
+            self.status.set_state(pgettext("letter", "Ready"), "ok", "done")
+        elif issue.state is IssueState.SENT:
+            self.status.set_state(pgettext("letter", "Sent"), "neutral", "done")
+        else:
+            self.status.set_state(pgettext("letter", "Skipped"), "neutral", "none")
 
 
 class SentIssueFooter(QFrame):

@@ -73,10 +73,11 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 
-_WIDTH = 488
+_BLOCKS_WIDTH = 488
 _CARD_WIDTH = 640
-_NO_LIMIT = 16_777_215
-_PARTS, _EMPTY = range(2)
+_UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
+_BLOCKS_PAGE = 0
+_EMPTY_PAGE = 1
 _IMAGE_PATTERNS = "*.png *.jpg *.jpeg"
 
 
@@ -87,7 +88,7 @@ class NewsletterPageData:
     letters: NewsletterLetters
     association: AssociationDetail
     domains: tuple[str, ...]
-    untyped: tuple[MailAccount, ...]
+    accounts_without_password: tuple[MailAccount, ...]
 
     @classmethod
     def load(cls, app: Application) -> NewsletterPageData:
@@ -110,18 +111,21 @@ class NewsletterPage(BaseComposerPage):
         self._write_anyway_week: date | None = None
         self._is_new = True
         self._is_checked = False
+
         self.head = NewsletterIssueHeader()
         self.sent_footer = SentIssueFooter()
         self.parts = NewsletterBlockEditor(self)
         self.subject = SubjectField(self.message.mail.subject, self.message.mail.card)
         self.empty = EmptyState("mail", "")
         self._stack = make_stack(self.parts.view, make_centred_panel(self.empty))
+
         self.left = Panel("surface", margins=(0,), spacing=0)
         self.aside = ExcludedRecipientsPanel()
         self.left.add((self._stack, 1), self.aside)
         self._edge = divider_line(vertical=True)
         self._middle = row(self.left, self._edge, (self.message, 1), spacing=0)
         self.setLayout(column(self.head, (self._middle, 1), self.foot, self.sent_footer, spacing=0))
+
         for widget in (
             self.head,
             self.left,
@@ -132,6 +136,7 @@ class NewsletterPage(BaseComposerPage):
             self.message.options,
         ):
             widget.hide()  # until there is a letter to show
+
         self.message.set_compact(True)
         self.message.mail.card.setMaximumWidth(_CARD_WIDTH)
         self.live = LiveQuery(self, context, NewsletterPageData.load, self._show)
@@ -147,6 +152,7 @@ class NewsletterPage(BaseComposerPage):
         self.subject.renamed.connect(
             lambda text: self.run_change(lambda app, week: app.service(NewsletterService).set_subject(week, text))
         )
+
         for keys, call in (
             (QKeySequence.StandardKey.Paste, self._paste),
             ("Alt+Up", lambda: self.parts.view.move_focused_block(-1)),
@@ -164,8 +170,10 @@ class NewsletterPage(BaseComposerPage):
     def _begin_typing(self) -> None:
         block = next((candidate for candidate in self.issue.blocks if candidate.id in self.parts.texts), None)
         if block is None or not block.is_on or self.is_read_only:
-            (self.sent_footer.next_button if self.sent_footer.isVisible() else self.message.mail.text).setFocus()
+            widget = self.sent_footer.next_button if self.sent_footer.isVisible() else self.message.mail.text
+            widget.setFocus()
             return
+
         field = self.parts.texts[block.id]
         is_new = block.is_last_weeks and block.id not in self.typed.texts
         QTimer.singleShot(0, field, lambda: field.focus_at_end(on_last_sentence=is_new))  # after layout
@@ -198,12 +206,14 @@ class NewsletterPage(BaseComposerPage):
     def _show(self, data: NewsletterPageData) -> None:
         if self._pending_changes:
             return  # this result predates a pending change; a reload follows
+
         self.page_data = data
         if self._is_new:
             self.typed.restore()
         self.correspondence = self.typed.apply_to(data.letters)
         self.recipients.set_recipients(build_composer_recipients(data.letters.addressees))
-        self.senders.set_association(data.association, data.untyped)
+        self.senders.set_association(data.association, data.accounts_without_password)
+
         self.show_senders()
         self.refresh_view()
         self.start_validation()
@@ -213,10 +223,12 @@ class NewsletterPage(BaseComposerPage):
         """Redisplay the issue from the data already loaded."""
         if self.page_data is None:
             return
+
         reader = self.current_recipient()
         values = {}
         if self.correspondence is not None and reader is not None:
             values = dict(self.correspondence.build_merge_values(reader.addressee))
+
         left_out_count = sum(exclusion.reason == NOTHING_TO_READ for exclusion in self.recipients.exclusions())
         self.head.show_issue(self.issue, left_out_count, has_recipients=bool(self.recipients.selected()))
         self.sent_footer.show_issue(self.issue)
@@ -232,6 +244,7 @@ class NewsletterPage(BaseComposerPage):
         is_empty = is_skipped or (
             issue.state is IssueState.DRAFT and has_no_content and self._write_anyway_week != issue.week
         )
+
         if is_empty:
             until = (
                 _("No date before {day}", day=format_day_month(issue.next_on)) if issue.next_on else _("No date yet")
@@ -240,8 +253,8 @@ class NewsletterPage(BaseComposerPage):
             actions = [button(_("Write anyway"), icon="edit", on=self._write_anyway)]
             if not is_skipped:
                 actions.append(button(_("Skip this week"), "primary", on=self._skip))
-            self.empty.set_actions([] if not self.context.can_write(Permission.SECRETARIAT) else actions)
-        self._stack.setCurrentIndex(_EMPTY if is_empty else _PARTS)
+            self.empty.set_actions(actions if self.context.can_write(Permission.SECRETARIAT) else [])
+        self._stack.setCurrentIndex(_EMPTY_PAGE if is_empty else _BLOCKS_PAGE)
 
     @needs(Permission.SECRETARIAT)
     def _prepare_next(self) -> None:
@@ -290,7 +303,8 @@ class NewsletterPage(BaseComposerPage):
         chosen = self.recipients.selected()
         current = self.current_recipient()
         if current is not None:
-            self.preview_recipient(chosen[min(max(chosen.index(current) + by, 0), len(chosen) - 1)].id)
+            index = min(max(chosen.index(current) + by, 0), len(chosen) - 1)
+            self.preview_recipient(chosen[index].id)
 
     def enclosure_keys(self) -> Collection[str]:
         return [file.name for file in self.correspondence.attached_files] if self.correspondence is not None else ()
@@ -349,6 +363,7 @@ class NewsletterPage(BaseComposerPage):
         self._pending_changes += 1
         self._is_checked = False
         self.validator.stop()
+
         job = act(
             self.context,
             lambda _progress: call(app, week),
@@ -397,13 +412,9 @@ class NewsletterPage(BaseComposerPage):
         self._run_deferred_action()
 
     def _run_deferred_action(self) -> None:
-        if (
-            self._deferred_action is not None
-            and self._is_checked
-            and not self.typed.texts
-            and not self._pending_changes
-        ):
-            action = self._deferred_action
+        action = self._deferred_action
+        is_saved = not self.typed.texts and not self._pending_changes
+        if action is not None and is_saved and self._is_checked:
             self._deferred_action = None
             action()
 
@@ -431,31 +442,36 @@ class NewsletterPage(BaseComposerPage):
         """Lay out the page. In a narrow window, « Aperçu » switches between the blocks and the preview."""
         if self.page_data is None:
             return
+
         is_narrow = self.width() < NARROW_COMPOSER_WIDTH
-        is_empty = self._stack.currentIndex() == _EMPTY
+        is_empty = self._stack.currentIndex() == _EMPTY_PAGE
         is_read_only = not self.context.can_write(Permission.SECRETARIAT)
         is_sent = self.issue.state is IssueState.SENT
         is_preview = is_narrow and self.head.preview.isChecked() and not is_empty
+
         holder = self.left.content if is_narrow else self._middle
         if holder.indexOf(self.message) < 0:
             holder.addWidget(self.message, 1)
+
         for part, is_shown in (
             (self.head, True),
             (self.left, True),
             (self.head.preview, is_narrow and not is_empty),
             (self._stack, not is_preview),
-            (self.message, not is_empty and is_preview >= is_narrow),
+            (self.message, not is_empty and (is_preview or not is_narrow)),
             (self._edge, not is_narrow and not is_empty),
             (self.foot, not is_empty and not is_sent),
             (self.foot.send, not is_read_only),
             (self.sent_footer, is_sent),
             (self.foot.key, not is_narrow and not is_read_only),
             (self.sent_footer.next_button, not is_read_only),
-            *((widget, not self.is_read_only) for widget in (self.message.mail.edit, self.message.change)),
+            (self.message.mail.edit, not self.is_read_only),
+            (self.message.change, not self.is_read_only),
         ):
             part.setVisible(is_shown)
-        self.left.setMinimumWidth(0 if is_narrow or is_empty else _WIDTH)
-        self.left.setMaximumWidth(_NO_LIMIT if is_narrow or is_empty else _WIDTH)
+
+        self.left.setMinimumWidth(0 if is_narrow or is_empty else _BLOCKS_WIDTH)
+        self.left.setMaximumWidth(_UNLIMITED_WIDTH if is_narrow or is_empty else _BLOCKS_WIDTH)
 
     def hideEvent(self, event: QHideEvent) -> None:
         """Keep the draft and save the texts being edited."""
@@ -467,7 +483,7 @@ class NewsletterPage(BaseComposerPage):
 
 def _parse_tender_count(version: str) -> int:
     """Return the number of calls for tenders in a version label such as « 2 offres »."""
-    count = version.partition(" ")[0]
+    count, _space, _rest = version.partition(" ")
     return int(count) if count.isdecimal() else 0
 
 
@@ -482,18 +498,14 @@ class NewsletterBlockEditor(QObject):
         self.newcomers = NewcomersBlock()
         self.tenders = TendersBlock(page.context)
         self.texts: dict[int, NewsletterTextField] = {}
+
         self.add_button = self._build_add_button()
         self._add_row = wrap_layout(row(self.add_button, None, margins=(58, 10, 16, 10)))
         self.view = NewsletterBlockList(self._add_row)
         self._frames: dict[int, BlockFrame] = {}
-        self.view.moved.connect(
-            lambda id_, index: page.run_change(
-                lambda app, week: app.service(NewsletterService).move_block(week, id_, index)
-            )
-        )
-        self.programme.chosen.connect(
-            lambda keys: page.run_change(lambda app, week: app.service(NewsletterService).choose_dates(week, keys))
-        )
+
+        self.view.moved.connect(self._move_block)
+        self.programme.chosen.connect(self._choose_dates)
         self.tenders.readers_requested.connect(self._list_readers)
         self.tenders.unreached_members_requested.connect(self._list_without_domains)
 
@@ -503,9 +515,11 @@ class NewsletterBlockEditor(QObject):
         """Show the blocks of a week's issue, without overwriting a text that is being typed."""
         issue = letters.issue
         is_read_only = self._page.is_read_only
+
         self.programme.show_dates(issue.dates, issue.dropped)
         self.newcomers.show_newcomers(issue.newcomers)
         self.tenders.show_tenders(issue, domains, is_read_only=is_read_only)
+
         frames = [self._get_or_create_frame(block) for block in issue.blocks]
         for frame, block in zip(frames, issue.blocks, strict=True):
             frame.show_block(block, is_read_only=is_read_only)
@@ -513,6 +527,7 @@ class NewsletterBlockEditor(QObject):
             if block.id in self.texts:
                 self.texts[block.id].set_read_only(is_read_only)
                 self._show_text(block, letters, values)
+
         if not self.view.is_moving:
             self.view.show_frames(frames)
         self._frames = {frame.block.id: frame for frame in frames}
@@ -550,6 +565,7 @@ class NewsletterBlockEditor(QObject):
         existing = self._frames.get(block.id)
         if existing is not None:
             return existing
+
         frame = BlockFrame(block, self._build_block_body(block))
         frame.switched.connect(partial(self._set_block_enabled, block.id))
         frame.removed.connect(
@@ -569,13 +585,21 @@ class NewsletterBlockEditor(QObject):
                 return self.newcomers
         if block.kind in WITH_FILE:
             return label(block.file_name, wrap=True)
-        field = self.texts[block.id] = NewsletterTextField(_(block.kind.label), self._page)
+
+        field = NewsletterTextField(_(block.kind.label), self._page)
+        self.texts[block.id] = field
         field.typed.connect(lambda: self._page.on_text_edited(block.id, field.text()))
         field.left.connect(self._page.typed.save)
         field.editor.link_pasted.connect(self.start_tender_from_link)
         return field
 
     # User actions
+
+    def _move_block(self, block_id: int, index: int) -> None:
+        self._page.run_change(lambda app, week: app.service(NewsletterService).move_block(week, block_id, index))
+
+    def _choose_dates(self, keys: Collection[str]) -> None:
+        self._page.run_change(lambda app, week: app.service(NewsletterService).choose_dates(week, keys))
 
     def _set_block_enabled(self, block_id: int, is_on: bool) -> None:
         self._page.run_change(
@@ -646,26 +670,26 @@ class NewsletterBlockEditor(QObject):
     def _add_block(self, kind: BlockKind) -> None:
         """Append a block to the issue, first asking for the file of an image or document."""
         if kind not in WITH_FILE:
-            self._page.run_change(
-                lambda app, week: app.service(NewsletterService).add_block(AddBlock(week=week, kind=kind)),
-                self._focus_block,
-            )
+            self._append_block(kind)
             return
+
         pattern = _IMAGE_PATTERNS if kind is BlockKind.IMAGE else "*"
-        file = self._context.ask_open(self._page, _(kind.label), ((_(kind.label), pattern),))
-        if file is not None:
+        path = self._context.ask_open(self._page, _(kind.label), ((_(kind.label), pattern),))
+        if path is not None:
             act(
                 self._context,
-                lambda _progress: read_mail_attachment(file),
+                lambda _progress: read_mail_attachment(path),
                 owner=self,
                 lane="files",
-                on_done=lambda loaded_file: self._page.run_change(
-                    lambda app, week: app.service(NewsletterService).add_block(
-                        AddBlock(week=week, kind=kind, file_name=loaded_file.name, content=loaded_file.content)
-                    ),
-                    self._focus_block,
-                ),
+                on_done=lambda file: self._append_block(kind, file.name, file.content),
             )
+
+    def _append_block(self, kind: BlockKind, file_name: str = "", content: bytes = b"") -> None:
+        def add(app: Application, week: date) -> int:
+            command = AddBlock(week=week, kind=kind, file_name=file_name, content=content)
+            return app.service(NewsletterService).add_block(command)
+
+        self._page.run_change(add, self._focus_block)
 
     def _focus_block(self, block_id: int) -> None:
         """Focus the text of a new block once it is displayed."""
@@ -714,6 +738,7 @@ class NewsletterTextDrafts:
         if text != recorded:
             self.texts[block_id] = text
         self._store_draft()
+
         assert isinstance(page.correspondence, NewsletterLetters)
         try:
             page.correspondence = page.correspondence.with_text(block_id, text)

@@ -38,15 +38,18 @@ class NewsletterReadersDialog(ModalDialog):
     ) -> None:
         super().__init__(parent, title, subtitle, size=_SIZE)
         self._on_chosen = on_chosen
+
         self.search = SearchField(_("Name"), widths=(200, 280))
         self.model = RowTableModel(_build_columns(), search=lambda row: row.search_key)
         self.table = RowTableView(self.model, row_height=44, lead=12, name=title)
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.search.connect_table(self.table)
+
         self.body.addWidget(self.search)
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.add_form_buttons(button_label, icon="", on=lambda: self._choose_reader(self.table.current_row()))
         self.table.activated_row.connect(self._choose_reader)
+
         self._live = LiveQuery(
             self,
             context,
