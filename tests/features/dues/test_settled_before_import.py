@@ -26,7 +26,7 @@ from tests.helpers.services.online_orders import OrderedMember, SampleOrder, bui
 
 RATES = (Rate(name="Adulte", amount=Decimal(80)), Rate(name="Jeune", amount=Decimal(50)))
 ACTIVITIES = (PricedActivity(name="Piano", amount=Decimal(150)), PricedActivity(name="Yoga", amount=Decimal(30)))
-LIST = "Nom;Prénom;Tarif;Activités\nAubert;Alice;Adulte;Piano\nBlanc;Bruno;Adulte;\nCosta;Carla;Adulte;\n"
+MEMBERS_LIST = "Nom;Prénom;Tarif;Activités\nAubert;Alice;Adulte;Piano\nBlanc;Bruno;Adulte;\nCosta;Carla;Adulte;\n"
 BRUNO_LINE = 3
 OCTOBER = date(2026, 10, 1)
 
@@ -41,9 +41,9 @@ class Club:
         self.rate_ids = create_club(app, RATES)
         app.dues.save_activities(ACTIVITIES)
         self.yoga = frozenset({app.dues.activities()[1].activity_id})
-        self.report = self.run(LIST, owing=frozenset({BRUNO_LINE}))
+        self.report = self.import_list(MEMBERS_LIST, owing=frozenset({BRUNO_LINE}))
 
-    def run(self, text: str, **answers: Any) -> ImportReport:
+    def import_list(self, text: str, **answers: Any) -> ImportReport:
         """Import a list, and check that its preview gave the totals that « Cotisations » then shows."""
         self._path.write_text(text, encoding="utf-8")
         before = self.app.dues.season_list()
@@ -69,7 +69,7 @@ class Club:
         command = SaveEnrolment(party_ids=(self.find(first_name).id,), year=2026, edit=EnrolmentEdit(**changes))
         self.app.dues.save_enrolment(command)
 
-    def mark(self, first_name: str, *, is_settled: bool) -> None:
+    def set_settled(self, first_name: str, *, is_settled: bool) -> None:
         due = self.find(first_name).due
         assert due is not None
         self.app.dues.set_settled_before_import([due.id], is_settled=is_settled)
@@ -84,7 +84,7 @@ def club(app: Application, tmp_path: Path) -> Club:
     return Club(app, tmp_path)
 
 
-@pytest.mark.both_databases
+@pytest.set_settled.both_databases
 def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> None:
     app = club.app
     alice = club.find("Alice")
@@ -109,7 +109,7 @@ def test_settled_dues_give_no_income_and_no_certificate(club: Club) -> None:
         club.app.dues_letters.prepare_certificates(2026, [club.find("Alice").id])
 
 
-def test_a_class_added_later_is_all_that_is_owed_until_it_is_stopped(club: Club) -> None:
+def test_a_settled_member_owes_only_an_activity_added_later_and_nothing_once_it_is_removed(club: Club) -> None:
     club.edit("Alice", added_ids=club.yoga)
     assert club.read_money("Alice") == (0, 30, 0)
     letters = club.app.dues_letters.prepare_reminders([club.find("Alice").id])
@@ -119,39 +119,41 @@ def test_a_class_added_later_is_all_that_is_owed_until_it_is_stopped(club: Club)
     assert club.read_money("Alice") == (0, 0, 0)
 
 
-def test_a_lower_rate_gives_no_credit_and_is_what_a_reopened_due_asks(club: Club) -> None:
+def test_a_lower_rate_gives_a_settled_member_no_credit_and_applies_when_her_due_is_reopened(club: Club) -> None:
     club.edit("Carla", category_id=club.rate_ids["Jeune"])
     assert club.read_money("Carla") == (0, 0, 0)
-    club.mark("Carla", is_settled=False)
+
+    club.set_settled("Carla", is_settled=False)
     assert club.read_money("Carla") == (0, 50, 0)
 
 
 def test_a_higher_price_spares_settled_dues_and_renewal_asks_it_in_full(club: Club) -> None:
     club.app.dues.save_rates([replace(rate, amount=Decimal(90)) for rate in club.app.dues.rates()])
     assert (club.find("Alice").owed, club.find("Bruno").owed) == (0, 90)
+
     club.app.store.clock = FixedClock(datetime(2027, 9, 10, 10, tzinfo=UTC))
     assert (club.find("Alice").expected, club.find("Alice").earlier) == (240, 0)
 
 
-def test_a_wrong_tick_is_corrected_for_the_whole_season(club: Club) -> None:
-    club.mark("Bruno", is_settled=True)
-    club.mark("Carla", is_settled=False)
+def test_marking_or_unmarking_a_due_as_settled_applies_to_the_whole_season(club: Club) -> None:
+    club.set_settled("Bruno", is_settled=True)
+    club.set_settled("Carla", is_settled=False)
     assert [(due.name, due.balance) for due in club.app.dues.debts(OCTOBER)] == [("Carla Costa", 80)]
 
 
 def test_reopening_uses_the_payment_entered_meanwhile(club: Club) -> None:
     club.pay(club.find("Carla").id, 80)
-    club.mark("Carla", is_settled=False)
+    club.set_settled("Carla", is_settled=False)
     assert club.read_money("Carla") == (80, 0, 0)
 
 
-def test_importing_the_list_again_keeps_who_owes(club: Club) -> None:
-    assert not club.run(LIST, owing=frozenset()).debts
+def test_importing_the_list_again_does_not_change_who_owes(club: Club) -> None:
+    assert not club.import_list(MEMBERS_LIST, owing=frozenset()).debts
     assert club.app.dues.season_totals().owed == 80
 
 
 def test_a_later_list_of_payments_replaces_the_settlement(club: Club) -> None:
-    report = club.run("Nom;Prénom;Montant payé\nAubert;Alice;230\nCosta;Carla;40\n")
+    report = club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;230\nCosta;Carla;40\n")
     assert (club.read_money("Alice"), club.read_money("Carla")) == ((230, 0, 0), (40, 40, 0))
     assert (report.warnings, report.debts) == (0, ())
 
@@ -162,7 +164,7 @@ def test_a_later_online_order_replaces_the_settlement(club: Club) -> None:
     assert club.read_money("Carla") == (80, 0, 0)
 
 
-@pytest.mark.parametrize(("keeps_duplicate", "paid"), [(True, 0), (False, 0), (False, 30)])
+@pytest.set_settled.parametrize(("keeps_duplicate", "paid"), [(True, 0), (False, 0), (False, 30)])
 def test_merging_with_a_duplicate_leaves_neither_debt_nor_credit(club: Club, keeps_duplicate: bool, paid: int) -> None:
     ids = [club.find("Carla").id, add_person(club.app, "Carla Kosta")]
     if paid:
@@ -174,32 +176,32 @@ def test_merging_with_a_duplicate_leaves_neither_debt_nor_credit(club: Club, kee
     assert club.read_money("Carla") == (paid, 0, 0)
 
 
-@pytest.mark.parametrize("title", ["Montant dû", "Prix", "Total à payer"])
+@pytest.set_settled.parametrize("title", ["Montant dû", "Prix", "Total à payer"])
 def test_a_list_of_amounts_due_asks_who_still_owes(club: Club, title: str) -> None:
     text = f"Nom;Prénom;Tarif;{title}\nDumas;Denis;Adulte;70\nFaure;Fanny;Jeune;50\n"
-    assert [debt.amount for debt in club.run(text, owing=frozenset()).debts] == [70, 50]
+    assert [debt.amount for debt in club.import_list(text, owing=frozenset()).debts] == [70, 50]
     assert club.read_money("Denis") == (0, 0, 0)
 
 
-def test_a_later_no_is_reported_and_a_later_yes_claims_no_payment(club: Club) -> None:
-    report = club.run("Nom;Prénom;Payé\nAubert;Alice;oui\nCosta;Carla;non\n")
+def test_a_later_list_warns_of_a_settled_member_marked_unpaid_and_accepts_one_marked_paid(club: Club) -> None:
+    report = club.import_list("Nom;Prénom;Payé\nAubert;Alice;oui\nCosta;Carla;non\n")
     assert ["Remettre à payer" in "".join(line.warnings) for line in report.lines] == [False, True]
     assert not report.notes
 
 
-def test_a_later_smaller_payment_names_who_owes_again(club: Club) -> None:
-    report = club.run("Nom;Prénom;Montant payé\nAubert;Alice;30\nCosta;Carla;80\n")
+def test_a_later_list_with_a_smaller_payment_names_the_member_who_owes_again(club: Club) -> None:
+    report = club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;30\nCosta;Carla;80\n")
     assert "Alice Aubert (200,00" in report.notes[0]
     assert "Carla" not in report.notes[0]
 
 
 def test_a_later_payment_of_a_supplement_keeps_the_settlement(club: Club) -> None:
     club.edit("Alice", added_ids=club.yoga)
-    club.run("Nom;Prénom;Montant payé\nAubert;Alice;30\n")
+    club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;30\n")
     assert club.read_money("Alice") == (30, 0, 0)
 
 
 def test_merging_with_a_dearer_duplicate_keeps_the_settled_due(club: Club) -> None:
-    club.run("Nom;Prénom;Tarif\nDumas;Denis;Jeune\n", owing=frozenset())
+    club.import_list("Nom;Prénom;Tarif\nDumas;Denis;Jeune\n", owing=frozenset())
     club.app.merge.merge(MergeRecords(kept_id=club.find("Bruno").id, absorbed_id=club.find("Denis").id))
     assert [(row.owed, row.credit) for row in club.app.dues.season_list().rows] == [(0, 0)] * 3

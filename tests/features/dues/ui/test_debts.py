@@ -1,4 +1,4 @@
-"""« À encaisser » on the demonstration: who owes over all years, and what is done about each."""
+"""Test the page « À encaisser » on the demonstration: the debts of all years, and the actions on each."""
 
 from __future__ import annotations
 
@@ -53,11 +53,12 @@ def view(demo_window: MainWindow, user: SimulatedUser) -> DebtsView:
     return page.debts
 
 
-def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(
+def test_the_tab_opens_on_the_debts_of_every_year_with_the_oldest_first(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     dues = get_app(demo_window).dues
     dues.call_dues(copy_fields(CallDues, dues.campaign_draft(), called_on=get_app(demo_window).today))
+
     demo_window.show_tab("dues")
     user.wait(200)
     page = demo_window.current_page()
@@ -66,6 +67,7 @@ def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(
     view = page.debts
     rows = view.list.model.shown_rows()
     total = format_money(sum(due.balance for due in owed), "EUR")
+
     assert view.isVisible()
     assert len({due.year for due in owed}) > 1
     assert view.card.title.text() == f"{total} à encaisser"
@@ -75,7 +77,7 @@ def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(
     assert_no_cut_text(view, allow_elided=True)
 
 
-def test_the_button_counts_those_whom_the_desk_then_writes_to(
+def test_the_remind_button_counts_the_members_that_the_composer_then_selects(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     app = get_app(demo_window)
@@ -85,11 +87,14 @@ def test_the_button_counts_those_whom_the_desk_then_writes_to(
         SetDueFollowUp(id=second.id, version=second.version, promised_on=app.today + timedelta(days=9))
     )
     user.wait(200)
+
     user.click(view.card.left_out_link)
     cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
     assert (cell_texts[0], cell_texts[1][:11]) == ("Désaccord", "Promis pour")
+
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
     assert view.card.remind.text() == f"Relancer ({len(wanted)})"
+
     user.click(view.card.remind)
     user.wait(200)
     composer = demo_window.current_page()
@@ -97,24 +102,24 @@ def test_the_button_counts_those_whom_the_desk_then_writes_to(
     assert {recipient.id for recipient in composer.recipients.selected()} == wanted
 
 
-def test_two_keys_collect_a_debt_and_a_doubled_one_collects_no_other(
+def test_enter_and_ctrl_enter_collect_a_debt_and_a_double_press_collects_no_other(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     app = get_app(demo_window)
     row = view.list.table.current_row()
     before = len(app.dues.payments())
+
     user.press("Return")
     user.press_twice("Ctrl+Return")
     user.wait(200)
+
     assert [payment.amount for payment in app.dues.payments_for(row.id)[:1]] == [row.owed]
     assert len(app.dues.payments()) == before + 1
     assert row.id not in {debt.id for debt in view.list.model.rows}
     assert (view.inspector.isVisible(), view.list.table.hasFocus()) == (True, True)
 
 
-def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_ended(
-    user: SimulatedUser, view: DebtsView
-) -> None:
+def test_a_debt_in_instalments_is_not_late_until_the_plan_is_stopped(user: SimulatedUser, view: DebtsView) -> None:
     row = next(debt for debt in view.list.model.rows if len(debt.dues) == 1)
 
     def choose(text: str) -> None:
@@ -126,23 +131,26 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
     choose("Payer en plusieurs fois…")
     user.type("4")
     user.press("Ctrl+Return")
-    now = next(debt for debt in view.list.model.rows if debt.id == row.id)
-    assert (now.owed, now.late, len(now.dues[0].instalments), now.collection_status) == (
+
+    updated = next(debt for debt in view.list.model.rows if debt.id == row.id)
+    assert (updated.owed, updated.late, len(updated.dues[0].instalments), updated.collection_status) == (
         row.owed,
         0,
         4,
         CollectionStatus.TO_COME,
     )
     assert view.inspector._since.text().startswith(f"dont {format_money(row.owed / 4, 'EUR')} à payer")
+
     choose("Arrêter les mensualités")
     assert next(debt.late for debt in view.list.model.rows if debt.id == row.id) == row.owed
 
 
-def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_back(
+def test_a_noted_conversation_appears_in_the_history_and_its_promise_holds_the_reminder(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     row = view.list.table.current_row()
     day = get_app(demo_window).today + timedelta(days=9)
+
     user.click(
         next(button for button in view.inspector.findChildren(QPushButton) if button.text() == "Noter une conversation")
     )
@@ -151,13 +159,16 @@ def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_bac
     user.type(f"{day:%d/%m/%Y}")
     user.press_twice("Ctrl+Return")
     user.wait(200)
+
     assert [note.text for note in get_app(demo_window).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
     assert view.list.table.current_row().held == ReminderHold(ReminderHoldReason.PROMISED, day)
     assert "Le comptable revient lundi, Promis pour le" in view.inspector.history._canvas.accessibleName()
     assert view.list.table.hasFocus()
 
 
-def test_when_nobody_owes_it_says_so(demo_window: MainWindow, user: SimulatedUser, view: DebtsView) -> None:
+def test_the_page_shows_an_empty_state_once_every_debt_is_paid(
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
+) -> None:
     app = get_app(demo_window)
     for due in app.dues.debts():
         if due.paid:
@@ -167,6 +178,7 @@ def test_when_nobody_owes_it_says_so(demo_window: MainWindow, user: SimulatedUse
             app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Remise")])
     user.wait(200)
     assert [row.is_for_dues for row in view.list.model.shown_rows()] == [False] * len(app.dues.debts_detail().others)
+
     for debt in app.dues.other_debts():
         paid = {"amount": debt.balance, "paid_on": app.today, "is_another": True}
         app.dues.record_payment(RecordPayment(payer=debt.name, allocation={debt.id: debt.balance}, **paid))
@@ -174,30 +186,32 @@ def test_when_nobody_owes_it_says_so(demo_window: MainWindow, user: SimulatedUse
     assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est payé")
 
 
-def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_paid(
+def test_a_payment_starts_from_the_payers_name_and_the_paid_debtor_leaves_the_list_and_panel(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     row = view.list.table.current_row()
     user.type(row.dues[0].reference, into=view.list.search)
     user.wait(200)
     view.list.table.select_id(row.id)
+
     user.click(view.card.pay)
     user.type(row.name)
     user.press("Return", "Ctrl+Return")
     assert get_app(demo_window).dues.payments()[0].party_id == row.id
+
     demo_window.current_page().show_subtab("debts")  # type: ignore[attr-defined]
     user.wait(200)
     assert not view.list.model.shown_rows()
     assert not view.inspector.pay.isVisible()
 
 
-def _remind(app: Application, party_id: int, *channels: Channel) -> int:
-    """Write the reminder of one member; its mailing."""
-    text = app.dues_letters.prepare_reminders([party_id])
-    return int(queue_mailing(app, text, {party_id: channels}, enclosures=(), sender="a@asso.example", held_s=0))
+def _queue_reminder(app: Application, party_id: int, *channels: Channel) -> int:
+    """Queue the reminder of one member, and return the id of its mailing."""
+    letters = app.dues_letters.prepare_reminders([party_id])
+    return int(queue_mailing(app, letters, {party_id: channels}, enclosures=(), sender="a@asso.example", held_s=0))
 
 
-def _answer(app: Application, state: MessageState, reply: str) -> None:
+def _record_email_outcome(app: Application, state: MessageState, reply: str) -> None:
     due = app.outbox.claim_next_email("a@asso.example")
     assert due is not None
     app.outbox.record_outcome(due.number, state, reply)
@@ -206,28 +220,30 @@ def _answer(app: Application, state: MessageState, reply: str) -> None:
 def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(demo_window: MainWindow) -> None:
     app = get_app(demo_window)
     row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
-    mailing = _remind(app, row.id, Channel.EMAIL, Channel.PAPER)
-    _answer(app, MessageState.ACCEPTED, "250 ok")
+    mailing = _queue_reminder(app, row.id, Channel.EMAIL, Channel.PAPER)
+    _record_email_outcome(app, MessageState.ACCEPTED, "250 ok")
     app.outbox.mark_sent(mailing)
     assert [debt.reminded for debt in app.dues.debts_detail().rows if debt.id == row.id] == [(app.today,)]
 
 
 @pytest.mark.parametrize("since", ["paid", "reminded"])
-def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(demo_window: MainWindow, since: str) -> None:
+def test_a_refused_reminder_is_not_resent_by_post_after_a_payment_or_a_newer_reminder(
+    demo_window: MainWindow, since: str
+) -> None:
     app = get_app(demo_window)
     row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
-    (refused,) = app.outbox.messages(_remind(app, row.id, Channel.EMAIL))
-    _answer(app, MessageState.REFUSED, "550 5.1.1 unknown")
+    (refused,) = app.outbox.messages(_queue_reminder(app, row.id, Channel.EMAIL))
+    _record_email_outcome(app, MessageState.REFUSED, "550 5.1.1 unknown")
     if since == "paid":
         paid = RecordPayment(party_id=row.id, amount=row.owed, paid_on=app.today, method=PaymentMethod.CASH)
         app.dues.record_payment(paid)
     else:
-        _remind(app, row.id, Channel.PAPER)
+        _queue_reminder(app, row.id, Channel.PAPER)
     with pytest.raises(UserError, match="depuis" if since == "paid" else "un courrier plus récent"):
         app.outbox.resend([refused.id], by_post=True)
 
 
-def test_the_tab_counts_who_owes_whichever_part_is_shown(
+def test_the_subtab_counts_the_debtors_while_another_subtab_is_shown(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     page = demo_window.current_page()
@@ -236,6 +252,7 @@ def test_the_tab_counts_who_owes_whichever_part_is_shown(
     page.show_subtab("scale")
     user.wait(200)
     assert demo_window.subtabs._tabs["debts"].text() == f"À encaisser {len(rows)}"
+
     for due in rows[0].dues:
         get_app(demo_window).dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Liquidée")])
     user.wait(200)
@@ -251,6 +268,7 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
     late = get_app(demo_window).dues.debts_detail().rows[0]
     member = next(row for row in get_app(demo_window).overview.rows() if row.id == late.id)
     menu = page.actions_.build_menu([member])  # type: ignore[attr-defined]
+
     next(action for action in list_entries(menu) if action.text() == "Relancer").trigger()
     user.wait(300)
     composer = demo_window.current_page()
@@ -258,23 +276,24 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
     assert list(composer.recipients.all) == [late.id]
 
 
-def test_who_waits_for_an_invoice_to_pay_is_offered_one(view: DebtsView) -> None:
+def test_a_debtors_menu_offers_to_issue_an_invoice(view: DebtsView) -> None:
     menu = view.build_row_menu(next(debt for debt in view.list.model.rows if len(debt.dues) == 1))
     assert "Émettre la facture…" in [action.text() for action in list_entries(menu)]
 
 
-def test_on_a_narrow_window_a_key_shows_the_debtor(
+def test_on_a_narrow_window_alt_enter_shows_the_debtors_panel(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     demo_window.resize(911, 485)
     user.wait(200)
     view.on_escape()
     assert not view.inspector.isVisible()
+
     user.press("Alt+Return")
     assert view.inspector.isVisible()
 
 
-def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settles(
+def test_on_a_low_window_the_payment_dialog_shows_its_button_and_three_years_of_debts(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     app = get_app(demo_window)
@@ -285,6 +304,7 @@ def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settle
     user.wait(200)
     assert view.list.table.select_id(row.id)
     assert len(view.list.table.current_row().dues) == 3
+
     user.press("Return")
     user.wait(200)
     dialog = demo_window.findChild(PaymentDialog)
@@ -293,7 +313,7 @@ def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settle
     dialog.reject()
 
 
-def test_ctrl_n_types_payments_in_a_row_whoever_is_chosen(
+def test_ctrl_n_opens_batch_entry_even_with_a_debtor_selected(
     demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     assert view.list.table.current_row() is not None
@@ -308,14 +328,15 @@ def test_payments_are_totalled_by_year(demo_window: MainWindow, user: SimulatedU
     assert isinstance(page, DuesPage)
     view = page.payments
     everything = get_app(demo_window).dues.payments()
+
     view.year.setFocus()
     user.press("Down")
-    latest = [
-        payment for payment in everything if payment.paid_on.year == max(other.paid_on.year for other in everything)
-    ]
+    last_year = max(payment.paid_on.year for payment in everything)
+    latest = [payment for payment in everything if payment.paid_on.year == last_year]
     assert 0 < len(latest) < len(everything)
-    assert {payment.id for payment in view.list.model.shown_rows()} == {debt.id for debt in latest}
+    assert {payment.id for payment in view.list.model.shown_rows()} == {payment.id for payment in latest}
     assert format_money(sum(payment.received for payment in latest), "EUR") in " ".join(view.list.table.notes(latest))
+
     demo_window.go_to(PaymentsRoute())
     assert view.list.model.shown_count() == len(everything)
 
@@ -326,23 +347,22 @@ def test_an_invoice_is_printed_from_its_menu(view: DebtsView, demo_window: MainW
         IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation)))
     )
     user.wait()
-    next(
-        action for action in list_entries(view.build_row_menu(row)) if action.text().startswith("Imprimer FAC")
-    ).trigger()
+
+    actions = list_entries(view.build_row_menu(row))
+    next(action for action in actions if action.text().startswith("Imprimer FAC")).trigger()
     user.wait(500)
     preview_shown().close()
 
 
-def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
-    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
-) -> None:
+def test_a_debtors_credit_is_used_from_her_panel(demo_window: MainWindow, user: SimulatedUser, view: DebtsView) -> None:
     app = get_app(demo_window)
     row = view.list.table.current_row()
-    kept = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
-    (payment,) = app.dues.payments(ids=[app.dues.record_payment(kept)])
+    advance = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
+    (payment,) = app.dues.payments(ids=[app.dues.record_payment(advance)])
     # Unless it is reserved, an advance pays the due by itself.
     app.dues.reserve_credit(ReserveCredit(id=payment.id, version=payment.version, is_to_refund=True))
     user.wait(200)
+
     offered = (button for button in view.inspector.findChildren(QPushButton) if button.isVisible())
     user.click(next(button for button in offered if button.text().startswith("Utiliser son avance")))
     user.wait(200)

@@ -1,4 +1,4 @@
-"""The Cotisations tab on a real file: the campaign, a payment, the call of a year, the scale."""
+"""Test the tab « Cotisations »: the campaign, payments, calling a year, and the scale."""
 
 from __future__ import annotations
 
@@ -57,17 +57,19 @@ def test_the_campaign_shows_its_figures_its_dues_and_the_first_debtor(screen: Sc
     assert view.card.title.text() == "Cotisations 2027"
     assert view.card.late._amount.text() == "2\u202f100,00\u00a0€"
     assert view.list.table.current_row().name == "Atelier Brume"
+
     form = screen.open_payment("Atelier Brume")
     assert (form.name.text(), form.amount.value()) == ("Atelier Brume · 0001", 600)
     assert view.list.footer.left.text().startswith("3 adhérents · demandé 2\u202f100,00\u00a0€")
 
 
-def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
+def test_no_text_is_cut_and_every_control_has_an_accessible_name(screen: Screen) -> None:
     for part in ("campaign", "payments", "scale"):
         screen.page.show_subtab(part)
         screen.settle()
         assert_no_cut_text(screen.page)
         assert_accessible(screen.page)
+
     screen.page.show_subtab("dues")
     screen.page.resize(1366, 639)
     screen.settle()
@@ -81,10 +83,12 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     form.amount.selectAll()
     qtbot.keyClicks(form.amount, "100")
     assert form.debts._lines[0].rest.text() == "200,00\u00a0€"
+
     form.method.set_value(PaymentMethod.CHEQUE)
     qtbot.keyClicks(form.number, "4471208")
     qtbot.keyClick(form.number, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     screen.settle()
+
     (payment,) = app.dues.payments()
     assert (payment.name, payment.amount, payment.method, payment.cheque_number) == (
         "Caillou & Fils",
@@ -98,29 +102,31 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     assert QApplication.activeModalWidget() is None
 
 
-def test_a_refused_day_takes_the_focus_and_nothing_typed_is_lost(screen: Screen, app: Application) -> None:
+def test_a_refused_payment_date_takes_the_focus_and_nothing_typed_is_lost(screen: Screen, app: Application) -> None:
     form = screen.open_payment("Atelier Brume")
     form.paid_on.set_value(date(2027, 6, 2))
     form.submit()
     screen.settle()
+
     assert form.window().focusWidget() is form.paid_on
     assert "Saisissez une date passée" in form.strip.text.text()
     assert form.amount.value() == Decimal("600.00")
     assert app.dues.payments() == ()
 
 
-def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
+def test_a_payment_draft_is_restored_for_its_member_until_discarded(screen: Screen) -> None:
     form = screen.open_payment("Caillou & Fils")
     form.amount.selectAll()
     screen.qtbot.keyClicks(form.amount, "123")
     form.window().reject()
+
     for name, amount in (("Nacelle", 1200), ("Caillou & Fils", 123), ("Caillou & Fils", 300)):
         form = screen.open_payment(name)
         assert form.amount.value() == amount
         form.window().form_footer.discard_button.click()
 
 
-def paid(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
+def pay_elsewhere(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
     """Record a payment in May 2027 without using the UI."""
     app.dues.record_payment(RecordPayment(party_id=members[name], paid_on=date(2027, 5, day), amount=Decimal(amount)))
 
@@ -131,11 +137,13 @@ def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_type
     screen.page.season.list.select_filter("open")
     form = screen.open_payment("Caillou & Fils")
     screen.qtbot.keyClicks(form.reference, "VIR CAILLOU")
-    paid(app, members, "Caillou", 100)
+
+    pay_elsewhere(app, members, "Caillou", 100)
     screen.settle()
     assert (form.reference.text(), form.amount.value()) == ("VIR CAILLOU", Decimal("200.00"))
-    assert "200,00" in form.strip.text.text(), "who types learns that the amount is another one"
-    paid(app, members, "Caillou", 200)
+    assert "200,00" in form.strip.text.text(), "the user is told that the amount changed"
+
+    pay_elsewhere(app, members, "Caillou", 200)
     screen.settle()
     assert "Caillou & Fils" not in screen.shown(), "it has left the list of those who owe"
     assert (form.name.text()[:7], form.reference.text(), form.amount.value()) == ("Caillou", "VIR CAILLOU", None)
@@ -150,12 +158,13 @@ def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
     due = app.dues.payment_draft(party_id).dues[0]
     dues = tuple(replace(due, charge=replace(due.charge, id=id_)) for id_ in (901, 902))
     card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues))
+
     card._lines[0].box.setChecked(False)
     card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues, credit=Decimal(1)))
     assert [line.box.isChecked() for line in card._lines] == [False, True]
 
 
-def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, members: dict[str, int]) -> None:
+def test_the_typed_amount_follows_when_the_payer_is_changed(screen: Screen, members: dict[str, int]) -> None:
     form = screen.open_payment("Atelier Brume")
     form.amount.selectAll()
     screen.qtbot.keyClicks(form.amount, "120")
@@ -167,28 +176,30 @@ def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, me
     assert screen.context.drafts.names() == (f"payment:{members['Nacelle']}",), "nothing was begun for the other one"
 
 
-def test_a_payment_typed_before_another_seat_recorded_one_is_asked_about(
+def test_a_payment_typed_while_another_workstation_recorded_one_needs_confirmation(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
     form = screen.open_payment("Caillou & Fils")
     form.amount.selectAll()
     screen.qtbot.keyClicks(form.amount, "100")
-    screen.context.feed.blockSignals(True)  # another seat, whose notice is still on its way
-    paid(app, members, "Caillou", 100)
+
+    screen.context.feed.blockSignals(True)  # as if another workstation's change had not arrived yet
+    pay_elsewhere(app, members, "Caillou", 100)
     screen.context.feed.blockSignals(False)
+
     form.submit()
     screen.settle()
     assert len(app.dues.payments()) == 1
     assert "200,00" in form.strip.text.text()
     assert form.amount.value() == Decimal(100)
+
     form.submit()
     screen.settle()
-    assert len(app.dues.payments()) == 2, "asked once, then it is meant"
+    assert len(app.dues.payments()) == 2, "submitting again confirms the payment"
 
 
 @pytest.mark.parametrize("part", ["campaign", "payments"])
-def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str) -> None:
-    """It began with the line that was highlighted last, and a cheque was credited to that member."""
+def test_a_new_payment_starts_without_a_payer_whatever_row_is_selected(screen: Screen, part: str) -> None:
     screen.select("Nacelle")
     screen.page.show_subtab(part)
     if part == "payments":
@@ -205,19 +216,25 @@ def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Scre
     view = screen.page.season
     app.dues.record_payment(RecordPayment(party_id=1, paid_on=date(2027, 5, 1), amount=Decimal(600)))
     screen.settle()
+
     view.list.select_filter("late")
     assert screen.shown() == ["Caillou & Fils", "Nacelle"]
+
     field = screen.page.search_field()
     assert field is not None
     field.setText("cot-2027-0003")
     assert screen.shown() == ["Nacelle"]
+
     field.setText("zzz")
     assert view.list.empty.title.text() == "Rien ne correspond à «\u00a0zzz\u00a0»"
+
     view.list.clear_filters()
     assert len(screen.shown()) == 3
 
 
-def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen, app: Application) -> None:
+def test_a_due_takes_a_promise_then_a_new_amount_from_the_panel_beside_the_list(
+    screen: Screen, app: Application
+) -> None:
     view = screen.page.season
     screen.select("Nacelle")
     row = view.list.table.current_row()
@@ -225,9 +242,11 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     menu = view.build_row_menu((row,))
     assert isinstance(menu, QMenu)
     assert menu.actions()[1].text() == "Saisir un paiement"
+
     next(action for action in list_entries(menu) if action.text().startswith("Promesse")).trigger()
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
+
     form.form.set_values({"promised_on": date(2027, 5, 30), "is_disputed": False})
     form.submit()
     screen.settle()
@@ -237,9 +256,10 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     screen.page.edit_record()
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
-    assert screen.page.focusWidget() is form.form.fields["amount"].control, "what the form is for"
+    assert screen.page.focusWidget() is form.form.fields["amount"].control, "the form opens on the amount"
     form.submit()
     assert form.form.fields["reason"].state == "error"
+
     form.form.set_values({"amount": Decimal(900), "reason": "Effectif revu"})
     form.submit()
     screen.settle()
@@ -254,21 +274,22 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
     view = screen.page.payments
     view.list.table.selectRow(0)
     assert view.inspector.title.text() == "PAI-2027-0001"
-    view.cancel_current()
+
+    view.inspector.cancel.click()
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
     form.form.set_values({"reason": "Chèque sans provision"})
     form.submit()
     screen.settle()
+
     assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
     assert (view.inspector.pill.text, view.inspector.cancel.isHidden()) == ("Annulé", True)
     assert app.dues.dues_status(2).standing is DuesStatus.LATE
 
 
-def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
+def test_the_payment_chips_are_not_cut_in_a_narrow_list(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    """« Chèque 129 » was read as « Chèque 12 »."""
     voucher_id = app.ledger.save_account(SaveAccount(name="Pass’Sport", kind=AccountKind.VOUCHERS))
     for method in PaymentMethod:
         account_id = voucher_id if method is PaymentMethod.VOUCHER else None
@@ -282,6 +303,7 @@ def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
                 is_another=True,
             )
         )
+
     screen.page.show_subtab("payments")
     screen.settle()
     screen.page.payments.list.setFixedWidth(600)
@@ -296,19 +318,28 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: 
     screen = Screen(qtbot, app_theme, app)
     assert screen.page.season._empty.title.text() == "Aucune cotisation demandée"
     assert_no_cut_text(screen.page)
+
     screen.page.go_to(NewCampaignRoute())
     screen.settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, RequestDuesDialog) and w.isVisible())
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, RequestDuesDialog) and widget.isVisible()
+    )
     assert dialog.figure.text() == "2\u202f100,00\u00a0€"
     assert dialog.call_button.text() == "Demander 3 cotisations"
     assert_no_cut_text(dialog)
     assert_accessible(dialog)
-    dialog.call_dues()
+
+    dialog.call_button.click()
     screen.settle()
-    assert not [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
+    assert not [
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
+    ]
     assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
     assert screen.page.season.card.missing.isVisible()
     assert screen.page.season.card.missing.text() == "Demander 1 cotisation de plus"
+
     app.undo()
     screen.settle()
     assert screen.page.season._empty.isVisible()
@@ -320,13 +351,16 @@ def test_a_first_call_in_december_proposes_the_coming_year(qtbot: QtBot, app_the
     save_scale(app)
     app.store.clock = FixedClock(NOON.replace(month=12, day=30))
     assert [todo.key for todo in load_campaign_todos(app, app.today)] == ["call-next"]
+
     screen = Screen(qtbot, app_theme, app)
     screen.page.go_to(NewCampaignRoute())
     screen.settle()
     dialog = screen.page.findChild(RequestDuesDialog)
     assert dialog.title.text() == "Demander les cotisations 2028"
+
     dialog.year.set_value(2027)
     assert (dialog.title.text(), dialog.form.value("due_on")) == ("Demander les cotisations 2027", date(2028, 1, 29))
+
     dialog.year.set_value(2028)
     dialog.refresh_preview()
     screen.settle()
@@ -342,32 +376,39 @@ def test_without_members_or_scale_the_tab_says_what_comes_first(
 ) -> None:
     screen = Screen(qtbot, app_theme, app)
     assert screen.page.season._empty.title.text() == "Aucun adhérent"
-    unwrap(prepare)(app)  # a remembered one is put in place behind the back of the page
+
+    unwrap(prepare)(app)  # the cached sample would be restored without the page being told
     screen.settle()
     assert screen.page.season._empty.title.text() == "Aucun tarif"
     assert_no_cut_text(screen.page)
     screen.close()
 
 
-def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+def test_a_scale_shows_its_errors_beside_the_brackets_and_is_saved_once_corrected(
+    qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
     prepare(app)
     screen = Screen(qtbot, app_theme, app)
     screen.page.show_subtab("scale")
     screen.settle()
     view = screen.page.scale
     companies = view.cards[0]
+
     companies.rows[0].amount.set_value(Decimal(300))
     companies.add_row()
     companies.rows[1].amount.set_value(Decimal(600))
     companies.rows[1].from_edit.setText("12")
-    view.save()
+
+    view.save_button.click()
     assert "pas de tarif entre les tranches 0–9 et 12 et +" in companies.rows[1].message.text()
     assert view.cards[2].rows[0].message.text() == "Saisissez un montant, ou 0 si la cotisation est gratuite."
+
     companies.rows[1].from_edit.setText("10")
     view.cards[2].rows[0].amount.set_value(Decimal(0))
     assert_no_cut_text(screen.page)
-    view.save()
+    view.save_button.click()
     screen.settle()
+
     (scale,) = app.dues.scale_detail().scales
     assert [(line.category, line.bracket, line.amount) for line in scale.lines] == [
         ("Entreprises", "0-9", Decimal("300.00")),
@@ -389,7 +430,7 @@ def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_
         (2, "amount", "-5", 2, "amount"),
     ],
 )
-def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
+def test_the_invalid_field_of_a_scale_is_highlighted_and_focused(
     screen: Screen, row: int, box: str, typed: str, wrong_row: int, wrong_box: str
 ) -> None:
     screen.page.show_subtab("scale")
@@ -397,22 +438,28 @@ def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
     view = screen.page.scale
     view.duplicate()
     rows = view.cards[0].rows
+
     getattr(rows[row], box).setText(typed)
     view.save()
     screen.settle()
-    boxes = {(at, name): getattr(row, name) for at, row in enumerate(rows) for name in vars(row) if "_edit" in name}
-    boxes |= {(at, "amount"): row.amount for at, row in enumerate(rows)}
+
+    boxes = {}
+    for index, bracket in enumerate(rows):
+        boxes[index, "from_edit"] = bracket.from_edit
+        boxes[index, "to_edit"] = bracket.to_edit
+        boxes[index, "amount"] = bracket.amount
     framed = [key for key, edit in boxes.items() if edit.property("state") == "error"]
     assert framed == [(wrong_row, wrong_box)]
     assert view.window().focusWidget() is boxes[framed[0]]
 
 
-def test_a_scale_that_served_is_read_only_and_duplicated(screen: Screen) -> None:
+def test_a_scale_in_use_is_read_only_and_can_be_duplicated(screen: Screen) -> None:
     screen.page.show_subtab("scale")
     screen.settle()
     view = screen.page.scale
     assert view.strip.isVisible()
     assert not view.save_button.isVisible()
+
     view.duplicate()
     assert view.name.text() == "Tarifs 2028"
     assert view.save_button.isVisible()
@@ -425,30 +472,32 @@ def test_the_list_is_exported_as_it_is_shown(screen: Screen, tmp_path: Path) -> 
     screen.page.season.list.search.setText("caillou")
     screen.page.export_rows()
     screen.settle()
+
     lines = target.read_text(encoding="utf-8-sig").splitlines()
     assert lines[0].split(";")[:3] == ["Adhérent", "Référence", "Tranche"]
     assert len(lines) == 2
     assert "300,00" in lines[1]
 
 
-def test_the_name_of_the_member_gives_way_last(screen: Screen, app: Application, members: dict[str, int]) -> None:
-    """« Ancre Rése… », « Ancre Servi… »: nobody could be chosen, while every reference stood there whole."""
+def test_the_name_and_remarks_columns_stay_readable_when_the_panel_is_open(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
     (due,) = app.dues.member_dues(members["Nacelle"])
     app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
     table = screen.page.season.list.table
     screen.page.edit_record()
+
     for width in (1366, 1280):
         screen.page.resize(width, 719)
         screen.settle()
         assert screen.page.season._split.is_panel_shown
-        widths = {column.key: table.columnWidth(at) for at, column in enumerate(table.rows_model().columns)}
+        widths = {column.key: table.columnWidth(index) for index, column in enumerate(table.rows_model().columns)}
         assert widths["name"] >= 150, width
         text_width = table.fontMetrics().horizontalAdvance("Promesse · 28 sept.")
         assert widths["remarks"] > text_width + 16
 
 
-def test_a_printed_list_says_what_it_leaves_out_and_what_it_adds_up_to(screen: Screen, app: Application) -> None:
-    """The board read the late dues as those of the whole year."""
+def test_a_printed_list_notes_its_filters_and_its_totals(screen: Screen, app: Application) -> None:
     view = screen.page.season
     view.list.select_filter("late")
     view.list.search.setText("caillou")
@@ -477,23 +526,27 @@ def test_a_payment_has_its_receipt_until_it_is_cancelled(screen: Screen, app: Ap
     screen.settle()
     view = screen.page.payments
     view.list.table.selectRow(0)
+
     screen.qtbot.mouseClick(view.inspector.receipt, Qt.MouseButton.LeftButton)
     assert screen.went == [SendReceiptsRoute((payment,))]
     (recipient,) = app.dues_letters.prepare_receipts([payment]).addressees
     assert recipient.name == "Caillou & Fils"
+
     app.undo()
     screen.settle()
     assert view.inspector.receipt.isHidden()
 
 
-def test_the_footer_says_how_many_of_how_many_and_adds_up(screen: Screen) -> None:
+def test_the_footer_counts_and_totals_the_filtered_or_selected_rows(screen: Screen) -> None:
     footer = screen.page.season.list.footer
     assert "3 adhérents" in footer_text(footer)
     assert "sur" not in footer_text(footer)
+
     screen.page.season.list.search.setText("caillou")
     screen.settle()
     assert "1 adhérent sur 3" in footer_text(footer)
     assert "demandé 300,00\u00a0€" in footer_text(footer)
+
     screen.page.season.list.search.clear()
     screen.page.season.list.table.selectAll()
     screen.settle()
@@ -505,24 +558,28 @@ def footer_text(footer: QWidget) -> str:
     return " · ".join(label.text() for label in footer.findChildren(QLabel) if label.text())
 
 
-def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+def test_the_chosen_columns_of_both_lists_are_restored_on_a_new_page(
+    screen: Screen, qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
     page = screen.page
     settings = Settings()
     page.context.settings = settings
     page.season.list.table.column_layout.set_shown("number", True)
     page.payments.list.table.column_layout.set_shown("bank", True)
     page.save_state()
+
     context = make_context(app_theme, app_theme, app, settings)
     again = DuesPage(context)
     qtbot.addWidget(again)
     assert "number" in [column.key for column in again.season.list.table.shown_columns()]
     assert "bank" in [column.key for column in again.payments.list.table.shown_columns()]
+
     again.season.list.table.restore_columns()
     assert "number" not in [column.key for column in again.season.list.table.shown_columns()]
     context.runner.close()
 
 
-def test_escape_steps_back_without_losing_anything(screen: Screen) -> None:
+def test_escape_clears_the_search_then_closes_the_panel(screen: Screen) -> None:
     view = screen.page.season
     view.list.search.setText("nac")
     screen.page.on_escape()
@@ -548,6 +605,7 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
     screen.context.ask = answer
     screen.page.season.year_actions.close_year()
     screen.settle()
+
     assert asked == [
         "Clôturer l’année 2027\u202f? 3 cotisations restent dues et pourront être payées après la clôture."
     ]
@@ -557,8 +615,7 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
     assert screen.page.season.card.closed.isVisible()
 
 
-def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Screen, app: Application) -> None:
-    """« Rien ne vous attend », while earlier years were owed."""
+def test_late_dues_stay_listed_when_the_next_year_is_called(screen: Screen, app: Application) -> None:
     scale_id = app.dues.campaign_draft().scale_id
     assert scale_id is not None
     app.dues.call_dues(replace(build_dues_call(scale_id, year=2028), due_on=date(2028, 3, 31)))
@@ -567,10 +624,12 @@ def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Scree
     assert detail.campaign is not None
     assert detail.campaign.year == 2028
     assert app.dues.season_totals().earlier == 2100
+
     screen.page.go_to(LateDuesRoute())
     screen.settle()
     late = [row.name for row in screen.page.debts.list.table.shown_rows() if row.late]
     assert late == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
+
     screen.page.go_to(DuesRoute())
     screen.page.season.show_year(2027)
     screen.settle()
@@ -578,7 +637,7 @@ def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Scree
     assert screen.shown() == late
 
 
-def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: dict[str, int]) -> None:
+def test_the_remind_and_send_calls_actions_open_their_letters(screen: Screen, members: dict[str, int]) -> None:
     view = screen.page.season
     assert view.card.remind.isVisible()
     view.card.remind.click()
@@ -592,32 +651,34 @@ def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: 
     ]
 
 
-def test_calls_are_written_until_they_left_or_their_day_has_passed(
+def test_the_send_calls_button_is_hidden_once_the_calls_are_marked_as_sent(
     qtbot: QtBot, app_theme: Theme, app: Application
 ) -> None:
     prepare(app)
     app.dues.call_dues(replace(build_dues_call(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
     screen = Screen(qtbot, app_theme, app)
     assert screen.page.season.card.send_calls.isVisible()
+
     screen.page.season.year_actions.mark_sent()
     screen.settle()
     assert screen.page.season.card.send_calls.isHidden()
     screen.close()
 
 
-def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> None:
-    """A slow computer hands over ↓ and F2 together; the panel then followed the row, over the form."""
+def test_a_form_opened_right_after_a_row_change_stays_open(screen: Screen) -> None:
+    """Test ↓ and F2 arriving together, as they may on a slow computer."""
     view = screen.page.season
     view.list.table.step(1)
     view.edit_record()
     screen.settle()
     assert isinstance(view._split.form(), FormPanel)
+
     view.on_escape()
     assert not view._split.is_panel_shown
 
 
 @pytest.mark.parametrize("in_batch", [False, True])
-def test_an_invoice_number_finds_its_debt_and_leaves_the_dues(
+def test_an_invoice_number_typed_as_the_payer_pays_that_invoice_and_not_the_dues(
     screen: Screen, app: Application, members: dict[str, int], in_batch: bool
 ) -> None:
     address = {"street": "2 rue du Port", "postcode": "79000", "city": "Niort"}
@@ -626,12 +687,14 @@ def test_an_invoice_number_finds_its_debt_and_leaves_the_dues(
     app.members.edit_member(EditMember(party_id=customer.id, version=customer.version, **address))
     sale_id = add_sale(app, "Formation", 80, party_id=members["Caillou"])
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(sale_id,), taxation=next(iter(Taxation))))
+
     if in_batch:
         screen.page.go_to(NewPaymentRoute())
         screen.settle()
         form = screen.page.batch.row
     else:
         form = screen.open_payment("Nacelle")
+
     form.focus(form.name)
     screen.qtbot.keyClicks(form.name, "FAC-2027-0001")
     form.name.accept_suggestion()
@@ -659,6 +722,6 @@ def test_a_payer_is_found_by_words_in_any_order_and_stays_when_the_list_is_read_
     form.focus(form.name)
     screen.qtbot.keyClicks(form.name, "fils cail")
     screen.qtbot.keyClick(form.name, Qt.Key.Key_Return)
-    paid(app, members, "Nacelle", 100)
+    pay_elsewhere(app, members, "Nacelle", 100)
     screen.settle()
     assert (form.name.text(), form.amount.value()) == ("Caillou & Fils · 0002", 300)

@@ -1,4 +1,4 @@
-"""« Effectifs » on a real file: answers typed in a row or imported, and the calls corrected in one step."""
+"""Test the page « Effectifs »: typing or importing headcounts, and correcting the dues in one step."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ T = TypeVar("T")
 
 @pytest.fixture
 def view(screen: Screen, user: SimulatedUser) -> HeadcountsView:
-    """Atelier Brume had 12 employees, Caillou 9, Nacelle 51."""
+    """Open the headcounts page, where Atelier Brume had 12 employees, Caillou 9 and Nacelle 51."""
     assert flat(screen.page.season.card.headcounts.text()) == "Effectifs · 3 sans réponse"
     screen.page.activateWindow()
     user.click(screen.page.season.card.headcounts)
@@ -49,55 +49,63 @@ def view(screen: Screen, user: SimulatedUser) -> HeadcountsView:
     return screen.page.headcounts
 
 
-def answer(user: SimulatedUser, name: str, count: str) -> None:
+def type_headcount(user: SimulatedUser, name: str, count: str) -> None:
     user.type(name)
     user.press("Return")
     user.type(count)
 
 
-def away(read: Callable[[], T]) -> T:
-    """Nothing is read in the thread of the window."""
+def run_outside_gui_thread(read: Callable[[], T]) -> T:
+    """Call a function in another thread, since the database is never used from the GUI thread."""
     with ThreadPoolExecutor(1) as pool:
         return pool.submit(read).result()
 
 
-def declared(view: HeadcountsView) -> dict[str, int | None]:
+def get_declared_by_name(view: HeadcountsView) -> dict[str, int | None]:
     return {row.name: row.declared for row in view.list.model.rows}
 
 
-def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, user: SimulatedUser) -> None:
+def test_headcounts_are_typed_one_after_another_and_each_shows_its_effect(
+    view: HeadcountsView, user: SimulatedUser
+) -> None:
     assert flat(view.detail.whole_text()) == "Saisissez le nombre de salariés de chaque adhérent qui répond"
     assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucune cotisation à corriger", False)
-    answer(user, "caill", "19")
+
+    type_headcount(user, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
     assert messages == ["Effectif précédent : 9 salariés", "Tranche 10–25"]
     assert flat(view.entry.effect_label.text()) == "300,00 € de plus, soit une cotisation de 600,00 €"
+
     with user.slow_computer():
         user.press("Return", "Return")
-        answer(user, "brume", "14")
+        type_headcount(user, "brume", "14")
         assert view.entry.effect_label.text() == "Même cotisation"
         user.press("Return")
     user.wait()
-    assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": 14, "Nacelle": None}
+
+    assert get_declared_by_name(view) == {"Caillou & Fils": 19, "Atelier Brume": 14, "Nacelle": None}
     assert flat(view.detail.whole_text()) == "Appel de cotisation du 4 janvier : 2 effectifs connus sur 3"
     assert_accessible(view)
     assert_no_cut_text(view)
 
 
-def test_a_surprising_headcount_is_taken_at_the_second_entree(view: HeadcountsView, user: SimulatedUser) -> None:
-    answer(user, "brume", "118")
+def test_a_suspicious_headcount_is_saved_only_at_the_second_enter(view: HeadcountsView, user: SimulatedUser) -> None:
+    type_headcount(user, "brume", "118")
     user.press("Return")
     assert (
         flat(view.entry.form.fields["count"].message)
         == "Le nombre de salariés passerait de 12 à 118. Vérifiez ce nombre."
     )
-    assert declared(view)["Atelier Brume"] is None
+    assert get_declared_by_name(view)["Atelier Brume"] is None
+
     user.press("Return")
-    assert declared(view)["Atelier Brume"] == 118
+    assert get_declared_by_name(view)["Atelier Brume"] == 118
 
 
-def test_what_is_no_number_stays_in_its_field(view: HeadcountsView, user: SimulatedUser) -> None:
-    answer(user, "brume", "12,5")
+def test_a_headcount_that_is_not_a_whole_number_is_refused_and_stays_in_its_field(
+    view: HeadcountsView, user: SimulatedUser
+) -> None:
+    type_headcount(user, "brume", "12,5")
     user.press("Return")
     assert (view.entry.form.invalid_keys(), view.entry.count.text()) == (("count",), "12,5")
 
@@ -114,18 +122,22 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
         "2 700,00 €",
         "Corriger les 2 cotisations",
     ]
+
     user.double_click(panel.correct)
     assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées (différence : +600,00 €)"
+
     user.click(view.request_button)
     screen.page.on_escape()
     assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])
 
 
-def test_imported_names_that_are_of_nobody_come_first_until_they_are_recognised(
+def test_unrecognised_imported_names_are_listed_first_until_matched_or_removed(
     view: HeadcountsView, screen: Screen, user: SimulatedUser, tmp_path: Path
 ) -> None:
-    (file := tmp_path / "a.csv").write_text("Nom;Effectif\nNacelle;60\nÉts Pierre;11\nAutre;2\n", encoding="utf-8")
+    file = tmp_path / "a.csv"
+    file.write_text("Nom;Effectif\nNacelle;60\nÉts Pierre;11\nAutre;2\n", encoding="utf-8")
     screen.context.ask_open = lambda *_given: file
+
     user.click(view.import_button)
     assert QApplication.activeModalWidget().review.keys() == ("name", "headcount")
     user.press("Return")
@@ -133,11 +145,13 @@ def test_imported_names_that_are_of_nobody_come_first_until_they_are_recognised(
     user.wait()
     first, second = view.list.model.shown_rows()
     assert flat(view.detail.whole_text()).startswith("2 noms n’ont pas été reconnus")
+
     view.list.table.activated_row.emit(first)
     user.type("caill")
     user.press("Return", "Return")
     view.list.table.remove_requested.emit((second,))
-    assert declared(view) == {"Caillou & Fils": 11, "Atelier Brume": None, "Nacelle": 60}
+
+    assert get_declared_by_name(view) == {"Caillou & Fils": 11, "Atelier Brume": None, "Nacelle": 60}
     assert [row.outcome for row in view.list.model.shown_rows()] == [
         HeadcountOutcome.AMEND,
         HeadcountOutcome.SILENT,
@@ -145,30 +159,31 @@ def test_imported_names_that_are_of_nobody_come_first_until_they_are_recognised(
     ]
 
 
-def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
+def test_the_home_page_lists_missing_headcounts_then_the_dues_to_correct(
     app: Application, members: dict[str, int]
 ) -> None:
-    def lines() -> list[str]:
-        todos = away(lambda: load_todos(app))
+    def list_todo_titles() -> list[str]:
+        todos = run_outside_gui_thread(lambda: load_todos(app))
         return [flat(line.title) for line in todos if line.route == HeadcountsRoute()]
 
-    assert lines() == ["3 adhérents n’ont pas confirmé leur nombre de salariés"]
+    assert list_todo_titles() == ["3 adhérents n’ont pas confirmé leur nombre de salariés"]
+
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
-    assert lines() == ["1 cotisation à corriger : le nombre de salariés a changé"]
+    assert list_todo_titles() == ["1 cotisation à corriger : le nombre de salariés a changé"]
 
 
 def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
     app: Application, members: dict[str, int]
 ) -> None:
-    """It showed that of the year before."""
     lines = (*build_brackets()[:3], replace(build_brackets()[3], amount=Decimal(1300)))
     scale_id = app.dues.save_scale(SaveScale(name="2028", effective_on=date(2028, 1, 1), lines=lines))
     app.dues.call_dues(build_dues_call(scale_id, year=2028))
-    data = away(lambda: load_member_editor_data(app, members["Brume"]))
+
+    data = run_outside_gui_thread(lambda: load_member_editor_data(app, members["Brume"]))
     assert flat(format_dues_hint(data, COMPANIES, 60)).endswith("1 300,00 €")
 
 
-def test_a_file_that_is_only_read_offers_nothing_that_records(
+def test_a_read_only_role_disables_the_controls_for_headcounts_and_scales(
     screen: Screen, user: SimulatedUser, app: Application, members: dict[str, int], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
@@ -177,13 +192,14 @@ def test_a_file_that_is_only_read_offers_nothing_that_records(
     user.wait()
     view = screen.page.headcounts
     assert not [widget for widget in (view.entry.note, view.import_button, view.panel.correct) if widget.isEnabled()]
+
     screen.page.go_to(DuesScalesRoute())
     user.wait()
     screen.page.scale.new_record()
     assert not screen.page.scale.save_button.isEnabled()
 
 
-def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
+def test_the_campaign_card_is_not_cut_on_a_small_screen_with_members_to_call(
     screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     for name in ("Neuve", "Novice"):
@@ -191,25 +207,27 @@ def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
     screen.page.setMinimumSize(900, 440)  # as the window has
     screen.page.resize(900, 440)
     user.wait(200)
+
     card = screen.page.season.card
     assert (screen.page.width(), card.missing.isVisible()) == (900, True)
     assert_no_cut_text(card)
     assert card.headcounts.isVisible()
 
 
-def test_entree_takes_the_marked_name_of_several(view: HeadcountsView, user: SimulatedUser) -> None:
-    answer(user, "c", "19")  # Caillou begins so, Nacelle only holds it
+def test_enter_chooses_the_highlighted_name_among_several(view: HeadcountsView, user: SimulatedUser) -> None:
+    type_headcount(user, "c", "19")  # Caillou starts with this letter; Nacelle only contains it
     user.press("Return")
     user.wait()
-    assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": None, "Nacelle": None}
+    assert get_declared_by_name(view) == {"Caillou & Fils": 19, "Atelier Brume": None, "Nacelle": None}
 
 
-def test_a_narrow_window_corrects_by_keys_and_blames_no_empty_field(
+def test_on_a_narrow_window_dues_are_corrected_by_keyboard_without_an_error_on_empty_fields(
     view: HeadcountsView, screen: Screen, user: SimulatedUser, app: Application, members: dict[str, int]
 ) -> None:
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
     screen.page.window().resize(911, 485)
     user.wait()
+
     user.click(view.review)
     assert view.entry.form.invalid_keys() == ()
     user.press("Ctrl+Return")
@@ -225,14 +243,16 @@ def test_a_low_window_leaves_the_list_five_rows(demo_window: MainWindow, user: S
     assert table.viewport().height() >= 5 * table.rowHeight(0)
 
 
-def test_headcounts_are_imported_before_any_call_and_one_message_tells_the_result(
+def test_headcounts_can_be_imported_before_any_call_and_a_notice_gives_the_result(
     screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
 ) -> None:
-    while away(app.dues.headcount_detail).campaign is not None:
-        away(app.undo)
-    away(lambda: add_member(app, "Acier Loire SAS"))
-    (file := tmp_path / "a.csv").write_text("Nom;Effectif\nAcier Loire;45\nInconnue SA;4\n", encoding="utf-8")
+    while run_outside_gui_thread(app.dues.headcount_detail).campaign is not None:
+        run_outside_gui_thread(app.undo)
+    run_outside_gui_thread(lambda: add_member(app, "Acier Loire SAS"))
+    file = tmp_path / "a.csv"
+    file.write_text("Nom;Effectif\nAcier Loire;45\nInconnue SA;4\n", encoding="utf-8")
     screen.context.ask_open = lambda *_given: file
+
     screen.page.go_to(HeadcountsRoute())
     user.wait()
     buttons = {button.text(): button for button in screen.page.findChildren(QPushButton) if button.isVisible()}

@@ -1,4 +1,4 @@
-"""« Saisir des paiements », by keys at the speed of people: nothing is recorded twice, nothing typed is lost."""
+"""Test « Saisir des paiements » by keyboard, at a user's pace: nothing is recorded twice or lost."""
 
 from __future__ import annotations
 
@@ -43,13 +43,13 @@ from tests.helpers.ui.windows import open_on_blank_page, preview_shown, settle
 from tests.helpers.workstations import other_workstation
 
 NOON = datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris"))
-FORTY = [f"{first}{vowel}x Conseil" for first in "DGJKMPRZ" for vowel in "aeiou"]
+FORTY_NAMES = [f"{first}{vowel}x Conseil" for first in "DGJKMPRZ" for vowel in "aeiou"]
 BRUME = 1  # owes 600 €
 CAILLOU = 2  # owes 300 €
 NACELLE = 3  # owes 1 200 €
 
 
-def opened_on(
+def open_batch(
     window: MainWindow, home: Path, *names: str, currency: str = "EUR", read_only: bool = False
 ) -> PaymentBatchView:
     file = home / "pile.secretariat"
@@ -59,6 +59,7 @@ def opened_on(
         add_member(app, name, headcount=1)
     app.dues.call_dues(build_dues_call(save_scale(app)))
     app.close_without_backup()
+
     window.opening.open_with = lambda target, _settings, **_how: Application(
         Store.open(target, clock=FixedClock(NOON), workstation="seat-1", read_only=read_only)
     )
@@ -72,18 +73,18 @@ def opened_on(
 
 @pytest.fixture
 def batch(window: MainWindow, home: Path, no_stray_windows: None) -> Iterator[PaymentBatchView]:
-    yield opened_on(window, home)
+    yield open_batch(window, home)
     close_dialogs(window)
 
 
 def enter(user: SimulatedUser, *texts: str) -> None:
-    """Each text, and Entrée after it."""
+    """Type each text, and press Enter after it."""
     for text in texts:
         user.type(text)
         user.press("Return")
 
 
-def paid(window: MainWindow) -> list[tuple[str, Decimal, str]]:
+def list_payments(window: MainWindow) -> list[tuple[str, Decimal, str]]:
     rows = reversed(get_app(window).dues.payments())
     return [(row.name, row.amount, row.cheque_number) for row in rows if row.cancelled_on is None]
 
@@ -92,14 +93,15 @@ def field_message(batch: PaymentBatchView, control: object) -> str:
     return " ".join(batch.row.fields[control].message.split())  # type: ignore[index]
 
 
-def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
+def test_forty_cheques_are_entered_with_twelve_keys_each_then_put_on_one_slip(
     window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
-    """A name of three letters, a number of seven figures, and Entrée after each."""
-    batch = opened_on(window, home, *FORTY)
-    names = FORTY[1::2] + FORTY[::2]
+    """Test typing three letters of a name and a number of seven digits, with Enter after each."""
+    batch = open_batch(window, home, *FORTY_NAMES)
+    names = FORTY_NAMES[1::2] + FORTY_NAMES[::2]
     user.type("12000", into=batch.total.control_total_edit)
     user.press("Return")
+
     typed = [(name[:3].lower(), str(4_410_000 + rank)) for rank, name in enumerate(names)]
     for keys in typed:
         assert len("".join(keys)) + len(keys) == 12
@@ -108,6 +110,7 @@ def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
         "Le total est exact",
         "primary",
     )
+
     user.press_twice("Ctrl+P")
     assert preview_shown().preview.page_count == 4
     close_dialogs(window)
@@ -117,6 +120,7 @@ def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     assert [(line.name, line.cheque_number) for line in read_deposit_slip_lines(get_app(window), deposit_slip.id)] == [
         (name, number) for name, (_keys, number) in zip(names, typed, strict=True)
     ]
+
     user.press("Ctrl+Z")
     assert len(batch.lines()) == 40
 
@@ -126,39 +130,43 @@ def test_double_clicks_and_doubled_keys_record_once(
 ) -> None:
     user.type("nac")
     user.press_twice("Return")
-    assert (paid(window), batch.row.number.hasFocus()) == ([], True)
+    assert (list_payments(window), batch.row.number.hasFocus()) == ([], True)
+
     user.type("11")
     user.press_twice("Return")
+
     enter(user, "bru")
     user.type("12")
     user.double_click(batch.row.record)
-    assert paid(window) == [("Nacelle", 1200, "11"), ("Atelier Brume", 600, "12")]
+    assert list_payments(window) == [("Nacelle", 1200, "11"), ("Atelier Brume", 600, "12")]
     assert (batch.row.record.isEnabled(), batch.row.name.hasFocus(), batch.row.number.text()) == (False, True, "")
 
 
-def test_a_slow_file_loses_no_key_and_the_deposit_slip_waits_for_the_last_cheque(
+def test_on_a_slow_computer_no_key_is_lost_and_the_slip_includes_the_last_cheque(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     with user.slow_computer():
         enter(user, "nac", "11", "", "cai", "12")
         user.press("Ctrl+P")
     user.wait()
-    assert paid(window) == [("Nacelle", 1200, "11"), ("Caillou & Fils", 300, "12")]
+    assert list_payments(window) == [("Nacelle", 1200, "11"), ("Caillou & Fils", 300, "12")]
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1500]
 
 
-def test_the_cheque_that_another_seat_has_just_typed_comes_back_refused(
+def test_a_cheque_just_entered_on_another_workstation_is_refused_and_stays_in_the_row(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "nac")
     user.type("77")
     user.press("Tab")
     user.type("Banque du Val")
+
     with other_workstation(get_app(window)) as other:
         other.dues.record_payment(cheque(NACELLE, "100", "77"))
     user.press("Return")
-    assert paid(window) == [("Nacelle", 100, "77")]
+    assert list_payments(window) == [("Nacelle", 100, "77")]
     assert ("déjà saisi" in batch.row.strip.text.text(), batch.row.number.text()) == (True, "77")
+
     enter(user, "cai")
     assert (batch.row.number.text(), batch.row.bank.text(), batch.row.amount.value()) == ("", "", 300)
 
@@ -168,10 +176,10 @@ def test_tab_from_the_name_visits_the_amount(window: MainWindow, batch: PaymentB
         user.type(text)
         user.press("Tab")
     enter(user, "77")
-    assert paid(window) == [("Nacelle", 200, "77")]
+    assert list_payments(window) == [("Nacelle", 200, "77")]
 
 
-def test_the_beginning_of_a_bank_that_was_met_is_enough(batch: PaymentBatchView, user: SimulatedUser) -> None:
+def test_the_start_of_a_known_banks_name_is_completed(batch: PaymentBatchView, user: SimulatedUser) -> None:
     for name, number, bank in (("nac", "11", "Banque du Val"), ("cai", "12", "Ban")):
         enter(user, name)
         user.type(number)
@@ -189,33 +197,37 @@ def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_
         user.press("Shift+Tab")
         enter(user, "100")
         user.press_twice("Return")
-    assert (len(paid(window)), batch.row.see_duplicate_link.isVisible()) == (1, True)
+    assert (len(list_payments(window)), batch.row.see_duplicate_link.isVisible()) == (1, True)
+
     user.press("Return")
-    assert (len(paid(window)), batch.row.method.value()) == (2, PaymentMethod.CASH)
+    assert (len(list_payments(window)), batch.row.method.value()) == (2, PaymentMethod.CASH)
 
 
-def test_what_a_fault_of_the_computer_left_unrecorded_is_in_the_row_again(
+def test_a_payment_that_could_not_be_saved_returns_to_the_entry_row(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", Mock(side_effect=InfrastructureError("Disque plein")))
         enter(user, "nac", "11")
-    assert (paid(window), batch.row.number.text()) == ([], "11")
+    assert (list_payments(window), batch.row.number.text()) == ([], "11")
+
     user.press("Ctrl+Return")
-    assert paid(window) == [("Nacelle", 1200, "11")]
+    assert list_payments(window) == [("Nacelle", 1200, "11")]
 
 
-def test_too_much_goes_to_another_member_who_owes_that_much_or_else_is_kept_as_credit(
+def test_an_excess_pays_another_member_or_else_is_kept_as_credit(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "nac")
     user.press("Shift+Tab")
     enter(user, "1500", "11", "")
-    assert (paid(window), field_message(batch, batch.row.amount)) == ([], "300,00 € de trop")
+    assert (list_payments(window), field_message(batch, batch.row.amount)) == ([], "300,00 € de trop")
     assert_no_cut_text(batch, allow_elided=True)
     assert_accessible(batch)
+
     enter(user, "cai", "")
     assert [(share.name, share.left) for share in batch.lines()[0].shares] == [("Nacelle", 0), ("Caillou & Fils", 0)]
+
     enter(user, "bru")
     user.press("Shift+Tab")
     enter(user, "650", "12")
@@ -227,23 +239,23 @@ def test_a_likely_typo_is_kept_as_credit_only_on_request(batch: PaymentBatchView
     user.press("Shift+Tab")
     enter(user, "6000", "12")
     assert batch.lines() == []
+
     user.click(batch.row.others[0].credit)
     user.press("Return")
     assert batch.lines()[0].credit == 5400
 
 
-def test_another_member_that_is_asked_for_raises_the_amount_that_was_proposed(
-    batch: PaymentBatchView, user: SimulatedUser
-) -> None:
+def test_adding_another_member_raises_the_proposed_amount(batch: PaymentBatchView, user: SimulatedUser) -> None:
     enter(user, "nac")
     user.press("Alt+A")
     enter(user, "cai", "400")
     assert (batch.lines(), batch.row.others[0].part_field.state) == ([], "error")
+
     enter(user, "300")
     assert [line.amount for line in batch.lines()] == [1500]
 
 
-def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_not_proposed_again(
+def test_a_held_cheque_counts_in_the_total_stays_off_the_slip_and_its_due_is_not_proposed_again(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "nac", "11", "cai")
@@ -255,8 +267,10 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
         "1 500,00 €",
         "1 200,00 €",
     ]
+
     user.press("Ctrl+P")
     assert (get_app(window).dues.deposit_slips(), batch.row.strip.isVisible()) == ((), True), "a cheque is being typed"
+
     user.press("Ctrl+N", "Backspace", "Ctrl+P")
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
     assert get_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
@@ -266,11 +280,12 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
     )
 
 
-def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(
+def test_held_cheques_are_a_closing_issue_and_appear_on_the_home_page_as_their_date_nears(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     for party_id, day in ((BRUME, 8), (CAILLOU, 9)):
         get_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), deposit_from=date(2027, 6, day)))
+
     window.go_to(HomeRoute())
     user.wait(200)
     titles = [widget.line.title for widget in window.current_page().findChildren(TodoRow)]
@@ -278,51 +293,56 @@ def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_da
     assert [gap.amount for gap in get_app(window).closing.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [200]
 
 
-def test_a_gap_and_a_cheque_without_a_number_are_told_and_block_no_deposit_slip(
+def test_a_wrong_control_total_and_a_missing_cheque_number_warn_but_do_not_block_the_slip(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     user.type("1400", into=batch.total.control_total_edit)
     enter(user, "", "nac")
     user.press("Ctrl+Return")
     assert "sans numéro" in batch.total.checks_label.text()
+
     for answer in (False, True):
         window.context.ask = ask = Mock(return_value=answer)
         user.press("Ctrl+P")
         assert ("200,00" in ask.call_args.args[2], len(get_app(window).dues.deposit_slips())) == (True, answer)
 
 
-def test_a_line_is_corrected_in_its_place_or_taken_away(
+def test_a_line_of_the_batch_is_corrected_in_place_or_deleted(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "cai", "11", "bru", "12")
     user.press("Down", "Down", "F2", "Return")
     assert (field_message(batch, batch.row.amount), batch.row.number.text()) == ("Somme due", "11")
+
     enter(user, "21")
-    assert paid(window) == [("Caillou & Fils", 300, "21"), ("Atelier Brume", 600, "12")]
+    assert list_payments(window) == [("Caillou & Fils", 300, "21"), ("Atelier Brume", 600, "12")]
+
     user.press("F2", "Esc")
     assert (batch.isVisible(), batch.row.is_blank) == (True, True)
+
     user.press("Down", "Del")
     assert [line.name for line in batch.lines()] == ["Caillou & Fils"]
 
 
-def test_a_stranger_is_noted_by_name_and_a_name_that_is_only_near_is_never_taken_unseen(
+def test_an_unknown_payer_is_recorded_by_name_and_a_misspelled_member_must_be_chosen(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "SARL Untel", "25", "11", "nacelel")
-    assert (paid(window), batch.row.name.choice) == ([("SARL Untel", 25, "11")], None)
+    assert (list_payments(window), batch.row.name.choice) == ([("SARL Untel", 25, "11")], None)
+
     user.press("Down", "Return")
     assert batch.row.read_entry().party_id == NACELLE
 
 
 @pytest.mark.parametrize(("typed", "party_id"), [("2", CAILLOU), ("COT-2027-0003", NACELLE), ("n", NACELLE)])
-def test_who_is_named_or_owes_comes_first(
+def test_a_member_number_a_due_reference_or_an_initial_finds_the_payer(
     batch: PaymentBatchView, user: SimulatedUser, typed: str, party_id: int
 ) -> None:
     enter(user, typed)
     assert batch.row.read_entry().party_id == party_id
 
 
-def test_deferred_cheques_do_not_widen_the_totals_panel(batch: PaymentBatchView, user: SimulatedUser) -> None:
+def test_held_cheques_do_not_widen_the_totals_panel(batch: PaymentBatchView, user: SimulatedUser) -> None:
     for name, number in (("nac", "11"), ("cai", "12")):
         enter(user, name)
         user.type(number)
@@ -341,37 +361,41 @@ def test_a_locked_day_is_refused_and_what_was_typed_stays(
     user.press("Ctrl+A")
     enter(user, "15/3", "nac", "11")
     assert ("verrouillés" in batch.row.strip.text.text(), batch.row.paid_on.hasFocus()) == (True, True)
+
     enter(user, "1/4", "", "")
-    assert paid(window) == [("Nacelle", 1200, "11")]
+    assert list_payments(window) == [("Nacelle", 1200, "11")]
 
 
-def test_cheques_that_were_left_wait_on_the_first_page_and_are_joined(
+def test_undeposited_cheques_are_on_the_home_page_and_are_added_to_the_batch_from_there(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     for party_id in (BRUME, CAILLOU):
         get_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), paid_on=date(2027, 5, 10)))
+
     window.go_to(HomeRoute())
     user.wait(200)
     line = next(widget for widget in window.current_page().findChildren(TodoRow) if widget.line.key == "cheques")
     assert line.line.title == "2 chèques à remettre en banque"
+
     line.action_button.click()
     user.wait()
     assert len(batch.lines()) == 2
+
     user.press("Down", "Del")
-    assert (len(batch.lines()), len(paid(window)), batch.total.add_waiting_button.isVisible()) == (1, 2, True), (
-        "it only waits again"
-    )
+    # Removing such a cheque from the batch does not cancel its payment.
+    assert (len(batch.lines()), len(list_payments(window)), batch.total.add_waiting_button.isVisible()) == (1, 2, True)
 
 
-def test_francs_are_typed_on_a_narrow_window_where_the_keys_stay(
+def test_on_a_narrow_window_a_fraction_of_a_franc_is_refused_and_the_shortcuts_still_work(
     window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     window.resize(911, 500)
-    batch = opened_on(window, home, currency="XPF")
+    batch = open_batch(window, home, currency="XPF")
     enter(user, "nac", "11", "cai")
     user.press("Shift+Tab")
     enter(user, "10,5", "12")
-    assert (len(paid(window)), batch.row.fields[batch.row.amount].state) == (1, "error")
+    assert (len(list_payments(window)), batch.row.fields[batch.row.amount].state) == (1, "error")
+
     enter(user, "10")
     user.press("Alt+P")
     assert (batch.total.bar.isVisible(), batch.row.defer_link.isVisible(), batch.row.later.isVisible()) == (
@@ -383,11 +407,11 @@ def test_francs_are_typed_on_a_narrow_window_where_the_keys_stay(
     assert_no_cut_text(batch, allow_elided=True)
 
 
-def test_on_a_low_window_a_first_cheque_for_two_has_its_room(
+def test_on_a_low_window_the_entry_row_has_room_for_a_second_member(
     window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     window.resize(911, 485)
-    batch = opened_on(window, home)
+    batch = open_batch(window, home)
     enter(user, "nac")
     user.press("Alt+A")
     enter(user, "cai")
@@ -395,22 +419,23 @@ def test_on_a_low_window_a_first_cheque_for_two_has_its_room(
     assert batch.row.height() >= batch.row.sizeHint().height()
 
 
-def test_who_is_named_comes_before_who_owes_and_only_holds_the_letters(
+def test_a_name_that_starts_with_the_text_comes_before_a_debtor_whose_name_only_contains_it(
     window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
-    batch = opened_on(window, home, "Argile Energie", "Argile Ingenierie")
+    batch = open_batch(window, home, "Argile Energie", "Argile Ingenierie")
     enter(user, "argile ener", "11")
     user.type("argile en")
     assert batch.row.name.proposals.currentIndex().data().startswith("Argile Energie")
 
 
-def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWindow, home: Path) -> None:
-    batch = opened_on(window, home, read_only=True)
+def test_a_read_only_file_disables_every_payment_button(window: MainWindow, home: Path) -> None:
+    batch = open_batch(window, home, read_only=True)
     page = window.current_page()
     assert isinstance(page, DuesPage)
     for route in (LateDuesRoute(), PaymentsRoute(), DuesRoute(), MemberRoute(NACELLE)):
         window.go_to(route)
         settle(window)
+
     buttons = (
         batch.row.record,
         *batch.total.print_buttons,
@@ -424,7 +449,7 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
     assert not [widget.text() for widget in buttons if widget.isEnabled()]
 
 
-def test_who_comes_back_to_the_batch_begins_with_today(
+def test_reopening_the_batch_resets_its_date_to_today(
     window: MainWindow, user: SimulatedUser, batch: PaymentBatchView
 ) -> None:
     today = batch.row.paid_on.value()
@@ -439,18 +464,21 @@ def list_parts(batch: PaymentBatchView) -> list[list[tuple[str, Decimal]]]:
     return [[(part.label, part.amount) for part in line.parts] for line in batch.lines()]
 
 
-def test_a_sale_is_offered_beside_the_dues_and_a_stranger_pays_his_own(
+def test_a_sale_is_offered_beside_the_dues_and_a_non_member_pays_his_own_sale(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     add_sale(get_app(window), "Formation", 25, party_id=CAILLOU)
     add_sale(get_app(window), "Concert", 12, counterparty="Luc Roy")
     settle(window)
+
     enter(user, "cai")
     assert " ".join(batch.row.also_owed.text.text().split()) == "Cet adhérent doit aussi 25,00 € : Formation"
+
     user.click(batch.row.add_owed_link)
     enter(user, "11", "luc", "12")
     assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]
     assert get_app(window).dues.other_debts() == ()
+
     user.press("F2", "Return")
     enter(user, "21")
     assert (list_parts(batch)[1], batch.lines()[1].cheque_number) == ([("Concert", 12)], "21")
@@ -463,18 +491,21 @@ def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, us
     user.click(batch.row.others[0].gift)
     assert_no_cut_text(batch, allow_elided=True)
     assert_accessible(batch)
+
     enter(user, "", "Zoé Untel", "200")
     user.press("Alt+D")
+
     enter(user, "12", "bru")
     user.press("Alt+D")
     enter(user, "13")
     assert batch.row.income.field.state == "error"
+
     batch.row.income.is_whole.click()
     user.press("Ctrl+Return")
     assert list_parts(batch) == [[("2027", 300), ("Don", 700)], [("Don", 200)], [("Don", 600)]]
 
 
-def test_a_sale_of_the_same_amount_as_the_dues_is_paid_when_it_is_the_one_asked_for(
+def test_collecting_a_sale_pays_that_sale_and_not_dues_of_the_same_amount(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     window.go_to(CollectReceivableRoute(add_sale(get_app(window), "Formation", 300, party_id=CAILLOU)))
@@ -494,6 +525,7 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
         for party_id, day in ((BRUME, 10), (CAILLOU, 20))
     )
     settle(window)
+
     window.go_to(NewDepositSlipRoute())
     settle(window)
     user.press("Ctrl+P")
@@ -504,6 +536,7 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
     close_dialogs(window)
     (slip,) = app.dues.deposit_slips()
     assert (slip.deposited_on, slip.total, app.dues.undeposited_cheques().ids) == (date(2027, 5, 12), 100, (later,))
+
     window.go_to(BouncedPaymentRoute(first))
     settle(window)
     form = find_open_form(window)
@@ -523,5 +556,6 @@ def test_delete_cancels_every_selected_due_in_one_step(
     user.type("Erreur")
     user.press("Ctrl+Return")
     assert get_app(window).dues.debts() == ()
+
     get_app(window).undo()
     assert len(get_app(window).dues.debts()) == 3
