@@ -1,4 +1,4 @@
-"""Paper: a preview with its pages before anything is printed, the printer that served last, and files opened here."""
+"""Test the print preview, the choice of printer and paper size, and opening PDF files in the program."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import preview_shown, settle
 
 
-def three_pages() -> bytes:
+def build_three_page_pdf() -> bytes:
     document = pypdfium2.PdfDocument.new()
     for _page in range(3):
         document.new_page(595, 842)
@@ -34,20 +34,20 @@ def three_pages() -> bytes:
     return buffer.getvalue()
 
 
-class Office(QPrinter):
-    """A printer of the system, as far as a test has one: it prints into a file."""
+class FakePrinter(QPrinter):
+    """A printer named « Bureau » that prints to a file, and records the name that it was given."""
 
     target = ""
-    asked = ""
+    requested_name = ""
 
     def setPrinterName(self, name: str) -> None:
-        Office.asked = name
+        FakePrinter.requested_name = name
 
     def printerName(self) -> str:
         return "Bureau"
 
 
-class Dialog:
+class FakePrintDialog:
     """The system's print dialog, answered at once."""
 
     DialogCode = QPrintDialog.DialogCode
@@ -66,29 +66,29 @@ class Dialog:
 
     def exec(self) -> QPrintDialog.DialogCode:
         self._printer.setOutputFormat(QPrinter.OutputFormat.PdfFormat)
-        self._printer.setOutputFileName(Office.target)
+        self._printer.setOutputFileName(FakePrinter.target)
         self._printer.setFromTo(*self.pages)
         return self.answer
 
 
 @pytest.fixture
 def printer_output(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Where the printer of the tests puts its pages."""
-    monkeypatch.setattr(pdf_output, "QPrinter", Office)
-    monkeypatch.setattr(pdf_output, "QPrintDialog", Dialog)
-    monkeypatch.setattr(Office, "asked", "")
-    monkeypatch.setattr(Office, "target", str(tmp_path / "paper.pdf"))
+    """Replace the printer and its dialog, and return the file that receives the pages."""
+    monkeypatch.setattr(pdf_output, "QPrinter", FakePrinter)
+    monkeypatch.setattr(pdf_output, "QPrintDialog", FakePrintDialog)
+    monkeypatch.setattr(FakePrinter, "requested_name", "")
+    monkeypatch.setattr(FakePrinter, "target", str(tmp_path / "paper.pdf"))
     return tmp_path / "paper.pdf"
 
 
 @pytest.fixture
 def preview(window: MainWindow) -> PrintPreview:
-    print_preview = show_pdf(window.context, window, "Liste", "Liste du 1/6.pdf", three_pages())
+    print_preview = show_pdf(window.context, window, "Liste", "Liste du 1/6.pdf", build_three_page_pdf())
     settle(window)
     return print_preview
 
 
-def pages_of(file: Path) -> int:
+def count_pages(file: Path) -> int:
     with pypdfium2.PdfDocument(file) as document:
         return len(document)
 
@@ -110,16 +110,18 @@ def test_printing_remembers_the_printer_and_proposes_it_again(
     preview.finished.connect(results.append)
     preview.print_pages()
     settle(window)
-    assert pages_of(printer_output) == 3
-    assert results == [PrintPreview.DialogCode.Accepted], "what was printed is put away"
+
+    assert count_pages(printer_output) == 3
+    assert results == [PrintPreview.DialogCode.Accepted], "the preview closes after printing"
     assert window.settings.last_printer == "Bureau"
-    assert Office.asked == "", "no printer was known yet"
+    assert FakePrinter.requested_name == "", "no printer was known yet"
+
     monkeypatch.setattr(QPrinterInfo, "availablePrinterNames", lambda: ["Bureau", "Accueil"])
-    again = show_pdf(window.context, window, "Liste", "Liste.pdf", three_pages())
+    second_preview = show_pdf(window.context, window, "Liste", "Liste.pdf", build_three_page_pdf())
     settle(window)
-    again.print_pages()
+    second_preview.print_pages()
     settle(window)
-    assert Office.asked == "Bureau"
+    assert FakePrinter.requested_name == "Bureau"
 
 
 def test_a_printer_that_is_gone_is_not_proposed(
@@ -129,13 +131,13 @@ def test_a_printer_that_is_gone_is_not_proposed(
     monkeypatch.setattr(QPrinterInfo, "availablePrinterNames", lambda: ["Bureau"])
     preview.print_pages()
     settle(window)
-    assert Office.asked == ""
+    assert FakePrinter.requested_name == ""
 
 
-def test_thinking_better_of_it_prints_nothing_and_keeps_the_preview(
+def test_cancelled_print_dialog_prints_nothing_and_keeps_the_preview(
     window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(Dialog, "answer", QPrintDialog.DialogCode.Rejected)
+    monkeypatch.setattr(FakePrintDialog, "answer", QPrintDialog.DialogCode.Rejected)
     preview.print_pages()
     settle(window)
     assert not printer_output.exists()
@@ -147,10 +149,10 @@ def test_thinking_better_of_it_prints_nothing_and_keeps_the_preview(
 def test_only_the_range_chosen_is_printed(
     window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(Dialog, "pages", (2, 3))
+    monkeypatch.setattr(FakePrintDialog, "pages", (2, 3))
     preview.print_pages()
     settle(window)
-    assert pages_of(printer_output) == 2
+    assert count_pages(printer_output) == 2
 
 
 def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
@@ -160,7 +162,7 @@ def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
     progress = Progress()
     progress.cancel()
     with pytest.raises(OperationCancelledError):
-        print_pdf(three_pages(), printer, progress)
+        print_pdf(build_three_page_pdf(), printer, progress)
 
 
 A4 = (595, 842)
@@ -178,9 +180,11 @@ def print_marked_pages(printer: QPrinter, target: Path, sizes: list[tuple[int, i
         canvas.rect(width - 30, 0, 30, 30, fill=1)
         canvas.showPage()
     canvas.save()
+
     printer.setOutputFileName(str(target))
     QPrinter.setPageSize(printer, QPageSize(QPageSize.PageSizeId.A4))
     print_pdf(content.getvalue(), printer, Progress())
+
     with pypdfium2.PdfDocument(target) as document:
         for number, page in enumerate(document, 1):
             image = page.render().to_pil().convert("L")
@@ -189,7 +193,6 @@ def print_marked_pages(printer: QPrinter, target: Path, sizes: list[tuple[int, i
 
 
 def test_each_page_is_printed_in_its_own_size_and_orientation(qapp: object, tmp_path: Path) -> None:
-    """Landscape lists lost their last columns."""
     sizes = [A4_LANDSCAPE, A4, A3, A3_LANDSCAPE, CARD, A4]
     assert print_marked_pages(QPrinter(), tmp_path / "paper.pdf", sizes) == sizes
 
@@ -209,7 +212,7 @@ def test_a_page_is_shrunk_when_the_printer_refuses_to_change_size(qapp: object, 
     assert print_marked_pages(FixedSizePrinter(), tmp_path / "paper.pdf", [A4, A3_LANDSCAPE]) == [A4, A4_LANDSCAPE]
 
 
-def heavy_pages() -> bytes:
+def build_heavy_pdf() -> bytes:
     """Build a PDF with a normal page, a very tall page and a page that draws a billion squares."""
     canvas = Canvas(buffer := BytesIO())
     for depth in range(10):
@@ -218,6 +221,7 @@ def heavy_pages() -> bytes:
         for _time in range(10 if depth else 0):
             canvas.doForm(f"f{depth - 1}")
         canvas.endForm()
+
     for form, height in (("f0", 842), ("f0", 99_999_999), ("f9", 842)):
         canvas.setPageSize((595, height))
         canvas.doForm(form)
@@ -226,22 +230,25 @@ def heavy_pages() -> bytes:
     return buffer.getvalue()
 
 
-def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told(
+def test_external_pdf_is_rendered_in_another_process_and_a_heavy_page_is_reported(
     window: MainWindow, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Two kilobytes of nested forms ended the program."""
+    """Two kilobytes of nested forms are enough to crash the process that renders them."""
     monkeypatch.delattr(pypdfium2, "PdfDocument")
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
-    dialog = show_pdf(window.context, window, "Devis", "Devis.pdf", heavy_pages(), 3)
+
+    dialog = show_pdf(window.context, window, "Devis", "Devis.pdf", build_heavy_pdf(), 3)
     preview = dialog.preview
     page_view = dialog.preview._canvas
-    preview.show_pdf(heavy_pages())  # does not wait for the heavy one
+    preview.show_pdf(build_heavy_pdf())  # does not wait for the heavy one
     assert window.context.runner.wait_idle(15_000)
     assert (preview.page, page_view.image is None, page_view.error_label.isVisible()) == (1, False, False)
+
     dialog.print_pages()
     settle(window)
     assert notices[-1].text.startswith("L’impression s’est arrêtée, car la page 2 est endommagée")
+
     monkeypatch.setattr(page_rasterizer, "_TIMEOUT_SECONDS", 1)
     for page in (2, 3):
         preview.go_to(page)
@@ -254,16 +261,14 @@ def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told
     dialog.reject()
 
 
-def test_a_paper_just_written_needs_no_process_and_looks_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pdf_just_written_is_rendered_identically_without_the_sandbox(monkeypatch: pytest.MonkeyPatch) -> None:
     PdfWriter(buffer := BytesIO(), title="Liste", author="").save()
     sandboxed = page_rasterizer.render_pdf_page(buffer.getvalue() + b"\n", 0, 0.5, Progress())
     monkeypatch.delattr(page_rasterizer, "run_in_sandbox")
     assert page_rasterizer.render_pdf_page(buffer.getvalue(), 0, 0.5, Progress()).pixels == sandboxed.pixels != b""
 
 
-def test_save_as_proposes_a_name_that_every_system_takes(
-    window: MainWindow, preview: PrintPreview, tmp_path: Path
-) -> None:
+def test_save_as_proposes_a_portable_file_name(window: MainWindow, preview: PrintPreview, tmp_path: Path) -> None:
     names: list[str] = []
 
     def ask_save(_parent: object, _title: str, name: str, _kinds: Any) -> Path:
@@ -273,26 +278,29 @@ def test_save_as_proposes_a_name_that_every_system_takes(
     window.context.ask_save = ask_save
     preview.save_as()
     settle(window)
+
     assert names == ["Liste du 1-6.pdf"]
-    assert pages_of(tmp_path / "kept.pdf") == 3
+    assert count_pages(tmp_path / "kept.pdf") == 3
     assert preview.isVisible()
     preview.reject()
 
 
-def test_a_pdf_that_was_written_opens_in_the_program_and_a_table_in_the_systems(
+def test_saved_pdf_opens_in_the_preview_and_a_workbook_in_an_external_program(
     window: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     opened: list[Path] = []
     monkeypatch.setattr(save_file, "open_file", lambda _context, path: opened.append(path))
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
+
     for name in ("PV.pdf", "liste.xlsx"):
-        (tmp_path / name).write_bytes(three_pages())
+        (tmp_path / name).write_bytes(build_three_page_pdf())
         save_file.notify_file_saved(window.context, window, "écrit", tmp_path / name)
         action = notices[-1].on_action
         assert action is not None
         action()
         settle(window)
+
     assert opened == [tmp_path / "liste.xlsx"]
     shown = preview_shown()
     assert shown.windowTitle() == "PV"
@@ -300,11 +308,12 @@ def test_a_pdf_that_was_written_opens_in_the_program_and_a_table_in_the_systems(
     shown.reject()
 
 
-def test_a_pdf_that_was_moved_away_is_said_in_one_sentence(window: MainWindow, tmp_path: Path, qtbot: QtBot) -> None:
+def test_missing_pdf_is_reported_by_its_name(window: MainWindow, tmp_path: Path, qtbot: QtBot) -> None:
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
     open_pdf(window.context, window, tmp_path / "parti.pdf")
     settle(window)
+
     assert "parti.pdf" in notices[-1].text
     assert notices[-1].kind == "refused"
     with pytest.raises(UserError):

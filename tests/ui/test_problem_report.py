@@ -1,4 +1,4 @@
-"""« Signaler un problème » saves where errors happened, and nothing about anybody."""
+"""Test that « Signaler un problème » saves where errors happened, and no personal data."""
 
 from __future__ import annotations
 
@@ -41,15 +41,18 @@ def test_the_saved_report_has_the_errors_and_no_personal_data(demo_window: MainW
         "Windows fatal exception: access violation\n\nThread 0x01 [Aubert]:\n"
         '  File "C:\\Users\\Morel\\table.py", line 7 in paint\n'
     )
+
     target = tmp_path / "rapport.txt"
     demo_window.context.ask_save = lambda *_question: target
     demo_window.menus.actions["report_problem"].trigger()
     dialog = demo_window.findChild(ProblemReportDialog)
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
+
     shown = dialog.text.toPlainText()
     dialog.save_button.click()
     settle(demo_window)
+
     report = target.read_text("utf-8")
     assert report == shown
     assert "rapport.txt" in demo_window.overlay.notice.text.text()

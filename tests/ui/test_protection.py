@@ -1,4 +1,4 @@
-"""Protecting an association with a password, and opening it afterwards, in the real window."""
+"""Test protecting an association with a password, and opening it afterwards, in the real window."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ Script = Callable[[UnlockDialog], object]
 
 
 @pytest.fixture
-def unlocking(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> list[Script]:
+def unlock_scripts(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> list[Script]:
     """Return a list of what the user does in each of the next unlock dialogs; one dialog more fails the test."""
     scripts: list[Script] = []
 
@@ -64,7 +64,7 @@ def unlocking(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> list[Scrip
     return scripts
 
 
-def fill(dialog: KeyStepsDialog, qtbot: QtBot, **values: str) -> None:
+def submit_step(dialog: KeyStepsDialog, qtbot: QtBot, **values: str) -> None:
     """Fill the fields of a step, press its main button and wait for its job."""
     for name, text in values.items():
         control: Any = dialog.form.fields[name].control
@@ -80,10 +80,10 @@ def find_dialog(window: MainWindow, kind: type[KeyStepsDialog]) -> Any:
 def make_key(window: MainWindow, qtbot: QtBot, password: str = PASSWORD) -> EncryptionKey:
     """Go through the three steps of the open dialog, copying the key by hand."""
     dialog = find_dialog(window, NewKeyDialog)
-    fill(dialog, qtbot, password=password, again=password)
+    submit_step(dialog, qtbot, password=password, again=password)
     text = dialog.key_label.text()
-    fill(dialog, qtbot)
-    fill(dialog, qtbot, key=text.lower().replace("-", " "))
+    submit_step(dialog, qtbot)
+    submit_step(dialog, qtbot, key=text.lower().replace("-", " "))
     settle(window)
     assert window.context.opened.store.key == EncryptionKey.parse(text)
     return EncryptionKey.parse(text)
@@ -94,7 +94,7 @@ def protect(window: MainWindow, qtbot: QtBot) -> EncryptionKey:
     return make_key(window, qtbot)
 
 
-def close(window: MainWindow, qtbot: QtBot) -> Path:
+def close_association(window: MainWindow, qtbot: QtBot) -> Path:
     file = window.context.opened.store.file
     window.close_association()
     settle(window)
@@ -113,7 +113,7 @@ def type_new_member(window: MainWindow, qtbot: QtBot, name: str) -> None:
     window._save_drafts()
 
 
-@pytest.mark.usefixtures("unlocking")
+@pytest.mark.usefixtures("unlock_scripts")
 def test_no_file_holds_a_name_address_or_iban_after_encryption(
     demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -123,6 +123,7 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     monkeypatch.setattr(tempfile, "tempdir", str(home / "temp"))
     share_through(demo_window, home / "shared")
     settle(demo_window)
+
     app = demo_window.context.opened
     file = Path(app.store.target)
     with app.store.read() as unit:
@@ -132,12 +133,14 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     # The settings hold the name of this computer's own user.
     secrets = {text for party in parties for text in party if len(text) > 8} - {demo_window.settings.actor}
     secrets |= {iban, "Brasserie du canal", "Fromagerie du port"}
+
     set_backup_mirror(file, home / "stick")
     make_backup(file, now=app.clock.now(), member_count=40, is_manual=True)
     sync_backup_mirror(file)
     demo_window.settings.ui["signers"] = {"reminder": parties[0].name}
     demo_window.settings.save()
     type_new_member(demo_window, qtbot, "Brasserie du canal")
+
     readable = find_readable_files(home, secrets)
     for place in (
         "demo.secretariat",
@@ -155,26 +158,32 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     assert "Brasserie du canal" in str(
         [demo_window.context.drafts.get(name) for name in demo_window.context.drafts.names()]
     )
+
     type_new_member(demo_window, qtbot, "Fromagerie du port")
     assert list((home / "seat" / "drafts").iterdir())
     assert find_readable_files(home, secrets) == set()
-    close(demo_window, qtbot)
+
+    close_association(demo_window, qtbot)
     assert list((home / "stick").rglob("*.secretariat"))
     assert find_readable_files(home, secrets) == set()
 
 
-def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
+def test_nothing_is_stored_or_encrypted_until_the_recovery_key_is_typed_back(
     demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     demo_window.show_protection()
     dialog = find_dialog(demo_window, NewKeyDialog)
-    fill(dialog, qtbot, password="court", again="autre")
+    submit_step(dialog, qtbot, password="court", again="autre")
     assert dialog.form.invalid_keys() == ("password", "again")
+
     dialog.remember_box.setChecked(True)
-    fill(dialog, qtbot, password=PASSWORD, again=PASSWORD)
+    submit_step(dialog, qtbot, password=PASSWORD, again=PASSWORD)
     assert "Décochez" in dialog.problem.text()  # tests have no keyring
+
     dialog.remember_box.setChecked(False)
-    fill(dialog, qtbot)
+    submit_step(dialog, qtbot)
+
+    # The recovery sheet holds the key and the association's name.
     text = dialog.key_label.text()
     monkeypatch.setattr(file_chooser, "choose_path", lambda *_arguments: (str(home / "fiche"), ""))
     dialog.save_button.click()
@@ -183,78 +192,82 @@ def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
         (printed,) = (page.get_textpage().get_text_range() for page in sheet)
     assert text in printed
     assert demo_window.context.opened.association.detail().name in printed
-    fill(dialog, qtbot)
+
+    submit_step(dialog, qtbot)
     assert not [shown for shown in dialog.findChildren(QLabel) if shown.isVisible() and text in shown.text()]
-    fill(dialog, qtbot, first=text[:4], last="UUUU")
+
+    submit_step(dialog, qtbot, first=text[:4], last="UUUU")
     assert dialog.form.invalid_keys() == ("last",)
+
     dialog.reject()
     settle(demo_window)
     assert demo_window.context.opened.store.key is None
     assert not keys_folder().exists()
 
 
-def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgotten_password(
-    demo_window: MainWindow, unlocking: list[Script], qtbot: QtBot
+def test_wrong_password_or_key_changes_nothing_and_the_recovery_key_replaces_a_forgotten_password(
+    demo_window: MainWindow, unlock_scripts: list[Script], qtbot: QtBot
 ) -> None:
     key = protect(demo_window, qtbot)
-    file = close(demo_window, qtbot)
+    file = close_association(demo_window, qtbot)
     before = {path: path.read_bytes() for path in (file, *keys_folder().iterdir())}
 
     def fail(dialog: UnlockDialog) -> None:
-        fill(dialog, qtbot, password=OTHER_PASSWORD)
+        submit_step(dialog, qtbot, password=OTHER_PASSWORD)
         assert "Mot de passe incorrect" in dialog.problem.text()
         dialog.forgotten_button.click()
-        fill(dialog, qtbot, key="mon mot de passe")
+        submit_step(dialog, qtbot, key="mon mot de passe")
         assert "n’est pas le mot de passe" in dialog.problem.text()
-        fill(dialog, qtbot, key=key.text[:-2])
+        submit_step(dialog, qtbot, key=key.text[:-2])
         assert "faute de frappe" in dialog.problem.text()
-        fill(dialog, qtbot, key=EncryptionKey.generate().text)
+        submit_step(dialog, qtbot, key=EncryptionKey.generate().text)
         assert "n’ouvre pas ce fichier" in dialog.problem.text()
         dialog.reject()
 
-    unlocking.append(fail)
+    unlock_scripts.append(fail)
     demo_window.opening.open_at_startup(None)
     settle(demo_window)
-    assert (unlocking, demo_window.context.app) == ([], None)
+    assert (unlock_scripts, demo_window.context.app) == ([], None)
     assert demo_window.stack.currentWidget() is demo_window._pages["welcome"]
     assert {path: path.read_bytes() for path in before} == before
 
     def recover(dialog: UnlockDialog) -> None:
         dialog.forgotten_button.click()
-        fill(dialog, qtbot, key=key.text)
-        fill(dialog, qtbot, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
+        submit_step(dialog, qtbot, key=key.text)
+        submit_step(dialog, qtbot, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
 
-    for script in (recover, lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD)):
-        unlocking.append(script)
+    for script in (recover, lambda dialog: submit_step(dialog, qtbot, password=OTHER_PASSWORD)):
+        unlock_scripts.append(script)
         demo_window.open_target(str(file))
         settle(demo_window)
-        assert (unlocking, demo_window.context.opened.store.key) == ([], key)
-        close(demo_window, qtbot)
+        assert (unlock_scripts, demo_window.context.opened.store.key) == ([], key)
+        close_association(demo_window, qtbot)
 
 
-def test_another_computer_asks_for_the_sheet_and_protects_its_backups_unasked(
-    demo_window: MainWindow, unlocking: list[Script], qtbot: QtBot
+def test_another_computer_asks_for_the_recovery_key_and_encrypts_its_backups_without_asking(
+    demo_window: MainWindow, unlock_scripts: list[Script], qtbot: QtBot
 ) -> None:
     questions: list[str] = []
     demo_window.context.ask = lambda _parent, title, *_text, **_options: bool(questions.append(title))
     app = demo_window.context.opened
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40, is_manual=True).path
     plain = backup.read_bytes()
+
     key = protect(demo_window, qtbot)
-    file = close(demo_window, qtbot)
+    file = close_association(demo_window, qtbot)
     shutil.rmtree(keys_folder())
     backup.write_bytes(plain)
 
     def use_sheet(dialog: UnlockDialog) -> None:
-        fill(dialog, qtbot, key=key.text)
-        fill(dialog, qtbot, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
+        submit_step(dialog, qtbot, key=key.text)
+        submit_step(dialog, qtbot, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
 
-    for script in (use_sheet, lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD)):
-        unlocking.append(script)
+    for script in (use_sheet, lambda dialog: submit_step(dialog, qtbot, password=OTHER_PASSWORD)):
+        unlock_scripts.append(script)
         demo_window.open_target(str(file))
         settle(demo_window)
-        close(demo_window, qtbot)
-    assert (unlocking, questions, backup.read_bytes()[:16]) == ([], [], key.identifier)
+        close_association(demo_window, qtbot)
+    assert (unlock_scripts, questions, backup.read_bytes()[:16]) == ([], [], key.identifier)
 
 
 def test_backups_are_protected_although_the_first_opening_was_cut_short(window: MainWindow, home: Path) -> None:
@@ -270,45 +283,47 @@ def test_backups_are_protected_although_the_first_opening_was_cut_short(window: 
 
 
 def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backup(
-    demo_window: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot
+    demo_window: MainWindow, unlock_scripts: list[Script], home: Path, qtbot: QtBot
 ) -> None:
     former = protect(demo_window, qtbot)
     app = demo_window.context.opened
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40).path
-    kept = Path(shutil.copy(backup, home / "ancienne.secretariat"))
+    older_backup = Path(shutil.copy(backup, home / "ancienne.secretariat"))
+
     demo_window.show_protection()
     find_dialog(demo_window, ProtectionDialog).new_key_button.click()
     key = make_key(demo_window, qtbot, OTHER_PASSWORD)
-    file = close(demo_window, qtbot)
+    file = close_association(demo_window, qtbot)
     assert key != former
     assert {backup.path.read_bytes()[:16] for backup in list_backups(file)} == {key.identifier}
-    unlocking.append(lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD))
+
+    unlock_scripts.append(lambda dialog: submit_step(dialog, qtbot, password=OTHER_PASSWORD))
     demo_window.open_target(str(file))
     settle(demo_window)
-    demo_window.opening.restore(kept)
+    demo_window.opening.restore(older_backup)
     settle(demo_window)
     assert list(home.glob("demo-avant-restauration-*"))
     assert demo_window.context.opened.store.key == key
 
 
-def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
-    demo_window: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+def test_colleague_types_each_new_recovery_key_once_and_then_only_a_password(
+    demo_window: MainWindow, unlock_scripts: list[Script], home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def open_at(computer: str, *scripts: Script) -> None:
         monkeypatch.setenv("SECRETARIAT_HOME", str(home / computer))
         demo_window.settings.seat = computer
-        unlocking.extend(scripts)
+        unlock_scripts.extend(scripts)
         demo_window.open_target(str(shared_file))
         settle(demo_window)
-        assert (unlocking, demo_window.context.opened.store.is_read_only) == ([], False)
+        assert (unlock_scripts, demo_window.context.opened.store.is_read_only) == ([], False)
 
     def type_password(password: str) -> Script:
-        return lambda dialog: fill(dialog, qtbot, password=password)
+        return lambda dialog: submit_step(dialog, qtbot, password=password)
 
     def type_sheet(key: EncryptionKey, password: str) -> Script:
         return lambda dialog: (
-            fill(dialog, qtbot, key=key.text),
-            fill(dialog, qtbot, password=password, again=password),
+            submit_step(dialog, qtbot, key=key.text),
+            submit_step(dialog, qtbot, password=password, again=password),
         )
 
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
@@ -317,18 +332,22 @@ def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
     settle(demo_window)
     (shared_file,) = (home / "shared").glob("*.secretariat")
     conflicted = Path(shutil.copy(shared_file, shared_file.with_stem(f"{shared_file.stem} (conflit)")))
+
     first = protect(demo_window, qtbot)
     assert not conflicted.exists()
-    close(demo_window, qtbot)
+    close_association(demo_window, qtbot)
+
     open_at("colleague", type_sheet(first, OTHER_PASSWORD))
-    close(demo_window, qtbot)
+    close_association(demo_window, qtbot)
+
     open_at("seat", type_password(PASSWORD))
     demo_window.show_protection()
     find_dialog(demo_window, ProtectionDialog).new_key_button.click()
     second = make_key(demo_window, qtbot)
-    close(demo_window, qtbot)
+    close_association(demo_window, qtbot)
+
     open_at("colleague", type_sheet(second, OTHER_PASSWORD))  # which also opens her local file, under the first key
-    close(demo_window, qtbot)
+    close_association(demo_window, qtbot)
     open_at("colleague", type_password(OTHER_PASSWORD))
     assert find_key(first.identifier) == first
 
@@ -342,6 +361,7 @@ def test_a_plain_copy_in_the_folder_is_asked_about_and_nothing_stays_readable_af
     (home / "shared").mkdir()
     share_through(window, home / "shared")
     settle(window)
+
     key = protect(window, qtbot)
     questions: list[ActionQuestion] = []
     window.context.choose = lambda _parent, question: bool(questions.append(question))
@@ -352,7 +372,7 @@ def test_a_plain_copy_in_the_folder_is_asked_about_and_nothing_stays_readable_af
     assert (len(questions), window.context.opened.store.key) == (1, key)
 
     write_temporary_copy("certificat.txt", b"Durand")
-    close(window, qtbot)
+    close_association(window, qtbot)
     assert find_readable_files(home, ["Durand"]) == set()
 
 
@@ -364,61 +384,67 @@ def test_a_trivial_password_gets_a_warning_but_is_accepted(window: MainWindow, q
     dialog.open()
     field = dialog.form.fields["password"]
     qtbot.waitUntil(field.control.hasFocus)
+
     qtbot.keyClicks(field.control, "chorale1234")
     dialog.form.focus("again")
     qtbot.waitUntil(lambda: field.state == "warning")
-    fill(dialog, qtbot, again="chorale1234")
+
+    submit_step(dialog, qtbot, again="chorale1234")
     assert not dialog.isVisible()
 
 
 def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
-    demo_window: MainWindow, unlocking: list[Script], qtbot: QtBot
+    demo_window: MainWindow, unlock_scripts: list[Script], qtbot: QtBot
 ) -> None:
     protect(demo_window, qtbot)
     app = demo_window.context.opened
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40)
-    close(demo_window, qtbot)
-    unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
+    close_association(demo_window, qtbot)
+
+    unlock_scripts.append(lambda dialog: submit_step(dialog, qtbot, password=PASSWORD))
     demo_window.opening.open_read_only_copy(backup.path, "Copie")
     settle(demo_window)
     (viewer,) = demo_window.backup_viewers
-    assert (unlocking, viewer.context.opened.store.is_read_only) == ([], True)
+    assert (unlock_scripts, viewer.context.opened.store.is_read_only) == ([], True)
     viewer.close()
     qtbot.waitUntil(lambda: not demo_window.backup_viewers)
 
 
-@pytest.mark.usefixtures("unlocking")
+@pytest.mark.usefixtures("unlock_scripts")
 def test_a_read_only_user_changes_only_her_password_and_an_administrator_removes_the_protection(
     demo_window: MainWindow, qtbot: QtBot
 ) -> None:
     demo_window.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
     demo_window.show_protection()
     assert not demo_window.findChildren(NewKeyDialog)
+
     demo_window.context.opened.store.read_only_error = None
     key = protect(demo_window, qtbot)
+
     demo_window.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
     demo_window.show_protection()
     dialog = find_dialog(demo_window, ProtectionDialog)
     assert (dialog.new_key_button.isEnabled(), dialog.remove_button.isEnabled()) == (False, False)
     dialog.password_button.click()
-    fill(dialog, qtbot, current=OTHER_PASSWORD, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
+    submit_step(dialog, qtbot, current=OTHER_PASSWORD, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
     assert dialog.problem.isVisible()
-    fill(dialog, qtbot, current=PASSWORD)
+    submit_step(dialog, qtbot, current=PASSWORD)
     key_storage.unlock_with_password(key.identifier, OTHER_PASSWORD)
+
     demo_window.context.opened.store.read_only_error = None
     demo_window.show_protection()
     find_dialog(demo_window, ProtectionDialog).remove_button.click()
     settle(demo_window)
     assert demo_window.context.opened.store.key is None
-    assert close(demo_window, qtbot).read_bytes().startswith(b"SQLite format 3")
+    assert close_association(demo_window, qtbot).read_bytes().startswith(b"SQLite format 3")
 
 
-@pytest.mark.usefixtures("unlocking")
+@pytest.mark.usefixtures("unlock_scripts")
 def test_a_command_asks_for_the_password_on_a_terminal_only(
     demo_window: MainWindow, run: Run, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     protect(demo_window, qtbot)
-    file = close(demo_window, qtbot)
+    file = close_association(demo_window, qtbot)
     for is_terminal, password, code in ((False, PASSWORD, 1), (True, OTHER_PASSWORD, 1), (True, PASSWORD, 0)):
         forget_keys()
         monkeypatch.setattr(sys.stdin, "isatty", lambda is_terminal=is_terminal: is_terminal)
@@ -426,8 +452,8 @@ def test_a_command_asks_for_the_password_on_a_terminal_only(
         assert run("--db", file, "members", "list").code == code
 
 
-@pytest.mark.usefixtures("unlocking")
-def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
+@pytest.mark.usefixtures("unlock_scripts")
+def test_recovery_sheet_cannot_be_saved_in_the_shared_folder_and_a_notice_mentions_colleagues(
     demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shared = home / "shared"
@@ -446,25 +472,28 @@ def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
     share_through(demo_window, shared)
     settle(demo_window)
     demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+
     demo_window.show_protection()
     dialog = find_dialog(demo_window, NewKeyDialog)
-    fill(dialog, qtbot, password=PASSWORD, again=PASSWORD)
+    submit_step(dialog, qtbot, password=PASSWORD, again=PASSWORD)
     text = dialog.key_label.text()
+
     dialog.save_button.click()
     settle(demo_window)
     assert "ailleurs" in dialog.problem.text()
     dialog.save_button.click()  # cancelled
     assert not list(shared.rglob("*.pdf"))
     assert [start.is_relative_to(shared) for start in starts] == [False, False]
-    fill(dialog, qtbot)
+
+    submit_step(dialog, qtbot)
     assert list(dialog.form.fields) == ["key"]
-    fill(dialog, qtbot, key=text)
+    submit_step(dialog, qtbot, key=text)
     settle(demo_window)
     assert any("Donnez la fiche de secours à vos collègues" in notice for notice in notices)
-    close(demo_window, qtbot)
+    close_association(demo_window, qtbot)
 
 
-@pytest.mark.usefixtures("unlocking")
+@pytest.mark.usefixtures("unlock_scripts")
 def test_protecting_warns_of_the_versions_kept_online(window: MainWindow, home: Path, qtbot: QtBot) -> None:
     (home / "OneDrive").mkdir(parents=True)
     file = create_club(home / "Club.secretariat", window.settings)
@@ -477,4 +506,4 @@ def test_protecting_warns_of_the_versions_kept_online(window: MainWindow, home: 
     protect(window, qtbot)
     assert "OneDrive" in notices[-1].text
     assert notices[-1].kind == "warning"
-    close(window, qtbot)
+    close_association(window, qtbot)

@@ -1,4 +1,4 @@
-"""The random tester finds an error, replays it, and stays inside its temporary home."""
+"""Test that the random tester finds an error, replays it, and stays inside its temporary home."""
 
 from __future__ import annotations
 

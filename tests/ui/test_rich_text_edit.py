@@ -1,4 +1,4 @@
-"""The rich text editor keeps what is typed, pasted and loaded."""
+"""Test that the rich text editor keeps what is typed, pasted and loaded."""
 
 from __future__ import annotations
 
@@ -68,12 +68,14 @@ def test_typed_markers_make_lists_and_headings(editor: RichTextEdit, keys: str, 
 def test_shortcuts_and_buttons_format_the_text(editor: RichTextEdit) -> None:
     toolbar = RichTextToolbar(editor, editor)
     buttons = {button.text(): button for button in toolbar.findChildren(QToolButton)}
+
     QTest.keyClick(editor, Qt.Key.Key_B, Qt.KeyboardModifier.ControlModifier)
     type_keys(editor, "a")
     QTest.keyClick(editor, Qt.Key.Key_I, Qt.KeyboardModifier.ControlModifier)
     type_keys(editor, " b")
     buttons["Liste numérotée"].click()
     assert editor.markdown() == "1. **a** ***b***"
+
     buttons["Titre"].click()
     assert editor.markdown() == "## a *b*"
 
@@ -90,9 +92,11 @@ def test_text_copied_in_the_editor_is_pasted_alike_and_undone_in_one_step(editor
     copied = editor.createMimeDataFromSelection()
     text = copied.text()
     html = copied.html()
+
     editor.set_markdown("")
     paste(editor, text, html)
     assert editor.markdown() == TEXT
+
     editor.undo()
     assert editor.markdown() == ""
 
@@ -117,6 +121,7 @@ def test_pasting_into_a_paragraph_keeps_its_style(
     cursor = QTextCursor(editor.document())
     cursor.setPosition(position)
     editor.setTextCursor(cursor)
+
     paste(editor, text, html)
     assert editor.markdown() == after
 

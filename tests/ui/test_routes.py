@@ -1,4 +1,4 @@
-"""Each place of the program is there, and shows what it is called after."""
+"""Test that each route leads to its page or dialog."""
 
 from __future__ import annotations
 
@@ -44,14 +44,14 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import get_page_key
 
 
-def _all(kind: type[Route]) -> list[type[Route]]:
-    return [kind, *(below for route_type in kind.__subclasses__() for below in _all(route_type))]
+def _list_with_subclasses(kind: type[Route]) -> list[type[Route]]:
+    return [kind, *(subclass for route_type in kind.__subclasses__() for subclass in _list_with_subclasses(route_type))]
 
 
-# The file that is open, opened again, shows nothing else: test_opening.py; nor does the page that one came from.
+# Left out: the base classes, and the routes that open another file or return to an earlier page.
 ROUTES = [
     route_type
-    for route_type in _all(Route)
+    for route_type in _list_with_subclasses(Route)
     if route_type
     not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, DeleteDemonstrationRoute, OtherDemonstrationRoute)
 ]
@@ -76,6 +76,7 @@ def _build_route(kind: type[Route], demo_window: MainWindow) -> Route:
         "release_id": lambda: app.service(PressService).releases()[0].id,
         "project_id": lambda: 1,
     }
+
     ids = {field.name: finders[field.name]() for field in fields(kind) if field.name in finders}
     if kind is SendTaxReceiptsRoute:
         confirm_entitlement(app)
@@ -86,16 +87,17 @@ def _build_route(kind: type[Route], demo_window: MainWindow) -> Route:
             IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE)
         )
         ids["invoice_id"] = ids["invoice_ids"][0]
+
     return kind(**{field.name: ids[field.name] for field in fields(kind) if field.name in ids})
 
 
 @pytest.mark.parametrize("kind", ROUTES, ids=lambda kind: kind.__name__)
 @pytest.mark.leaves_home
-def test_a_place_shows_something_of_its_own(demo_window: MainWindow, user: SimulatedUser, kind: type[Route]) -> None:
-    """The late decisions, not the next meeting; and each other way from a page to another."""
+def test_route_opens_its_page_or_dialog(demo_window: MainWindow, user: SimulatedUser, kind: type[Route]) -> None:
     route = _build_route(kind, demo_window)
     demo_window.go_to(route)
     user.wait()
+
     dialogs = [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
     ]
@@ -109,6 +111,7 @@ def test_a_place_shows_something_of_its_own(demo_window: MainWindow, user: Simul
         opens_composer = isinstance(route, (MessageListedMembersRoute, ConveneMeetingRoute))
         shown = "writing" if opens_composer else get_page_key(route)
         assert demo_window.current_page() is demo_window.page(shown)
+
     for dialog in dialogs:
         dialog.close()
     user.wait()
@@ -121,27 +124,28 @@ def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
         source = inspect.getsource(inspect.getmodule(spec.load()))
         if key == "dues":  # the page hands its other routes to the list of the season
             source += inspect.getsource(SeasonView.go_to)
+
         elsewhere = {kind for other in hookspecs.PAGES.all() if other.load is not spec.load for kind in other.routes}
-        own = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere | BY_HOOK]
-        assert own
-        assert not [kind.__name__ for kind in own if f"{kind.__name__}(" not in source]
+        own_routes = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere | BY_HOOK]
+        assert own_routes
+        assert not [kind.__name__ for kind in own_routes if f"{kind.__name__}(" not in source]
 
 
 @pytest.mark.parametrize("step", [step for step in MeetingStep if step is not MeetingStep.PREPARE])
 @pytest.mark.leaves_home
-def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(
+def test_route_to_a_deleted_meeting_does_not_act_on_the_meeting_shown(
     demo_window: MainWindow, user: SimulatedUser, step: MeetingStep
 ) -> None:
-    """« Convoquer » on a line of this morning must not convene the meeting that happens to be shown."""
     demo_window.go_to(MeetingRoute())
     user.wait()
     page: Any = demo_window.page("meetings")
     assert page.view.detail is not None
-    went: list[str] = []
-    page.go_to_step = went.append
+    visited_steps: list[str] = []
+    page.go_to_step = visited_steps.append
+
     demo_window.go_to(MeetingRoute(999_999, step))
     user.wait()
-    assert not went
+    assert not visited_steps
 
 
 @pytest.mark.parametrize(
@@ -154,10 +158,9 @@ def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(
     ],
 )
 @pytest.mark.leaves_home
-def test_a_link_to_a_record_that_is_gone_ends_somewhere(
+def test_route_to_a_deleted_record_opens_its_page_and_stops_loading(
     demo_window: MainWindow, user: SimulatedUser, route: Route
 ) -> None:
-    """A list that is read again and again in search of it would never come to rest."""
     demo_window.go_to(route)
     user.wait()
     assert not demo_window.context.runner.pending()

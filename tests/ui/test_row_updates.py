@@ -1,4 +1,4 @@
-"""A list in which a few rows changed shows what a list that is given them all anew shows."""
+"""Test that a list whose rows were updated shows the same as a list built from the final rows."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from secretariat.ui.widgets.table_column import TableColumn
 STATES = st.tuples(st.sampled_from(("ana", "bob", "nab")), st.booleans())
 
 
-def card(chip: str, text: str, rows: list[SimpleNamespace]) -> FilteredListCard:
+def build_card(chip: str, text: str, rows: list[SimpleNamespace]) -> FilteredListCard:
     chips = [("all", "Tout", lambda _row: True), ("owing", "Dû", lambda row: row.owes)]
     name = TableColumn(key="name", title=lambda: "Nom", text=lambda row: row.name)
     list_card = FilteredListCard([name], chips, hint="", name="Liste", nothing="Rien")
@@ -23,7 +23,7 @@ def card(chip: str, text: str, rows: list[SimpleNamespace]) -> FilteredListCard:
     return list_card
 
 
-def seen(shown: FilteredListCard) -> object:
+def read_card(shown: FilteredListCard) -> object:
     return shown.model.shown_rows(), shown.chips.chip("owing").text(), shown.get_total_if_filtered()
 
 
@@ -37,9 +37,11 @@ def seen(shown: FilteredListCard) -> object:
 def test_rows_and_counts_are_those_of_a_fresh_list(
     states: list[tuple[str, bool]], changes: list[tuple[int, tuple[str, bool]]], chip: str, text: str
 ) -> None:
-    rows = [SimpleNamespace(id=at, name=name, owes=owes) for at, (name, owes) in enumerate(states)]
-    lived = card(chip, text, rows)
-    for at, (name, owes) in changes:
-        rows[at] = SimpleNamespace(id=at, name=name, owes=owes)
-        lived.set_rows(rows)
-    assert seen(lived) == seen(card(chip, text, rows))
+    rows = [SimpleNamespace(id=index, name=name, owes=owes) for index, (name, owes) in enumerate(states)]
+    updated_card = build_card(chip, text, rows)
+
+    for index, (name, owes) in changes:
+        rows[index] = SimpleNamespace(id=index, name=name, owes=owes)
+        updated_card.set_rows(rows)
+
+    assert read_card(updated_card) == read_card(build_card(chip, text, rows))

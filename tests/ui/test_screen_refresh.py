@@ -1,4 +1,4 @@
-"""What a page shows is what it would show if it were read now, whoever changed something, and on every screen."""
+"""Test that every screen follows the changes made here or at another workstation."""
 
 from __future__ import annotations
 
@@ -38,7 +38,6 @@ from tests.helpers.ui.windows import make_test_window, settle
 from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.leaves_home
-# What anybody may do meanwhile: each touches other tables.
 
 
 def _pay(app: Application) -> None:
@@ -60,7 +59,7 @@ def _rename(app: Application) -> None:
     app.members.edit_member(EditMember(party_id=row.id, version=row.version, name=f"{row.name} et Fils"))
 
 
-def _take_the_vote_away(app: Application) -> None:
+def _make_category_non_voting(app: Application) -> None:
     row = max(app.members.categories(), key=lambda category: category.used_count if category.is_voting else -1)
     app.members.save_category(
         SaveCategory(
@@ -82,7 +81,7 @@ def _change_the_statutes(app: Application) -> None:
     )
 
 
-def _announce(app: Application) -> None:
+def _create_events(app: Application) -> None:
     today = _today(app)
     app.events.create_event(
         CreateEvent(title="Café des adhérents", starts_on=today, starts=time(8), ends_on=today, ends=time(9))
@@ -103,26 +102,27 @@ def _decide(app: Application) -> None:
     app.decisions.save_decision(SaveDecision(meeting_id=assembly(app), text="Repeindre la salle", responsible="Léa"))
 
 
-def _write(app: Application) -> None:
+def _write_letter(app: Application) -> None:
     write_to(app, Channel.PAPER)
 
 
-def _ask_for_money(app: Application) -> None:
+def _apply_for_grant(app: Application) -> None:
     app.service(GrantsService).save_grant(
         SaveGrant(funder="Ville de Niort", action="Cafés du port", asked=Decimal(9_000), year_from=_today(app).year)
     )
 
 
+# Each action changes different tables.
 ACTIONS = (
     _pay,
     _rename,
-    _take_the_vote_away,
+    _make_category_non_voting,
     _change_the_statutes,
-    _announce,
+    _create_events,
     _end_a_mandate,
     _decide,
-    _ask_for_money,
-    _write,
+    _apply_for_grant,
+    _write_letter,
 )
 
 
@@ -130,7 +130,7 @@ def _today(app: Application) -> date:
     return app.clock.today(str(app.zone))
 
 
-# No action above concerns them.
+# The screens that none of ``ACTIONS`` changes.
 UNTOUCHED = {
     "features",  # test_navigation.py
     "meeting notes",  # a blank page until something is typed: test_short_minutes_page.py
@@ -156,8 +156,8 @@ UNTOUCHED = {
 }
 
 
-def shown(screen: QWidget) -> list[str]:
-    """Everything that can be read on a screen, the lines of its lists included."""
+def read_screen(screen: QWidget) -> list[str]:
+    """Return all the visible texts of a screen, including the rows of its lists."""
     contents = []
     for widget in screen.findChildren(QWidget):
         if not widget.isVisibleTo(screen):
@@ -172,13 +172,13 @@ def shown(screen: QWidget) -> list[str]:
     return contents
 
 
-def _read_again(screen: QWidget) -> None:
+def _refresh_queries(screen: QWidget) -> None:
     for query in screen.findChildren(LiveQuery):
         query.refresh()
 
 
-def _rest(window: MainWindow, qtbot: QtBot) -> None:
-    """Until nothing is asked, and every short pause of a list is over."""
+def _wait_until_idle(window: MainWindow, qtbot: QtBot) -> None:
+    """Wait until no job is pending and every short timer has fired."""
 
     def is_quiet() -> bool:
         pauses = [timer for timer in window.findChildren(QTimer) if timer.isSingleShot() and timer.interval() < 300]
@@ -190,42 +190,45 @@ def _rest(window: MainWindow, qtbot: QtBot) -> None:
 
 
 @pytest.fixture
-def beside(demo_window: MainWindow) -> Iterator[Application]:
+def colleague(demo_window: MainWindow) -> Iterator[Application]:
     """Open the same association from another workstation."""
     with other_workstation(get_app(demo_window)) as other:
         yield other
 
 
 @pytest.mark.parametrize("name", SCREENS)
-def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
-    demo_window: MainWindow, beside: Application, name: str, qtbot: QtBot
+def test_screen_shows_the_same_after_each_change_as_after_a_reload(
+    demo_window: MainWindow, colleague: Application, name: str, qtbot: QtBot
 ) -> None:
     screen = show(demo_window, name)
     app = get_app(demo_window)
-    seen = {tuple(shown(screen))}
-    for at, change in enumerate((*ACTIONS, demo_window.undo)):
+    readings = {tuple(read_screen(screen))}
+
+    for index, change in enumerate((*ACTIONS, demo_window.undo)):
         if change == demo_window.undo:
             demo_window.undo()
-        elif at % 2:
+        elif index % 2:
             change(app)
         else:
-            change(beside)
+            change(colleague)
             demo_window._poll_changes()
-        _rest(demo_window, qtbot)
-        displayed = shown(screen)
-        _read_again(screen)
-        _rest(demo_window, qtbot)
-        assert displayed == shown(screen), change.__name__
-        seen.add(tuple(displayed))
+        _wait_until_idle(demo_window, qtbot)
+
+        displayed = read_screen(screen)
+        _refresh_queries(screen)
+        _wait_until_idle(demo_window, qtbot)
+        assert displayed == read_screen(screen), change.__name__
+        readings.add(tuple(displayed))
+
     close_dialogs(demo_window)
-    assert len(seen) > 1 or name in UNTOUCHED, "nothing was followed"
+    assert len(readings) > 1 or name in UNTOUCHED, "no action changed the screen"
 
 
 @pytest.mark.postgresql
 @pytest.mark.runs_first
 @pytest.mark.timeout(1200)
 def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server: str, qtbot: QtBot) -> None:
-    """And after all of it, each shows what it shows in a window that was just opened."""
+    """In the end, each screen must also show the same as in a window that was just opened."""
     settings = Settings(actor="Camille Morel")
     address = server.format(name="postgres").replace("/postgres?", "/seats?")
     with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
@@ -234,38 +237,41 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     build_demo(application, members=40)
     ensure_bank_statement(application)  # the window writes nothing itself: it would say when it did
     application.store.close()
+
     window.open_target(address)
     settle(window)
     app = get_app(window)
     app.store.stop_background_checkpoints()  # a server's backup takes half a minute, and has its own tests
+
     # Nothing is written once the mail was shown: it keeps the mailing looked at, a new window shows the latest.
-    changes = chain(islice(cycle((_write, *ACTIONS[:-1])), list(SCREENS).index("mail")), cycle(ACTIONS[:-1]))
+    changes = chain(islice(cycle((_write_letter, *ACTIONS[:-1])), list(SCREENS).index("mail")), cycle(ACTIONS[:-1]))
     for name, change in zip(SCREENS, changes, strict=False):
         screen = show(window, name)
         with other_workstation(app) as colleague:
             change(colleague)
         window._poll_changes()
-        _rest(window, qtbot)
-        displayed = shown(screen)
-        _read_again(screen)
-        _rest(window, qtbot)
-        assert displayed == shown(screen), f"{name} after {change.__name__}"
+        _wait_until_idle(window, qtbot)
+        displayed = read_screen(screen)
+        _refresh_queries(screen)
+        _wait_until_idle(window, qtbot)
+        assert displayed == read_screen(screen), f"{name} after {change.__name__}"
         close_dialogs(window)
+
     fresh = make_test_window(settings)
     try:
         fresh.open_target(address)
         settle(fresh)
         show(fresh, "tasks by objective")  # Accueil remembers this choice, which the other window made above
         for name in [key for key in SCREENS if key not in ("events", "event list")]:  # they keep the last event shown
-            seen = []
+            readings = []
             for main_window in (window, fresh):
                 screen = show(main_window, name)
                 if name == "payments":  # the first window has stayed on what was then the newest payment
                     screen.payments.list.table.selectRow(0)
-                _rest(main_window, qtbot)
-                seen.append(shown(screen))
+                _wait_until_idle(main_window, qtbot)
+                readings.append(read_screen(screen))
                 close_dialogs(main_window)
-            assert seen[0] == seen[1], name
+            assert readings[0] == readings[1], name
     finally:
         fresh.close()
         qtbot.waitUntil(lambda: not fresh.isVisible())

@@ -1,4 +1,4 @@
-"""Every screen and dialog of the window walked at 1366×768 and at what 150 % leaves of it, light and dark."""
+"""Test that every screen and dialog opens, and fits at several sizes in the light and dark themes."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ _FILE = (
 
 
 @pytest.fixture(params=LOOKS, ids=lambda look: f"{look[0][0]}-{look[1]}")
-def looked(window: MainWindow, app_theme: Theme, request: pytest.FixtureRequest) -> MainWindow:
+def sized_window(window: MainWindow, app_theme: Theme, request: pytest.FixtureRequest) -> MainWindow:
     """Apply each size and theme to the window."""
     (width, height), scheme = request.param
     window.choose_theme(scheme)
@@ -48,20 +48,20 @@ def looked(window: MainWindow, app_theme: Theme, request: pytest.FixtureRequest)
     return window
 
 
-def test_the_first_screens_are_whole(looked: MainWindow) -> None:
-    looked.show_welcome()
-    walk(looked)
-    assistant = NewAssociationDialog(looked, looked.context)
-    assistant.open()
-    walk(looked)
-    assistant.more.click()
-    walk(looked)
-    assistant.reject()
+def test_welcome_and_creation_pages_fit_the_window(sized_window: MainWindow) -> None:
+    sized_window.show_welcome()
+    walk(sized_window)
+    dialog = NewAssociationDialog(sized_window, sized_window.context)
+    dialog.open()
+    walk(sized_window)
+    dialog.more.click()
+    walk(sized_window)
+    dialog.reject()
 
 
 @pytest.mark.parametrize("part", WALKS)
-def test_every_screen_is_whole(
-    looked: MainWindow, demo_window: MainWindow, part: Callable[[MainWindow], Iterator[None]]
+def test_every_screen_fits_the_window(
+    sized_window: MainWindow, demo_window: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:
     for _shown in part(demo_window):
         walk(demo_window)
@@ -109,13 +109,15 @@ def test_every_section_of_the_settings_opens_and_paints(demo_window: MainWindow)
     put_away()
 
 
-def test_the_import_is_whole_at_each_step(looked: MainWindow, demo_window: MainWindow, home: Path) -> None:
+def test_import_wizard_fits_the_window_at_each_step(
+    sized_window: MainWindow, demo_window: MainWindow, home: Path
+) -> None:
     file = home / "liste.csv"
     file.write_bytes(_FILE.encode("cp1252"))
     wizard = open_member_import(demo_window, demo_window.context)
     walk(demo_window)
     wizard.read(file)
-    walk(demo_window, may_scroll=True)  # a file has as many columns as it has
+    walk(demo_window, may_scroll=True)  # a file may have any number of columns
     wizard.check_lines()
     walk(demo_window)
     wizard.reject()
@@ -127,6 +129,7 @@ def test_a_narrow_header_has_a_button_for_the_search(demo_window: MainWindow) ->
     header = demo_window.header
     assert not header.search.isVisible()
     assert_no_cut_text(header, allow_elided=True)
+
     header.search_icon.click()
     settle(demo_window)
     assert demo_window.search_palette is not None

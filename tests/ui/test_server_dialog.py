@@ -1,4 +1,4 @@
-"""« Se connecter à un serveur… » explains failures, moves the open file to a real server, and copies it back."""
+"""Test that « Se connecter à un serveur… » explains failures, moves the file to a server and copies it back."""
 
 from __future__ import annotations
 
@@ -56,11 +56,12 @@ def connect(window: MainWindow, office: OfficeServer, user: str, password: str =
     return dialog
 
 
-def test_a_wrong_password_is_said_in_the_dialog_and_not_kept(window: MainWindow, office: OfficeServer) -> None:
+def test_wrong_password_is_reported_in_the_dialog_and_not_saved(window: MainWindow, office: OfficeServer) -> None:
     dialog = connect(window, office, "gestion", "wrong")
     assert "mot de passe" in dialog.strip.text.text()
     assert (dialog.database.text(), dialog.password.text()) == ("amis", "wrong")
     assert not credentials._session_passwords
+
     dialog.password.setText("secret")
     assert "pas d’association" in press(window, dialog, dialog.main_button)
     assert "ouvrez d’abord" in dialog.strip.detail.text()
