@@ -1,4 +1,4 @@
-"""What an import writes: all of a file or nothing, once, as one step that one undo takes back."""
+"""Test that an import writes all of a file or nothing, only once, and as one undo step."""
 
 from __future__ import annotations
 
@@ -36,11 +36,11 @@ def source(tmp_path: Path) -> Path:
     return csv_file(tmp_path / "liste.csv", ROWS)
 
 
-def _party(app: Application, name: str) -> int:
+def _find_party_id(app: Application, name: str) -> int:
     return next(row.id for row in app.overview.rows() if row.name == name)
 
 
-def test_an_import_is_one_step_that_undo_takes_back(app: Application, source: Path) -> None:
+def test_an_import_is_one_undo_step(app: Application, source: Path) -> None:
     create_association(app)
     assert_undoable(app, lambda: app.imports.import_file(source))
     assert app.history()[0].label
@@ -50,6 +50,7 @@ def test_the_same_file_twice_creates_and_changes_nothing(app: Application, sourc
     create_association(app).imports.import_file(source)
     before = dump_tables(app.store)
     entries = len(app.history())
+
     report = app.imports.import_file(source)
     assert counts(report) == {"unchanged": 3}
     assert report.was_imported
@@ -79,17 +80,17 @@ def test_a_cancelled_import_leaves_everything_as_before(app: Application, source
     create_association(app)
     before = dump_tables(app.store)
     with pytest.raises(OperationCancelledError):
-        app.imports.import_file(source, progress=_StopsAt(stop_at))
+        app.imports.import_file(source, progress=_CancellingProgress(stop_at))
     assert dump_tables(app.store) == before
     assert app.imports.import_file(source).to_create == 3
 
 
-class _StopsAt(Progress):
-    """Cancels at a given report of the work."""
+class _CancellingProgress(Progress):
+    """A progress that cancels itself after ``update_count`` updates."""
 
-    def __init__(self, at: int) -> None:
+    def __init__(self, update_count: int) -> None:
         super().__init__()
-        self._left = at
+        self._left = update_count
 
     def update(self, done: int, total: int, text: str = "") -> None:
         if not self._left:
@@ -98,7 +99,7 @@ class _StopsAt(Progress):
         super().update(done, total, text)
 
 
-def test_what_changed_is_told_field_by_field_and_undone_in_one_step(app: Application, source: Path) -> None:
+def test_changes_are_previewed_field_by_field_and_imported_as_one_undo_step(app: Application, source: Path) -> None:
     create_association(app).imports.import_file(source)
     later = csv_file(
         source.parent / "suite.csv",
@@ -109,6 +110,7 @@ def test_what_changed_is_told_field_by_field_and_undone_in_one_step(app: Applica
             ("Les Saules", "16000", "Angoulême", "", "", "", ""),
         ),
     )
+
     report = app.imports.import_file(later, dry_run=True)
     assert counts(report) == {"new": 1, "changed": 1, "unchanged": 1}
     changes = {difference.label: (difference.before, difference.after) for difference in report.lines[0].differences}
@@ -117,26 +119,28 @@ def test_what_changed_is_told_field_by_field_and_undone_in_one_step(app: Applica
         "Effectif": ("12", "15"),
         "Domaines": ("Bois, Mer", "Bois, Mer, Voile"),
     }
+
     assert_undoable(app, lambda: app.imports.import_file(later))
-    detail = app.members.member(_party(app, "Menuiserie Océane"))
+    detail = app.members.member(_find_party_id(app, "Menuiserie Océane"))
     assert (detail.email, detail.domains) == ("neuf@menuiserie.fr", ("Bois", "Mer", "Voile"))
     assert [row.count for row in detail.headcounts] == [15]
-    assert app.members.member(_party(app, "Garage de l'Étoile")).email == "garage@etoile.fr"
+    assert app.members.member(_find_party_id(app, "Garage de l'Étoile")).email == "garage@etoile.fr"
 
 
-def test_an_empty_cell_takes_nothing_away(app: Application, tmp_path: Path) -> None:
+def test_an_empty_cell_does_not_clear_the_stored_value(app: Application, tmp_path: Path) -> None:
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", ROWS))
     rows = (HEADERS, ("Menuiserie Océane", "17000", "", "", "12345678200010", "", ""))
     assert counts(app.imports.import_file(csv_file(tmp_path / "b.csv", rows))) == {"unchanged": 1}
 
 
-def test_what_cannot_be_read_is_said_and_kept_in_the_notes(app: Application, tmp_path: Path) -> None:
+def test_unreadable_values_give_warnings_and_are_kept_in_the_notes(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Société", "Courriel", "Tél.", "SIRET", "Effectif"),
         ("Les Roseaux", "pas de mail", "voir Ana", "12345678200011", "une dizaine"),
     )
+
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    detail = app.members.member(_party(app, "Les Roseaux"))
+    detail = app.members.member(_find_party_id(app, "Les Roseaux"))
     assert (detail.email, detail.phone, detail.siret, detail.headcounts) == ("", "", "", ())
     assert all(text in detail.notes for text in ("pas de mail", "voir Ana", "12345678200011", "une dizaine"))
     assert report.warnings == 4
@@ -145,13 +149,16 @@ def test_what_cannot_be_read_is_said_and_kept_in_the_notes(app: Application, tmp
 def test_a_date_that_cannot_be_read_does_not_refuse_the_member(app: Application, tmp_path: Path) -> None:
     dates = ("31/02/2024", "03/12", "1204", "mars 2019", "n/a", "?", "-", "03-mars-24")
     rows = (("Société", "Date d'adhésion"), *((f"Membre {text}", text) for text in dates))
+
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     assert counts(report) == {"new": len(dates)}
     assert [line.line for line in report.lines if line.warnings] == [2, 3, 4]
     assert any("mars 2019" in note and "01/03/2019" in note for note in report.notes)
+
     members = {row.name: app.members.member(row.id) for row in app.overview.rows()}
     for text in dates[:4]:
         assert text in members[f"Membre {text}"].notes
+
     days = {
         name: member.membership.joined_on
         for name, member in members.items()
@@ -169,6 +176,7 @@ def test_lines_without_a_name_or_with_impossible_dates_are_refused_with_their_li
         ("Les Saules", "", "01/03/2024", "01/03/2020"),
         ("Les Frênes", "", "01/03/2024", ""),
     )
+
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     refused = {line.line: line.reasons for line in report.lines if line.status is LineStatus.REFUSED}
     assert list(refused) == [2, 3]
@@ -177,11 +185,12 @@ def test_lines_without_a_name_or_with_impossible_dates_are_refused_with_their_li
     assert any("2" in text for text in report.problems())
 
 
-def test_a_column_may_be_told_on_the_command_line(app: Application, tmp_path: Path) -> None:
+def test_columns_with_unknown_headers_can_be_mapped_explicitly(app: Application, tmp_path: Path) -> None:
     rows = (("Machin", "Truc"), ("Les Roseaux", "roseaux@marais.fr"))
     path = csv_file(tmp_path / "liste.csv", rows)
     with pytest.raises(NoNameColumnError):
         create_association(app).imports.import_file(path)
+
     report = app.imports.import_file(path, {"machin": "name", "Truc": "E-mail"})
     assert counts(report) == {"new": 1}
     assert app.overview.rows()[0].email == "roseaux@marais.fr"
@@ -194,7 +203,7 @@ def test_an_unknown_column_or_field_is_refused(app: Application, tmp_path: Path,
         create_association(app).imports.import_file(path, override)
 
 
-def test_the_columns_told_once_are_remembered_for_the_same_headers(app: Application, tmp_path: Path) -> None:
+def test_a_column_mapping_is_remembered_for_the_same_headers(app: Application, tmp_path: Path) -> None:
     first = csv_file(tmp_path / "a.csv", (("Machin", "Truc"), ("Les Roseaux", "16000")))
     create_association(app).imports.import_file(first, {"Machin": "name", "Truc": "postcode"})
     again = csv_file(tmp_path / "b.csv", (("Machin", "Truc"), ("Les Saules", "17000")))
@@ -204,10 +213,11 @@ def test_the_columns_told_once_are_remembered_for_the_same_headers(app: Applicat
 
 
 def test_a_number_that_another_member_holds_is_not_taken(app: Application, tmp_path: Path) -> None:
-    category = create_association(app).imports.import_file(
+    first_report = create_association(app).imports.import_file(
         csv_file(tmp_path / "a.csv", (("Numéro d'adhérent", "Société"), ("7", "Les Roseaux")))
     )
-    assert category.to_create == 1
+    assert first_report.to_create == 1
+
     rows = (("Numéro d'adhérent", "Société"), ("7", "Les Saules"), ("8", "Les Frênes"), ("8", "Les Aulnes"))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
     numbers = {row.name: row.number for row in app.overview.rows()}
@@ -219,12 +229,14 @@ def test_a_number_that_another_member_holds_is_not_taken(app: Application, tmp_p
 def test_a_number_that_lost_its_leading_zeros_is_the_same(app: Application, tmp_path: Path) -> None:
     rows = (("Numéro d'adhérent", "Société"), ("0146", "Les Roseaux"), ("0147", "Les Frênes"))
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+
     rows = (("Numéro d'adhérent", "Société"), ("146", "Les Roseaux"), ("147", "Les Saules"), ("00147", "Les Aulnes"))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1, "doubtful": 2}
     numbers = {row.name: row.number for row in app.overview.rows()}
     assert (numbers["Les Roseaux"], numbers["Les Frênes"]) == ("0146", "0147")
     assert len({number.lstrip("0") for number in numbers.values()}) == 4
+
     fresh = (("Numéro d'adhérent", "Société"), ("0200", "Les Ormes"), ("200", "Les Charmes"))
     report = app.imports.import_file(csv_file(tmp_path / "c.csv", fresh))
     assert report.to_create == 2
@@ -235,23 +247,27 @@ def test_a_doubtful_line_is_created_merged_or_left_out(app: Application, tmp_pat
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", ROWS))
     rows = (("Société", "CP", "Ville", "Courriel"), ("Menuiserie Oceanne", "17000", "Rochelle", "m@oceane.fr"))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", rows))
+
     line = app.imports.preview(source).lines[0]
     assert (line.status, line.choice) == (LineStatus.DOUBTFUL, MemberImportAction.CREATE)
     assert line.duplicate is not None
     assert line.duplicate.name == "Menuiserie Océane"
+
     skipped = app.imports.preview(source, choices={2: MemberImportAction.SKIP})
     assert (skipped.to_create, skipped.to_change) == (0, 0)
+
     app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))
     assert len(names(app)) == 3
     assert any(row.email == "m@oceane.fr" for row in app.overview.rows())
 
 
-def test_an_edit_made_since_the_check_is_seen_when_it_is_written(app: Application, tmp_path: Path) -> None:
+def test_an_edit_made_after_the_preview_is_taken_into_account_by_the_import(app: Application, tmp_path: Path) -> None:
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", ROWS))
     rows = (HEADERS, ("Menuiserie Océane", "17000", "La Rochelle", "neuf@menuiserie.fr", "12345678200010", "", ""))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", rows))
     assert app.imports.preview(source).to_change == 1
-    detail = app.members.member(_party(app, "Menuiserie Océane"))
+
+    detail = app.members.member(_find_party_id(app, "Menuiserie Océane"))
     app.members.edit_member(EditMember(party_id=detail.id, version=detail.version, email="neuf@menuiserie.fr"))
     assert app.imports.run(ImportMembers(source=source, mapping=source.mapping)).to_change == 0
 
@@ -262,17 +278,19 @@ def test_categories_colleges_and_groups_are_found_or_made(app: Application, tmp_
         ("Filiale", "Entreprises", "Fondateurs", "Maison mère"),
         ("Maison mère", "entreprises", "fondateurs", ""),
     )
+
     create_association(app)
     assert_undoable(app, lambda: app.imports.import_file(csv_file(tmp_path / "liste.csv", rows)))
     assert [row.name for row in app.members.categories()] == ["Entreprises"]
     assert [row.name for row in app.members.colleges()] == ["Fondateurs"]
-    assert app.members.member(_party(app, "Filiale")).parent == "Maison mère"
+    assert app.members.member(_find_party_id(app, "Filiale")).parent == "Maison mère"
 
 
 def test_contacts_are_added_and_changed_by_their_name(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "Nom", "Prénom", "Fonction", "E-mail du contact")
     first = csv_file(tmp_path / "a.csv", (headers, ("Tonnelier", "Aubert", "Claire", "Gérante", "claire@tonnelier.fr")))
     create_association(app).imports.import_file(first)
+
     later = csv_file(
         tmp_path / "b.csv",
         (
@@ -280,15 +298,17 @@ def test_contacts_are_added_and_changed_by_their_name(app: Application, tmp_path
             ("Tonnelier", "AUBERT", "Claire", "Présidente", "claire@tonnelier.fr"),
         ),
     )
+
     assert_undoable(app, lambda: app.imports.import_file(later))
-    party = _party(app, "Tonnelier")
+    party = _find_party_id(app, "Tonnelier")
     assert [contact.function for contact in app.members.member(party).contacts] == ["Présidente"]
+
     other = csv_file(tmp_path / "c.csv", (headers, ("Tonnelier", "Roux", "Max", "", "")))
     assert_undoable(app, lambda: app.imports.import_file(other))
     assert {contact.name for contact in app.members.member(party).contacts} == {"Claire Aubert", "Max Roux"}
 
 
-OURS = (
+EXPORT_HEADERS = (
     "Nom de l’organisation",
     "État",
     "Départ",
@@ -303,67 +323,71 @@ OURS = (
 )
 
 
-def test_roles_and_days_of_contacts_that_changed_are_taken(app: Application, tmp_path: Path) -> None:
+def test_changed_roles_and_start_dates_of_contacts_are_imported(app: Application, tmp_path: Path) -> None:
     def line(first: str, second: str, since: str) -> tuple[str, ...]:
         return ("Tonnelier", "Actif", "", "Claire", "Aubert", first, "01/02/2020", "Max", "Roux", second, since)
 
-    rows = (OURS, line("Titulaire", "Suppléant", "01/02/2020"))
+    rows = (EXPORT_HEADERS, line("Titulaire", "Suppléant", "01/02/2020"))
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
-    later = csv_file(tmp_path / "b.csv", (OURS, line("Suppléant", "Titulaire, Facturation", "01/03/2021")))
+    later = csv_file(tmp_path / "b.csv", (EXPORT_HEADERS, line("Suppléant", "Titulaire, Facturation", "01/03/2021")))
+
     assert len(app.imports.import_file(later, dry_run=True).lines[0].differences) == 3
+
     assert_undoable(app, lambda: app.imports.import_file(later))
-    contacts = {contact.name: contact for contact in app.members.member(_party(app, "Tonnelier")).contacts}
+    contacts = {contact.name: contact for contact in app.members.member(_find_party_id(app, "Tonnelier")).contacts}
     assert contacts["Claire Aubert"].roles == (ContactRoleKind.ALTERNATE,)
     assert contacts["Max Roux"].roles == (ContactRoleKind.REPRESENTATIVE, ContactRoleKind.INVOICING)
     assert contacts["Max Roux"].since == date(2021, 3, 1)
     assert counts(app.imports.import_file(later)) == {"unchanged": 1}
 
 
-def test_two_representatives_on_one_line_change_no_role_and_are_told(app: Application, tmp_path: Path) -> None:
+def test_two_representatives_on_one_line_change_no_role_and_give_a_warning(app: Application, tmp_path: Path) -> None:
     line = ("Tonnelier", "", "", "Claire", "Aubert", "Titulaire", "", "Max", "Roux", "Suppléant", "")
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", (OURS, line)))
-    both = csv_file(tmp_path / "b.csv", (OURS, (*line[:9], "Titulaire", "")))
+    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", (EXPORT_HEADERS, line)))
+    both = csv_file(tmp_path / "b.csv", (EXPORT_HEADERS, (*line[:9], "Titulaire", "")))
     report = app.imports.import_file(both)
     assert (counts(report), report.warnings) == ({"unchanged": 1}, 1)
 
 
-def test_a_departure_that_is_not_taken_is_told(app: Application, tmp_path: Path) -> None:
-    rows = (OURS, ("Tonnelier", "Actif", *[""] * 9))
+def test_a_departure_date_that_is_not_applied_gives_a_warning(app: Application, tmp_path: Path) -> None:
+    rows = (EXPORT_HEADERS, ("Tonnelier", "Actif", *[""] * 9))
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
-    rows = (OURS, ("Tonnelier", "Actif", "31/12/2025", *[""] * 8))
+
+    rows = (EXPORT_HEADERS, ("Tonnelier", "Actif", "31/12/2025", *[""] * 8))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1}
     assert "31/12/2025" in report.lines[0].warnings[0]
-    rows = (OURS, ("Tonnelier", "Démissionnaire", "31/12/2025", *[""] * 8))
+
+    rows = (EXPORT_HEADERS, ("Tonnelier", "Démissionnaire", "31/12/2025", *[""] * 8))
     report = app.imports.import_file(csv_file(tmp_path / "c.csv", rows))
     assert (counts(report), report.warnings) == ({"changed": 1}, 1)
     assert "31/12/2025" in report.lines[0].warnings[0], "a departure cannot precede the last recorded state"
 
 
-def test_an_import_asks_the_database_few_questions(app: Application, tmp_path: Path) -> None:
+def test_the_number_of_sql_statements_does_not_grow_with_the_list(app: Application, tmp_path: Path) -> None:
     create_association(app)
-    few = _statements(app, csv_file(tmp_path / "a.csv", _many("A", 20)))
-    many = _statements(app, csv_file(tmp_path / "b.csv", _many("B", 400)))
+    few = _count_import_statements(app, csv_file(tmp_path / "a.csv", _build_rows("A", 20)))
+    many = _count_import_statements(app, csv_file(tmp_path / "b.csv", _build_rows("B", 400)))
     assert many <= few + 2
 
 
-def _many(letter: str, count: int) -> list[tuple[str, ...]]:
+def _build_rows(letter: str, count: int) -> list[tuple[str, ...]]:
     rows = [(f"{letter}{number}", "16000", "Angoulême", f"{letter}{number}@exemple.fr") for number in range(count)]
     return [("Société", "CP", "Ville", "Courriel"), *rows]
 
 
-def _statements(app: Application, path: Path) -> int:
-    seen: list[str] = []
+def _count_import_statements(app: Application, path: Path) -> int:
+    statements: list[str] = []
 
     def count(_connection: object, _cursor: object, statement: str, *_rest: object) -> None:
-        seen.append(statement)
+        statements.append(statement)
 
     event.listen(app.store.engine, "before_cursor_execute", count)
     try:
         app.imports.import_file(path)
     finally:
         event.remove(app.store.engine, "before_cursor_execute", count)
-    return len(seen)
+    return len(statements)
 
 
 def test_members_typed_by_hand_are_recognised(app: Application, tmp_path: Path) -> None:
@@ -374,17 +398,20 @@ def test_members_typed_by_hand_are_recognised(app: Application, tmp_path: Path) 
     assert counts(app.imports.import_file(csv_file(tmp_path / "b.csv", rows))) == {"unchanged": 1}
 
 
-def test_a_profession_is_the_one_of_the_person_or_of_the_contact(app: Application, tmp_path: Path) -> None:
+def test_a_profession_goes_to_the_person_or_the_contact_and_otherwise_to_a_custom_field(
+    app: Application, tmp_path: Path
+) -> None:
     file = tmp_path / "adherents.csv"
     file.write_text(
         "Raison sociale;Prénom;Nom de famille;Profession\n"
         "Brume;Léa;Guérin;Architecte\n;Noé;Petit;Luthier\nSeule;;;Menuiserie\n",
         "utf-8",
     )
+
     create_association(app).imports.import_file(file)
     rows = {row.name: app.members.member(row.id) for row in app.overview.rows()}
-    (léa,) = rows["Brume"].contacts
-    assert (léa.profession, léa.function, rows["Brume"].profession) == ("Architecte", "Architecte", "")
+    (contact,) = rows["Brume"].contacts
+    assert (contact.profession, contact.function, rows["Brume"].profession) == ("Architecte", "Architecte", "")
     assert rows["Noé Petit"].profession == "Luthier"
     assert rows["Seule"].extra == {"Profession": "Menuiserie"}
 
@@ -395,7 +422,8 @@ def test_a_number_given_twice_never_blocks_the_next_list(app: Application, tmp_p
     lines += [("A1", "Aubert", "Alice", "alice@example.org", ""), ("A1", "Berger", "Bruno", "bruno@example.org", "")]
     app.imports.import_file(csv_file(tmp_path / "a.csv", lines))
     numbers = {row.name: row.number for row in app.overview.rows()}
-    again = [(*line[:4], "Cognac" if rank else "Ville") for rank, line in enumerate(lines)]
+
+    again = [lines[0], *((*line[:4], "Cognac") for line in lines[1:])]
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", again))
     assert report.to_change == 2
     assert "conserve son numéro" in " ".join(warning for line in report.lines for warning in line.warnings)

@@ -1,4 +1,4 @@
-"""Import a club's own list into an association of persons: rates, payments, households, guardians and fields."""
+"""Test importing a club's own list into an association of persons: rates, payments, households and guardians."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from secretariat.features.member_import.rate_matching import UnknownRatesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
 from secretariat.features.members.models import CustomField, Party
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
+from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import CHOIR, JUDO, JUDO_RATES, WALKING, WALKING_RATES, write_workbook
@@ -28,7 +29,7 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.release  # imports of whole files
 
-ALL = ImportAnswers(accepts_all=True)
+ACCEPT_ALL = ImportAnswers(accepts_all=True)
 BABY_JUDO = ImportAnswers(accepts_all=True, rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})
 
 
@@ -37,115 +38,125 @@ def _in_december(app: Application) -> None:
     app.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=ZoneInfo("Europe/Paris")))
 
 
-def run(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = ALL) -> ImportReport:
+def import_workbook(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = ACCEPT_ALL) -> ImportReport:
     path = tmp_path / f"liste{abs(hash(text))}.xlsx"
     return app.imports.import_file(path if path.exists() else write_workbook(path, text), answers=answers)
 
 
-def paid(app: Application) -> dict[str, Decimal]:
+def load_paid(app: Application) -> dict[str, Decimal]:
     payments = app.dues.payments()
     assert len({payment.name for payment in payments}) == len(payments)
     return {payment.name: payment.amount for payment in payments}
 
 
-def owed(app: Application) -> dict[str, Decimal]:
+def load_owed(app: Application) -> dict[str, Decimal]:
     return {row.name: row.balance for row in app.dues.campaign_detail().rows if row.balance > 0}
 
 
-def parties(app: Application) -> dict[int, str]:
+def load_party_names(app: Application) -> dict[int, str]:
     with app.store.read() as unit:
         return dict(unit.session.execute(select(Party.id, Party.name)).all())
 
 
-def households(app: Application) -> list[list[str]]:
+def load_households(app: Application) -> list[list[str]]:
     with app.store.read() as unit:
         ids = load_household_ids(unit.session)
-    by_id = parties(app)
-    return sorted(sorted(by_id[id_] for id_ in ids if ids[id_] == home) for home in set(ids.values()))
+    by_id = load_party_names(app)
+    return sorted(sorted(by_id[party_id] for party_id in ids if ids[party_id] == home) for home in set(ids.values()))
 
 
-def guardians(app: Application) -> dict[str, str]:
-    by_id = parties(app)
+def load_guardians(app: Application) -> dict[str, str]:
+    by_id = load_party_names(app)
     with app.store.read() as unit:
         return {by_id[minor]: by_id[guardian] for minor, guardian in load_guardian_ids(unit.session).items()}
 
 
-def detail(app: Application, name: str):  # type: ignore[no-untyped-def]
+def load_member(app: Application, name: str) -> MemberDetail:
     return app.members.member(next(row.id for row in app.overview.rows() if row.name == name))
 
 
 def test_choir_list_gives_members_payments_and_households_without_a_call(app: Application, tmp_path: Path) -> None:
     create_club(app)
-    report = run(app, tmp_path, CHOIR)
+    report = import_workbook(app, tmp_path, CHOIR)
+
     assert len(names(app)) == 12
-    assert sum(paid(app).values()) == 345
-    assert owed(app) == {"Hélène GUÉRIN": 20, "Daniel RENAULT": 40, "Camille ROBERT": 25}
-    assert households(app) == [
+    assert sum(load_paid(app).values()) == 345
+    assert load_owed(app) == {"Hélène GUÉRIN": 20, "Daniel RENAULT": 40, "Camille ROBERT": 25}
+
+    assert load_households(app) == [
         ["Annie DUVAL", "Michel DUVAL"],
         ["Hugo CHEVALIER", "Sophie CHEVALIER"],
         ["Jean-Pierre BARBIER", "Monique BARBIER"],
     ]
-    assert guardians(app) == {"Hugo CHEVALIER": "Sophie CHEVALIER"}
+    assert load_guardians(app) == {"Hugo CHEVALIER": "Sophie CHEVALIER"}
     assert any("10,00" in problem and "avance" in problem for problem in report.problems())
+
     assert [field.name for field in app.members.custom_fields()] == ["Pupitre"]
-    annie = detail(app, "Annie DUVAL")
-    michel = detail(app, "Michel DUVAL")
+    annie = load_member(app, "Annie DUVAL")
+    michel = load_member(app, "Michel DUVAL")
     assert (michel.extra, annie.extra) == ({"Pupitre": "Basse"}, {"Pupitre": "Alto"})
     assert (michel.born_on, annie.born_on) == (None, None)
     assert "01/02/1950" in michel.notes
-    assert "avec JP" in detail(app, "Monique BARBIER").notes
+    assert "avec JP" in load_member(app, "Monique BARBIER").notes
 
 
 def test_whole_import_is_one_undo_step(app: Application, tmp_path: Path) -> None:
     create_club(app, JUDO_RATES)
-    assert_undoable(app, lambda: run(app, tmp_path, JUDO, BABY_JUDO))
+    assert_undoable(app, lambda: import_workbook(app, tmp_path, JUDO, BABY_JUDO))
 
 
-@pytest.mark.parametrize("answers", [ALL, ImportAnswers()])
+@pytest.mark.parametrize("answers", [ACCEPT_ALL, ImportAnswers()])
 @pytest.mark.parametrize("is_edited", [False, True])
 def test_importing_again_records_nothing_twice(
     app: Application, tmp_path: Path, answers: ImportAnswers, *, is_edited: bool
 ) -> None:
     create_club(app, WALKING_RATES)
-    run(app, tmp_path, WALKING)
-    before = names(app), app.dues.payments(), households(app)
-    report = run(app, tmp_path, WALKING.replace("Laennec", "Laënnec") if is_edited else WALKING, answers)
-    assert (names(app), app.dues.payments(), households(app)) == before
+    import_workbook(app, tmp_path, WALKING)
+    before = names(app), app.dues.payments(), load_households(app)
+
+    report = import_workbook(app, tmp_path, WALKING.replace("Laennec", "Laënnec") if is_edited else WALKING, answers)
+    assert (names(app), app.dues.payments(), load_households(app)) == before
     assert (report.proposals, report.doubtful) == ((), 0)
 
 
-def test_excess_is_not_recorded_again(app: Application, tmp_path: Path) -> None:
+def test_an_overpayment_is_not_recorded_again_by_a_later_import(app: Application, tmp_path: Path) -> None:
     create_club(app)
     for town in ("Niort", "Niort", "Aiffres"):
-        run(
+        import_workbook(
             app,
             tmp_path,
             f"Nom|Prénom|Ville|Tarif|Payé\nROY|Eva|Niort|normal|50\nGUY|Paul|Niort|gratuit|15\nADAM|Luc|{town}|normal|",
         )
-        assert paid(app) == {"Eva ROY": 50, "Paul GUY": 15}
+        assert load_paid(app) == {"Eva ROY": 50, "Paul GUY": 15}
 
 
 @pytest.mark.parametrize("text", [CHOIR, WALKING], ids=["choir", "walking"])
 def test_proposals_change_nothing_until_a_later_import_accepts_them(
     app: Application, tmp_path: Path, text: str
 ) -> None:
-    create_club(app) if text is CHOIR else create_club(app, WALKING_RATES)
-    report = run(app, tmp_path, text, ImportAnswers())
+    if text is CHOIR:
+        create_club(app)
+    else:
+        create_club(app, WALKING_RATES)
+
+    report = import_workbook(app, tmp_path, text, ImportAnswers())
     count = len(names(app))
-    assert (len(report.proposals), households(app), guardians(app)) == (3 if text is CHOIR else 4, [], {})
-    total = sum(paid(app).values())
-    run(app, tmp_path, text)
-    assert len(households(app)) == len(report.proposals)
+    assert (len(report.proposals), load_households(app), load_guardians(app)) == (3 if text is CHOIR else 4, [], {})
+
+    total = sum(load_paid(app).values())
+    import_workbook(app, tmp_path, text)
+    assert len(load_households(app)) == len(report.proposals)
     assert len(names(app)) == count + (1 if text is CHOIR else 2)
     assert not any(" et " in name or "&" in name for name in names(app))
-    assert sum(paid(app).values()) == total
+    assert sum(load_paid(app).values()) == total
 
 
 def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_path: Path) -> None:
     create_club(app, JUDO_RATES)
-    report = run(app, tmp_path, JUDO, BABY_JUDO)
+    report = import_workbook(app, tmp_path, JUDO, BABY_JUDO)
+
     assert len(names(app)) == 9
-    assert paid(app) == {
+    assert load_paid(app) == {
         "Léo ROUX": 120,
         "Emma ROUX": 120,
         "Marc PETIT": 300,
@@ -153,12 +164,14 @@ def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_pat
         "Noé FAURE": 80,
         "Inès GIRARD": 90,
     }
-    assert owed(app) == {"Awa DIALLO": 150, "Inès GIRARD": 30}
+    assert load_owed(app) == {"Awa DIALLO": 150, "Inès GIRARD": 30}
+
     assert "une seule fois" in next(line for line in report.lines if line.name == "Zoé PETIT").summary
     leo = next(payment for payment in app.dues.payments() if payment.name == "Léo ROUX")
     assert (leo.paid_on, leo.method) == (date(2026, 9, 5), PaymentMethod.CHEQUE)
-    assert households(app) == [["Emma ROUX", "Léo ROUX"], ["Marc PETIT", "Tom PETIT", "Zoé PETIT"]]
-    assert guardians(app) == {
+
+    assert load_households(app) == [["Emma ROUX", "Léo ROUX"], ["Marc PETIT", "Tom PETIT", "Zoé PETIT"]]
+    assert load_guardians(app) == {
         "Léo ROUX": "Claire ROUX",
         "Emma ROUX": "Claire ROUX",
         "Zoé PETIT": "Marc PETIT",
@@ -166,21 +179,24 @@ def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_pat
         "Noé FAURE": "Faure",
         "Inès GIRARD": "Paul GIRARD",
     }
-    assert len(parties(app)) == 12
+    assert len(load_party_names(app)) == 12
+
     assert {field.name: field.kind for field in app.members.custom_fields()} == {
         "Catégorie": ExtraKind.TEXT,
         "Ceinture": ExtraKind.TEXT,
         "Cotis. 25/26": ExtraKind.TEXT,
         "Certificat": ExtraKind.YES_NO,
     }
-    assert not run(app, tmp_path, JUDO).to_change
+
+    assert not import_workbook(app, tmp_path, JUDO).to_change
 
 
 def test_walking_list_counts_a_household_once_and_keeps_a_hamlet_apart(app: Application, tmp_path: Path) -> None:
     create_club(app, WALKING_RATES)
-    report = run(app, tmp_path, WALKING, ImportAnswers(accepts_all=True, paid_on=date(2026, 10, 1)))
+    report = import_workbook(app, tmp_path, WALKING, ImportAnswers(accepts_all=True, paid_on=date(2026, 10, 1)))
+
     assert len(names(app)) == 11
-    assert paid(app) == {
+    assert load_paid(app) == {
         "Yann LE BRAS": 55,
         "Anne CARIOU": 32,
         "MORVAN": 55,
@@ -188,13 +204,14 @@ def test_walking_list_counts_a_household_once_and_keeps_a_hamlet_apart(app: Appl
         "Loïc TANGUY": 30,
         "Eva ROLLAND": 25,
     }
-    assert owed(app) == {"Odile PERON": 10, "Hervé SALAUN": 32}
+    assert load_owed(app) == {"Odile PERON": 10, "Hervé SALAUN": 32}
     assert {payment.paid_on for payment in app.dues.payments()} == {
         date(2026, 9, 12),
         date(2026, 9, 15),
         date(2026, 10, 1),
     }
-    assert ["Soizic LE BRAS", "Yann LE BRAS"] in households(app)
+
+    assert ["Soizic LE BRAS", "Yann LE BRAS"] in load_households(app)
     assert any("Individuel" in note for note in report.notes)
 
 
@@ -202,12 +219,14 @@ def test_unknown_rate_stops_the_import_and_is_asked_only_once(app: Application, 
     create_club(app)
     text = "Nom|Prénom|Tarif|Payé\nROY|Eva|Chômeur|oui\nGUY|Paul|chomeur|"
     with pytest.raises(UnknownRatesError, match="Chômeur"):
-        run(app, tmp_path, text)
+        import_workbook(app, tmp_path, text)
     assert names(app) == []
-    report = run(app, tmp_path, text, ImportAnswers(rates={"Chômeur": RateAnswer(name="réduit")}))
+
+    report = import_workbook(app, tmp_path, text, ImportAnswers(rates={"Chômeur": RateAnswer(name="réduit")}))
     assert [(question.name, question.count) for question in report.rate_questions] == [("Chômeur", 2)]
-    run(app, tmp_path, f"{text}\nADAM|Luc|CHOMEUR|")
-    assert (paid(app), owed(app)) == ({"Eva ROY": 25}, {"Paul GUY": 25, "Luc ADAM": 25})
+
+    import_workbook(app, tmp_path, f"{text}\nADAM|Luc|CHOMEUR|")
+    assert (load_paid(app), load_owed(app)) == ({"Eva ROY": 25}, {"Paul GUY": 25, "Luc ADAM": 25})
 
 
 @pytest.mark.parametrize(
@@ -233,8 +252,8 @@ def test_rate_and_payment_are_read_under_other_headers(
     app: Application, tmp_path: Path, headers: str, first: str, second: str, amount: int
 ) -> None:
     create_club(app)
-    run(app, tmp_path, f"Nom|Prénom|Ville|{headers}\nROY|Eva|Niort|{first}\nGUY|Paul|Niort|{second}")
-    assert (paid(app), owed(app)) == ({"Eva ROY": amount}, {"Paul GUY": 40})
+    import_workbook(app, tmp_path, f"Nom|Prénom|Ville|{headers}\nROY|Eva|Niort|{first}\nGUY|Paul|Niort|{second}")
+    assert (load_paid(app), load_owed(app)) == ({"Eva ROY": amount}, {"Paul GUY": 40})
 
 
 @pytest.mark.parametrize(
@@ -250,50 +269,63 @@ def test_two_names_in_one_cell_become_one_household(
     app: Application, tmp_path: Path, cell: str, expected: list[str]
 ) -> None:
     create_club(app)
-    run(app, tmp_path, f"Adhérent|Ville\n{cell}|Niort\nEva ROY|Niort")
-    assert households(app) == [expected]
+    import_workbook(app, tmp_path, f"Adhérent|Ville\n{cell}|Niort\nEva ROY|Niort")
+    assert load_households(app) == [expected]
 
 
 def test_newcomer_is_proposed_for_the_household_of_an_existing_member(app: Application, tmp_path: Path) -> None:
     create_club(app)
     headers = "Nom|Prénom|Adresse|CP|Tarif|Payé"
-    run(app, tmp_path, f"{headers}\nROY|Eva|3 rue Haute|79000|couple|65")
-    run(app, tmp_path, f"{headers}\nGUY|Paul|3, r. Haute|79000|couple|oui")
-    assert (households(app), paid(app), owed(app)) == ([["Eva ROY", "Paul GUY"]], {"Eva ROY": 65}, {})
+    import_workbook(app, tmp_path, f"{headers}\nROY|Eva|3 rue Haute|79000|couple|65")
+    import_workbook(app, tmp_path, f"{headers}\nGUY|Paul|3, r. Haute|79000|couple|oui")
+    assert (load_households(app), load_paid(app), load_owed(app)) == ([["Eva ROY", "Paul GUY"]], {"Eva ROY": 65}, {})
 
 
 def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_path: Path) -> None:
     create_club(app)
     card = "BEGIN:VCARD\nVERSION:3.0\nN:Roy;{0}\nFN:{0} Roy\nORG:Mairie\nEMAIL:roy@example.org\nEND:VCARD\n"
-    (path := tmp_path / "cartes.vcf").write_text(card.format("Eva") + card.format("Paul"))
-    app.imports.import_file(path, answers=ALL)
-    assert households(app) == [["Eva Roy", "Paul Roy"]]
+    path = tmp_path / "cartes.vcf"
+    path.write_text(card.format("Eva") + card.format("Paul"))
+
+    app.imports.import_file(path, answers=ACCEPT_ALL)
+    assert load_households(app) == [["Eva Roy", "Paul Roy"]]
 
 
 @pytest.mark.both_databases
 def test_migration_turns_the_columns_of_earlier_imports_into_fields(app: Application, tmp_path: Path) -> None:
     create_club(app)
-    run(app, tmp_path, "Nom|Prénom|Pupitre|Car|Parrain\nROY|Eva|Alto|avant|Luc")
+    import_workbook(app, tmp_path, "Nom|Prénom|Pupitre|Car|Parrain\nROY|Eva|Alto|avant|Luc")
     migration = import_module("secretariat.db.migrations.versions.0031_associations_of_persons")
+
     with app.store.engine.begin() as connection, Operations.context(MigrationContext.configure(connection)):
         connection.execute(delete(CustomField).where(CustomField.name == "Car"))
         migration._declare_imported_columns()
     assert [field.name for field in app.members.custom_fields()] == ["Pupitre", "Car"]
 
 
-def test_lost_zero_is_restored_and_a_lone_minor_is_pointed_out(app: Application, tmp_path: Path) -> None:
+def import_lone_minor(app: Application, tmp_path: Path) -> ImportReport:
+    """Import a child without a guardian, whose mobile number has lost its leading zero."""
     create_club(app)
     path = tmp_path / "liste.csv"
     path.write_text("Nom;Prénom;Date de naissance;Portable\nPetit;Emma;03/04/2016;639981006\n", encoding="utf-8")
-    report = app.imports.import_file(path)
-    assert detail(app, "Emma Petit").mobile == "+33639981006"
+    return app.imports.import_file(path)
+
+
+def test_a_phones_lost_leading_zero_is_restored(app: Application, tmp_path: Path) -> None:
+    import_lone_minor(app, tmp_path)
+    assert load_member(app, "Emma Petit").mobile == "+33639981006"
+
+
+def test_a_minor_without_a_guardian_is_named_in_the_notes_of_the_report(app: Application, tmp_path: Path) -> None:
+    report = import_lone_minor(app, tmp_path)
     assert any("Emma Petit" in note for note in report.notes)
 
 
-def test_own_export_creates_no_family_field(app: Application, tmp_path: Path) -> None:
+def test_importing_the_programs_own_export_creates_no_family_field(app: Application, tmp_path: Path) -> None:
     create_club(app, JUDO_RATES)
-    run(app, tmp_path, JUDO, BABY_JUDO)
-    before = households(app), guardians(app)
+    import_workbook(app, tmp_path, JUDO, BABY_JUDO)
+    before = load_households(app), load_guardians(app)
+
     app.overview.export_members(tmp_path / "export.xlsx")
     assert not app.imports.import_file(tmp_path / "export.xlsx").new_fields
-    assert (households(app), guardians(app)) == before
+    assert (load_households(app), load_guardians(app)) == before

@@ -1,4 +1,4 @@
-"""Import the values that decide something: refusals, deaths, states and exemptions; recognise former identities."""
+"""Test importing refusals, deaths, states and exemptions, and recognising a member's former identity."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def _club(app: Application) -> None:
     create_club(app)
 
 
-def run(app: Application, folder: Path, text: str, answer: str = "", name: str = "liste.csv") -> ImportReport:
+def import_text(app: Application, folder: Path, text: str, answer: str = "", name: str = "liste.csv") -> ImportReport:
     """Import a list, giving the same answer to each of its questions."""
     (folder / name).write_text(text, encoding="utf-8")
     preview = app.imports.import_file(folder / name, dry_run=True)
@@ -44,14 +44,14 @@ def run(app: Application, folder: Path, text: str, answer: str = "", name: str =
     return app.imports.import_file(folder / name, answers=ImportAnswers(values=values))
 
 
-def members(app: Application) -> dict[str, MemberDetail]:
+def load_members(app: Application) -> dict[str, MemberDetail]:
     return {row.last_name: app.members.member(row.id) for row in app.overview.rows()}
 
 
-def readers(app: Application) -> set[str]:
+def load_newsletter_readers(app: Application) -> set[str]:
     with app.store.read() as unit:
         ids = load_newsletter_audience(unit.session, app.today).readers
-    return {name for name, member in members(app).items() if member.id in ids}
+    return {name for name, member in load_members(app).items() if member.id in ids}
 
 
 @pytest.mark.parametrize("are_members", [False, True])
@@ -67,42 +67,44 @@ def readers(app: Application) -> set[str]:
         ("Décédé", "non", "oui"),
     ],
 )
-def test_who_refused_or_died_gets_no_newsletter(
+def test_a_member_who_refused_or_died_gets_no_newsletter(
     app: Application, tmp_path: Path, header: str, reading: str, refusing: str, are_members: bool
 ) -> None:
     if are_members:
-        run(app, tmp_path, PEOPLE.rpartition("\n")[0])
+        import_text(app, tmp_path, PEOPLE.rpartition("\n")[0])
     text = (
         f"Nom;Prénom;E-mail;{header}\nAubert;Alice;alice@a.example;{reading}\nBernard;Bruno;bruno@b.example;{refusing}"
     )
-    report = run(app, tmp_path, text)
-    assert readers(app) == {"Aubert"}
+
+    report = import_text(app, tmp_path, text)
+    assert load_newsletter_readers(app) == {"Aubert"}
     assert any("Bruno Bernard" in note for note in report.notes)
+
     app.undo()
-    assert readers(app) == ({"Aubert", "Bernard"} if are_members else set())
+    assert load_newsletter_readers(app) == ({"Aubert", "Bernard"} if are_members else set())
 
 
 def test_a_date_of_death_ends_the_membership_on_that_day(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;Date de décès\nFaure;Fanny;02/03/2026\nAubert;Alice;")
-    membership = members(app)["Faure"].membership
+    import_text(app, tmp_path, "Nom;Prénom;Date de décès\nFaure;Fanny;02/03/2026\nAubert;Alice;")
+    membership = load_members(app)["Faure"].membership
     assert (membership.state, membership.left_on) == (State.DECEASED, date(2026, 3, 2))
 
 
-def test_who_wants_no_email_is_written_to_by_post(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;Ne pas envoyer d'e-mail\nFaure;Fanny;Oui\nAubert;Alice;Non")
-    assert [member.channel for member in members(app).values()] == [Channel.EMAIL, Channel.PAPER]
+def test_a_member_who_refuses_email_gets_the_paper_channel(app: Application, tmp_path: Path) -> None:
+    import_text(app, tmp_path, "Nom;Prénom;Ne pas envoyer d'e-mail\nFaure;Fanny;Oui\nAubert;Alice;Non")
+    assert [member.channel for member in load_members(app).values()] == [Channel.EMAIL, Channel.PAPER]
 
 
-def test_a_plain_refusal_is_no_question(app: Application, tmp_path: Path) -> None:
-    report = run(app, tmp_path, "Nom;Prénom;Désinscrit\nFaure;Fanny;Oui\nAubert;Alice;non")
+def test_a_clear_refusal_is_imported_without_a_question(app: Application, tmp_path: Path) -> None:
+    report = import_text(app, tmp_path, "Nom;Prénom;Désinscrit\nFaure;Fanny;Oui\nAubert;Alice;non")
     assert not report.value_questions
-    assert readers(app) == {"Aubert"}
+    assert load_newsletter_readers(app) == {"Aubert"}
 
 
-def test_an_odd_value_can_be_left_unrecorded(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;Newsletter\nFaure;Fanny;à redemander\nAubert;Alice;Non", "nothing")
-    assert readers(app) == {"Faure"}
-    assert "redemander" not in repr(members(app)["Faure"])
+def test_an_unknown_newsletter_value_can_be_ignored(app: Application, tmp_path: Path) -> None:
+    import_text(app, tmp_path, "Nom;Prénom;Newsletter\nFaure;Fanny;à redemander\nAubert;Alice;Non", "nothing")
+    assert load_newsletter_readers(app) == {"Faure"}
+    assert "redemander" not in repr(load_members(app)["Faure"])
 
 
 @pytest.mark.parametrize(
@@ -114,7 +116,7 @@ def test_an_odd_value_can_be_left_unrecorded(app: Application, tmp_path: Path) -
         ("Décès", ("contrat 12-A", "contrat 13-B"), "extra"),
     ],
 )
-def test_a_deciding_field_needs_whole_words_and_fitting_cells(
+def test_a_header_maps_to_a_refusal_or_death_only_with_whole_words_and_fitting_cells(
     tmp_path: Path, header: str, cells: tuple[str, str], key: str
 ) -> None:
     path = tmp_path / "liste.csv"
@@ -132,13 +134,19 @@ def test_lines_with_an_unknown_value_wait_for_its_answer(
     others = ("Aubert", "Caron", "Diaz", "Evrard", "Garnier", "Huet", "Imbert", "Joly", "Klein")
     text = f"Nom;Prénom;{header}\nBernard;Bruno;à voir\nFaure;Fanny;À voir\n"
     text += "\n".join(f"{name};Alice;{known}" for name in others)
-    report = run(app, tmp_path, text)
+
+    report = import_text(app, tmp_path, text)
     assert [(question.value, question.count) for question in report.value_questions] == [("à voir", 2)]
-    assert (report.refused, set(members(app))) == (2, set(others))
+    assert (report.refused, set(load_members(app))) == (2, set(others))
+
     with pytest.raises(UserError):
-        run(app, tmp_path, text, "perhaps")
-    run(app, tmp_path, text, answer)
-    assert (set(members(app)) - readers(app), readers(app)) == ({"Bernard", "Faure"}, set(others))
+        import_text(app, tmp_path, text, "perhaps")
+
+    import_text(app, tmp_path, text, answer)
+    assert (set(load_members(app)) - load_newsletter_readers(app), load_newsletter_readers(app)) == (
+        {"Bernard", "Faure"},
+        set(others),
+    )
 
 
 @pytest.mark.parametrize(
@@ -153,36 +161,40 @@ def test_lines_with_an_unknown_value_wait_for_its_answer(
         ("export.csv", "email,status\nbruno@b.example,unsubscribed\nalice@a.example,subscribed"),
     ],
 )
-def test_a_file_of_the_unsubscribed_notes_refusals_and_adds_nobody(
+def test_a_list_of_unsubscribed_addresses_records_refusals_and_adds_nobody(
     app: Application, tmp_path: Path, name: str, text: str
 ) -> None:
-    run(app, tmp_path, PEOPLE)
-    bruno = members(app)["Bernard"]
+    import_text(app, tmp_path, PEOPLE)
+    bruno = load_members(app)["Bernard"]
     app.members.edit_member(EditMember(party_id=bruno.id, version=bruno.version, email="bruno@new.example"))
-    run(app, tmp_path, text, name=name)
-    assert (set(members(app)), readers(app)) == ({"Aubert", "Bernard", "Caron"}, {"Aubert", "Caron"})
+
+    import_text(app, tmp_path, text, name=name)
+    assert (set(load_members(app)), load_newsletter_readers(app)) == (
+        {"Aubert", "Bernard", "Caron"},
+        {"Aubert", "Caron"},
+    )
 
 
 @pytest.mark.parametrize(("unsubscribed_on", "is_reader"), [("01/02/2026", True), ("01/08/2026", False)])
 def test_the_later_of_a_consent_and_a_refusal_wins(
     app: Application, tmp_path: Path, unsubscribed_on: str, is_reader: bool
 ) -> None:
-    run(app, tmp_path, PEOPLE)
-    alice = members(app)["Aubert"].id
+    import_text(app, tmp_path, PEOPLE)
+    alice = load_members(app)["Aubert"].id
     app.members.add_consent(AddConsent(party_id=alice, purpose=Purpose.NEWSLETTER, given_on=date(2026, 5, 1)))
-    run(app, tmp_path, f"Nom;Prénom;Désinscrit le\nAubert;Alice;{unsubscribed_on}")
-    assert ("Aubert" in readers(app)) is is_reader
+    import_text(app, tmp_path, f"Nom;Prénom;Désinscrit le\nAubert;Alice;{unsubscribed_on}")
+    assert ("Aubert" in load_newsletter_readers(app)) is is_reader
 
 
 def test_an_undated_yes_does_not_undo_a_refusal(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;Newsletter\nAubert;Alice;non")
-    run(app, tmp_path, "Nom;Prénom;Newsletter\nAubert;Alice;oui")
-    assert readers(app) == set()
+    import_text(app, tmp_path, "Nom;Prénom;Newsletter\nAubert;Alice;non")
+    import_text(app, tmp_path, "Nom;Prénom;Newsletter\nAubert;Alice;oui")
+    assert load_newsletter_readers(app) == set()
 
 
 def test_the_later_of_two_lines_gives_the_state(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;Statut\nAubert;Alice;Actif\nAubert;Alice;Démissionnaire")
-    assert members(app)["Aubert"].membership.state is State.RESIGNED
+    import_text(app, tmp_path, "Nom;Prénom;Statut\nAubert;Alice;Actif\nAubert;Alice;Démissionnaire")
+    assert load_members(app)["Aubert"].membership.state is State.RESIGNED
 
 
 @pytest.mark.parametrize("are_members", [False, True])
@@ -191,30 +203,34 @@ def test_an_exempt_member_owes_nothing_and_an_unknown_payment_is_asked(
     app: Application, tmp_path: Path, answer: str, owes: bool, payments: int, are_members: bool
 ) -> None:
     if are_members:
-        run(app, tmp_path, PEOPLE)
-    report = run(app, tmp_path, "Nom;Prénom;Payé\nAubert;Alice;oui\nBernard;Bruno;exonéré\nCaron;Chloé;promis", answer)
+        import_text(app, tmp_path, PEOPLE)
+
+    report = import_text(
+        app, tmp_path, "Nom;Prénom;Payé\nAubert;Alice;oui\nBernard;Bruno;exonéré\nCaron;Chloé;promis", answer
+    )
     assert [question.value for question in report.value_questions] == ["promis"]
     assert {row.last_name for row in app.overview.rows() if row.balance} == ({"Caron"} if owes else set())
     assert len(app.dues.payments()) == payments
 
 
 def test_a_second_email_has_its_field_and_identifies_the_member(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;E-mail;E-mail 2\nAubert;Alice;alice@a.example;alice@work.example")
-    alice = members(app)["Aubert"]
+    import_text(app, tmp_path, "Nom;Prénom;E-mail;E-mail 2\nAubert;Alice;alice@a.example;alice@work.example")
+    alice = load_members(app)["Aubert"]
     assert (alice.extra, alice.notes) == ({"second_email": "alice@work.example"}, "")
-    assert run(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@work.example").unchanged == 1
+    assert import_text(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@work.example").unchanged == 1
 
 
 def test_an_old_list_is_recognised_after_a_merge_and_changes_nothing(app: Application, tmp_path: Path) -> None:
-    run(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@a.example")
-    run(app, tmp_path, "Nom;Prénom;E-mail\nZeller;Alice;zeller@z.example")
-    merge(app, members(app)["Zeller"].id, members(app)["Aubert"].id)
-    report = run(app, tmp_path, "Prénom;Nom;Courriel\nAlice;Aubert;alice@a.example")
+    import_text(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@a.example")
+    import_text(app, tmp_path, "Nom;Prénom;E-mail\nZeller;Alice;zeller@z.example")
+    merge(app, load_members(app)["Zeller"].id, load_members(app)["Aubert"].id)
+
+    report = import_text(app, tmp_path, "Prénom;Nom;Courriel\nAlice;Aubert;alice@a.example")
     assert (report.unchanged, len(report.lines[0].warnings), report.lines[0].is_held) == (1, 1, True)
-    assert [(name, member.email) for name, member in members(app).items()] == [("Zeller", "zeller@z.example")]
+    assert [(name, member.email) for name, member in load_members(app).items()] == [("Zeller", "zeller@z.example")]
 
 
-def test_cancelled_file_is_asked_about(app: Application, tmp_path: Path) -> None:
+def test_a_cancelled_application_status_is_asked_about(app: Application, tmp_path: Path) -> None:
     path = tmp_path / "liste.csv"
     path.write_text("Nom;Prénom;Etat de dossier\nRoy;Luc;Dossier finalisé\nCaron;Eve;Dossier annulé", encoding="utf-8")
     preview = app.imports.import_file(path, dry_run=True)

@@ -1,4 +1,4 @@
-"""Which lines are the same member, which may be, and which only look alike."""
+"""Test which lines are the same member, which are doubtful, and which only look alike."""
 
 from __future__ import annotations
 
@@ -22,7 +22,9 @@ def _import(app: Application, path: Path, rows: Rows) -> ImportReport:
     return app.imports.import_file(csv_file(path, rows))
 
 
-def test_two_members_called_martin_stay_two(app: Application, tmp_path: Path) -> None:
+def test_people_called_martin_with_different_first_names_or_towns_stay_separate(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         ("Nom", "Prénom", "CP", "Ville", "Courriel"),
         ("Martin", "Paul", "16000", "Angoulême", "paul@martin.fr"),
@@ -33,13 +35,13 @@ def test_two_members_called_martin_stay_two(app: Application, tmp_path: Path) ->
     assert counts(_import(app, tmp_path / "b.csv", rows)) == {"unchanged": 3}
 
 
-def test_two_societies_called_martin_stay_two(app: Application, tmp_path: Path) -> None:
+def test_companies_called_martin_in_different_towns_stay_separate(app: Application, tmp_path: Path) -> None:
     rows = (("Société", "CP", "Ville"), ("Martin", "16000", "Angoulême"), ("Martin", "79000", "Niort"))
     assert _import(create_association(app), tmp_path / "a.csv", rows).to_create == 2
     assert counts(_import(app, tmp_path / "b.csv", rows)) == {"unchanged": 2}
 
 
-def test_namesakes_with_their_own_e_mails_are_doubted_but_created(app: Application, tmp_path: Path) -> None:
+def test_namesakes_with_different_emails_are_doubtful_but_created(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Nom", "Prénom", "CP", "Courriel"),
         ("Martin", "Paul", "16000", "pere@martin.fr"),
@@ -48,6 +50,7 @@ def test_namesakes_with_their_own_e_mails_are_doubted_but_created(app: Applicati
     report = _import(create_association(app), tmp_path / "a.csv", rows)
     assert counts(report) == {"new": 1, "doubtful": 1}
     assert report.to_create == 2
+
     again = _import(app, tmp_path / "b.csv", rows)
     assert (again.to_create, again.to_change) == (0, 0)
 
@@ -65,15 +68,16 @@ def test_a_namesake_of_the_same_place_is_not_taken_for_the_member(
     app: Application, tmp_path: Path, headers: tuple[str, ...], father: tuple[str, ...], son: tuple[str, ...]
 ) -> None:
     headers = ("Prénom", "Nom", "CP", "Ville", *headers)
-    one, other = [("Jean", "Martin", "16000", "Angoulême", *cells) for cells in (father, son)]
-    _import(create_association(app), tmp_path / "a.csv", (headers, one))
-    assert counts(_import(app, tmp_path / "b.csv", (headers, other))) == {"doubtful": 1}
+    father_row, son_row = [("Jean", "Martin", "16000", "Angoulême", *cells) for cells in (father, son)]
+    _import(create_association(app), tmp_path / "a.csv", (headers, father_row))
+
+    assert counts(_import(app, tmp_path / "b.csv", (headers, son_row))) == {"doubtful": 1}
     assert names(app) == ["Jean Martin", "Jean Martin"]
-    assert counts(_import(app, tmp_path / "c.csv", (headers, one, other))) == {"unchanged": 2}
+    assert counts(_import(app, tmp_path / "c.csv", (headers, father_row, son_row))) == {"unchanged": 2}
 
 
 @pytest.mark.parametrize("header", ["SIRET", "SIREN"])
-def test_a_society_of_the_same_name_and_place_with_another_register_number_is_doubted(
+def test_a_company_with_the_same_name_and_town_but_another_siret_is_doubtful(
     app: Application, tmp_path: Path, header: str
 ) -> None:
     headers = ("Société", "CP", "Ville", "SIRET")
@@ -82,21 +86,24 @@ def test_a_society_of_the_same_name_and_place_with_another_register_number_is_do
         tmp_path / "a.csv",
         (headers, ("Pharmacie Martin", "16000", "Angoulême", "73282932000074")),
     )
+
     number = "40483304800022" if header == "SIRET" else "404833048"
     rows = (("Société", "CP", "Ville", header), ("Pharmacie Martin", "16000", "Angoulême", number))
     report = _import(app, tmp_path / "b.csv", rows)
     assert (counts(report), report.to_create) == ({"doubtful": 1}, 1)
+
     rows = (("Société", "CP", "Ville", "SIREN"), ("Pharmacie Martin", "16000", "Angoulême", "732829320"))
     assert counts(_import(app, tmp_path / "c.csv", rows)) != {"doubtful": 1}
 
 
-def test_a_society_whose_e_mail_changed_is_still_the_same_one(app: Application, tmp_path: Path) -> None:
+def test_a_company_whose_email_changed_is_recognised(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "CP", "Ville", "Courriel")
     _import(
         create_association(app),
         tmp_path / "a.csv",
         (headers, ("Pharmacie Martin", "16000", "Angoulême", "contact@martin.fr")),
     )
+
     rows = (headers, ("Pharmacie Martin", "16000", "Angoulême", "accueil@martin.fr"))
     report = _import(app, tmp_path / "b.csv", rows)
     assert (counts(report), report.to_create) == ({"changed": 1}, 0)
@@ -108,6 +115,7 @@ def test_a_line_that_repeats_another_is_left_out(app: Application, tmp_path: Pat
         ("Les Roseaux", "16000", "roseaux@marais.fr"),
         ("LES ROSEAUX", "16000", ""),
     )
+
     report = _import(create_association(app), tmp_path / "a.csv", rows)
     assert names(app) == ["Les Roseaux"]
     line = report.lines[1]
@@ -115,7 +123,7 @@ def test_a_line_that_repeats_another_is_left_out(app: Application, tmp_path: Pat
     assert "2" in line.reasons[0]
 
 
-def test_names_that_resemble_at_one_place_are_doubted(app: Application, tmp_path: Path) -> None:
+def test_similar_names_at_the_same_postcode_are_doubtful(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Société", "CP"),
         ("Menuiserie Océane", "17000"),
@@ -123,6 +131,7 @@ def test_names_that_resemble_at_one_place_are_doubted(app: Application, tmp_path
         ("Menuiserie Océane 2", "17000"),
         ("Menuiserie Oceanne", "86000"),
     )
+
     report = _import(create_association(app), tmp_path / "a.csv", rows)
     assert [line.status for line in report.lines] == [
         LineStatus.NEW,
@@ -139,14 +148,16 @@ def test_the_same_siret_under_another_name_is_a_change_of_name(app: Application,
     assert names(app) == ["Les Joncs"]
 
 
-def test_the_ridet_tells_a_caledonian_member_as_the_siret_does(app: Application, tmp_path: Path) -> None:
+def test_two_lines_with_the_same_ridet_are_doubtful(app: Application, tmp_path: Path) -> None:
     app.association.create_association(
         CreateAssociation(name="Cluster du Caillou", territory=Territory.CALEDONIE, currency="XPF")
     )
+
     rows = (("Société", "RIDET"), ("Les Niaoulis", "0 123 456.001"), ("Les Banians", "0123456001"))
     report = _import(app, tmp_path / "a.csv", rows)
     assert counts(report) == {"new": 1, "doubtful": 1}
     assert "RIDET" in report.lines[1].reasons[0]
+
     report = _import(app, tmp_path / "b.csv", (("Société", "RIDET"), ("Les Kaoris", "0123456001")))
     assert counts(report) == {"doubtful": 1}
 
@@ -162,18 +173,20 @@ def test_the_ridet_of_a_renamed_member_is_recognised(app: Application, tmp_path:
     assert names(app) == ["Les Kaoris"]
 
 
-def test_an_e_mail_or_telephone_shared_with_another_member_is_doubted(app: Application, tmp_path: Path) -> None:
+def test_an_email_or_phone_shared_with_another_member_is_doubtful(app: Application, tmp_path: Path) -> None:
     _import(
         create_association(app),
         tmp_path / "a.csv",
         (("Société", "Courriel", "Tél."), ("Les Roseaux", "contact@marais.fr", "05 45 00 00 01")),
     )
+
     rows = (
         ("Société", "Courriel", "Tél."),
         ("Association du Marais", "contact@marais.fr", ""),
         ("Les Roseau", "", "05 45 00 00 01"),
         ("Les Frênes", "", "05 45 00 00 09"),
     )
+
     report = _import(app, tmp_path / "b.csv", rows)
     assert counts(report) == {"doubtful": 2, "new": 1}
     assert all(line.duplicate and line.duplicate.name == "Les Roseaux" for line in report.lines[:2])
@@ -199,10 +212,11 @@ TWO_CONTACTS: Rows = (
 )
 
 
-def test_a_second_line_of_a_society_names_another_of_its_contacts(app: Application, tmp_path: Path) -> None:
+def test_a_second_line_of_a_company_adds_a_contact(app: Application, tmp_path: Path) -> None:
     create_association(app)
     assert_undoable(app, lambda: _import(app, tmp_path / "a.csv", TWO_CONTACTS))
     assert names(app) == ["Alpha", "Bêta", "Gamma"]
+
     alpha, beta, gamma = (app.members.member(row.id) for row in app.overview.rows())
     assert [(contact.name, contact.function, contact.email, contact.roles) for contact in alpha.contacts] == [
         ("Marie Dupont", "Gérante", "marie@alpha.fr", (ContactRoleKind.REPRESENTATIVE,)),
@@ -213,18 +227,20 @@ def test_a_second_line_of_a_society_names_another_of_its_contacts(app: Applicati
     assert [contact.name for contact in gamma.contacts] == ["Al Bert", "Jo Hann"]
 
 
-def test_the_report_tells_the_lines_that_name_another_contact(app: Application, tmp_path: Path) -> None:
+def test_the_report_warns_of_each_line_that_only_adds_a_contact(app: Application, tmp_path: Path) -> None:
     report = _import(create_association(app), tmp_path / "a.csv", TWO_CONTACTS)
     assert (counts(report), report.to_create) == ({"new": 3, "unchanged": 3}, 3)
+
     for line in (2, 4, 6):
         report_line = report.lines[line - 1]
         assert report_line.line == line + 1
         assert f"{line})" in report_line.warnings[0]
+
     again = _import(app, tmp_path / "b.csv", [*TWO_CONTACTS, ("Delta", *[""] * 7)])
     assert (again.to_create, again.to_change) == (1, 0)
 
 
-def test_lines_that_differ_by_more_than_their_contact_are_not_one_society(app: Application, tmp_path: Path) -> None:
+def test_lines_that_differ_by_more_than_their_contact_are_separate_companies(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Raison sociale", "Prénom", "Nom", "Email", "CP", "Effectif"),
         ("Martin", "Zoé", "Durand", "zoe@beta.fr", "17000", "3"),
@@ -240,6 +256,7 @@ def test_no_second_member_is_made_on_one_siret_unless_it_is_asked_for(app: Appli
     path = csv_file(tmp_path / "a.csv", rows)
     report = create_association(app).imports.import_file(path)
     assert (counts(report), report.to_create) == ({"new": 1, "doubtful": 1}, 1)
+
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", [*rows, ("Les Saules", "", "")]))
     assert app.imports.preview(source).to_create == 1
     assert app.imports.preview(source, choices={3: MemberImportAction.CREATE}).to_create == 2
@@ -259,7 +276,7 @@ def test_a_contact_is_recognised_however_the_list_writes_the_name(app: Applicati
     ]
 
 
-def test_a_list_without_roles_gives_nobody_the_place_of_the_representative(app: Application, tmp_path: Path) -> None:
+def test_an_import_changes_the_representative_only_if_the_list_has_roles(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "Contact", "Contact 1 – rôles")
     _import(create_association(app), tmp_path / "a.csv", (headers[:2], ("Ancre Médias", "Claire Fontanel")))
     _import(app, tmp_path / "b.csv", (headers[:2], ("Ancre Médias", "Max Roux")))
@@ -269,19 +286,22 @@ def test_a_list_without_roles_gives_nobody_the_place_of_the_representative(app: 
         return {contact.name: contact.roles for contact in contacts if ContactRoleKind.REPRESENTATIVE in contact.roles}
 
     assert list(roles()) == ["Claire Fontanel"]
+
     report = _import(app, tmp_path / "c.csv", (headers, ("Ancre Médias", "Léa Caron", "Titulaire")))
     assert "Titulaire\u00a0: Claire Fontanel → Léa Caron" in report.lines[0].changes
     assert list(roles()) == ["Léa Caron"]
 
 
-def test_the_same_list_again_leaves_what_was_put_right(app: Application, tmp_path: Path) -> None:
+def test_importing_the_same_list_again_keeps_corrections_made_since(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "Contact", "Tél.", "CP", "Ville")
     rows = (headers, ("Chez Lulu", "Petit Ana", "0549641010", "79200", "Parthenay"))
     path = csv_file(tmp_path / "a.csv", rows)
     create_association(app).imports.import_file(path)
+
     lulu = app.members.member(app.overview.rows()[0].id)
     moved = {"name": "Au Bon Pain", "postcode": "17000", "city": "La Rochelle"}
     app.members.edit_member(EditMember(party_id=lulu.id, version=lulu.version, **moved))
+
     assert counts(app.imports.import_file(path)) == {"unchanged": 1}
     later = _import(app, tmp_path / "b.csv", (*rows, ("Les Saules", *[""] * 4)))
     assert counts(later) == {"new": 1, "unchanged": 1}
@@ -289,15 +309,16 @@ def test_the_same_list_again_leaves_what_was_put_right(app: Application, tmp_pat
     assert app.members.member(lulu.id).city == "La Rochelle"
 
 
-def test_a_person_whose_names_stand_the_other_way_round_is_the_same(app: Application, tmp_path: Path) -> None:
+def test_a_person_with_first_and_last_name_swapped_is_recognised(app: Application, tmp_path: Path) -> None:
     headers = ("Prénom", "Nom", "Ville")
     _import(create_association(app), tmp_path / "a.csv", (headers, ("Zyta", "Quorin", "Niort")))
     assert counts(_import(app, tmp_path / "b.csv", (headers, ("Quorin", "Zyta", "Niort")))) == {"unchanged": 1}
 
 
-def test_a_name_whose_words_are_cut_short_is_doubted(app: Application, tmp_path: Path) -> None:
+def test_an_abbreviated_name_is_doubtful_and_a_merge_keeps_the_full_one(app: Application, tmp_path: Path) -> None:
     existing_rows = (("Société", "CP"), ("Écume Cartographie", "17000"), ("Garage du Port", "17000"))
     _import(create_association(app), tmp_path / "a.csv", existing_rows)
+
     later = (("Société", "CP"), ("Écume Carto", "17000"), ("Garage du Pont", "16000"), ("Écume Carto Nord", "17000"))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", later))
     report = app.imports.preview(source, choices={2: MemberImportAction.MERGE})
@@ -305,7 +326,7 @@ def test_a_name_whose_words_are_cut_short_is_doubted(app: Application, tmp_path:
     assert report.lines[0].differences == [], "the whole name stays"
 
 
-def test_a_list_without_postcodes_finds_twins_by_their_town(app: Application, tmp_path: Path) -> None:
+def test_a_list_without_postcodes_finds_duplicates_by_town(app: Application, tmp_path: Path) -> None:
     _import(
         create_association(app),
         tmp_path / "a.csv",

@@ -1,4 +1,4 @@
-"""Make guardians of the parents and payers whom a list names, and recognise their payments."""
+"""Test that the parents and payers in a list become guardians, and that their payments are recognised."""
 
 from datetime import datetime
 from decimal import Decimal
@@ -56,10 +56,11 @@ def load_guardians(app: Application) -> dict[str, tuple[str, str, str]]:
     return guardians
 
 
-def test_no_address_of_a_parent_is_lost(app: Application, tmp_path: Path) -> None:
+def test_a_parents_email_goes_to_the_guardian_or_else_to_the_child(app: Application, tmp_path: Path) -> None:
     assert not import_list(app, tmp_path, FAMILIES).new_fields
     sophie = ("Sophie Roux", "sophie@example.org", "+33639982000")
     assert load_guardians(app) == {"Chloé": sophie, "David": sophie, "Tom": ("Luc Amiot", "luc@example.org", "")}
+
     emails = {row.name: app.members.member(row.id).email for row in app.overview.rows()}
     assert (emails["David Petit"], emails["Zoé Blanc"]) == ("", "blanc@example.org")
     assert not import_list(app, tmp_path, FAMILIES).to_change
@@ -79,6 +80,7 @@ def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application
     assert report.proposals[1].text.endswith("Chloé Petit et David Petit")
     assert not any("payeur" in note for note in report.notes)
     assert not load_guardians(app)
+
     import_list(app, tmp_path, ORDERS, accepts_all=True)
     assert load_guardians(app) == dict.fromkeys(("Chloé", "David"), ("Sophie Roux", "sophie@example.org", ""))
     assert [payment.paid_by for payment in app.dues.payments()] == [
@@ -86,6 +88,7 @@ def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application
         "Bruno Caron (Léa Caron)",
         "Sophie Roux (Chloé Petit)",
     ]
+
     assert not import_list(app, tmp_path, ORDERS).proposals
 
 
@@ -100,7 +103,7 @@ def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application
         ("VIR SOPHIE ROUX DON;;50,00", {"Sophie Roux"}),
     ],
 )
-def test_transfer_of_a_guardian_is_proposed_for_whom_it_fits(
+def test_a_guardians_transfer_is_proposed_for_the_members_whose_dues_it_matches(
     app: Application, tmp_path: Path, line: str, names: set[str]
 ) -> None:
     import_list(app, tmp_path, FAMILIES)

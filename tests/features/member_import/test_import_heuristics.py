@@ -1,4 +1,4 @@
-"""Lists as people make them: what a header, a cell or a line means is understood from what stands around it."""
+"""Test understanding headers, cells and lines of hand-made lists from their context."""
 
 from __future__ import annotations
 
@@ -16,34 +16,34 @@ from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file, names
 
 
-def _imported(app: Application, folder: Path, *rows: tuple[str, ...]) -> ImportReport:
+def _import_rows(app: Application, folder: Path, *rows: tuple[str, ...]) -> ImportReport:
     return create_association(app).imports.import_file(csv_file(folder / "liste.csv", rows))
 
 
-def _only(app: Application, name: str) -> MemberDetail:
+def _load_member(app: Application, name: str) -> MemberDetail:
     return app.members.member(next(row.id for row in app.overview.rows() if row.name == name))
 
 
 def test_a_header_in_the_words_of_the_association_is_understood(app: Application, tmp_path: Path) -> None:
-    _imported(
+    _import_rows(
         app,
         tmp_path,
         ("Nom du garage / Raison sociale", "Adresse (rue et n°)", "Email de contact", "Code postal", "Ville", "Ponts"),
         ("Garage Essai", "1 rue A", "contact@garage.example.org", "59100", "Roubaix", "3"),
     )
-    member = _only(app, "Garage Essai")
+    member = _load_member(app, "Garage Essai")
     assert (member.street, member.email, member.extra) == ("1 rue A", "contact@garage.example.org", {"Ponts": "3"})
 
 
-def test_people_who_bought_a_ticket_are_no_members(app: Application, tmp_path: Path) -> None:
+def test_a_list_of_ticket_buyers_is_refused(app: Application, tmp_path: Path) -> None:
     headers = ("Order #", "First Name", "Last Name", "Email", "Ticket Type", "Attendee Status")
     with pytest.raises(NotMemberListError, match="des billets, pas des adhérents"):
-        _imported(app, tmp_path, headers, ("1", "Anna", "Berg", "anna@example.org", "VIP", "Not Attending"))
+        _import_rows(app, tmp_path, headers, ("1", "Anna", "Berg", "anna@example.org", "VIP", "Not Attending"))
     assert names(app) == []
 
 
-def test_what_stands_behind_a_colon_is_a_header_like_any_other(app: Application, tmp_path: Path) -> None:
-    _imported(
+def test_the_part_of_a_header_after_a_colon_is_recognised(app: Application, tmp_path: Path) -> None:
+    _import_rows(
         app,
         tmp_path,
         (
@@ -73,15 +73,16 @@ def test_what_stands_behind_a_colon_is_a_header_like_any_other(app: Application,
             "0612345678",
         ),
     )
-    member = _only(app, "Claire Aubert")
+
+    member = _load_member(app, "Claire Aubert")
     assert (member.street, member.postcode, member.mobile) == ("12 rue des Tanneurs", "16000", "+33612345678")
     assert member.born_on == date(1975, 4, 12)
     assert member.membership is not None
     assert member.membership.category == "Adulte"
 
 
-def test_of_two_lines_of_headers_the_upper_one_says_whose_the_lower_ones_are(app: Application, tmp_path: Path) -> None:
-    report = _imported(
+def test_with_two_header_rows_the_upper_one_names_the_owner_of_the_columns(app: Application, tmp_path: Path) -> None:
+    report = _import_rows(
         app,
         tmp_path,
         ("Société", "", "Adresse", "", "", "Contact", "", "E-mail"),
@@ -89,14 +90,17 @@ def test_of_two_lines_of_headers_the_upper_one_says_whose_the_lower_ones_are(app
         ("Tannerie du Port", "73282932000074", "12 rue Haute", "16000", "Angoulême", "Aubert", "Claire", "c@a.example"),
         ("Verrerie Noël", "", "3 quai du Port", "16100", "Cognac", "Caron", "Bruno", "b@a.example"),
     )
+
     assert counts(report) == {"new": 2}
-    member = _only(app, "Tannerie du Port")
+    member = _load_member(app, "Tannerie du Port")
     assert (member.siret, member.city) == ("73282932000074", "Angoulême")
     assert [contact.name for contact in member.contacts] == ["Claire Aubert"]
 
 
-def test_without_headers_people_towns_and_numbers_are_told_by_their_cells(app: Application, tmp_path: Path) -> None:
-    _imported(
+def test_without_headers_names_towns_and_numbers_are_recognised_from_their_cells(
+    app: Application, tmp_path: Path
+) -> None:
+    _import_rows(
         app,
         tmp_path,
         ("2", "Claire Aubert", "claire@example.org", "Cognac"),
@@ -104,30 +108,31 @@ def test_without_headers_people_towns_and_numbers_are_told_by_their_cells(app: A
         ("5", "Paul Delmas", "paul@example.org", "Cognac"),
         ("8", "Léo Fabre", "leo@example.org", "Cognac"),
     )
-    member = _only(app, "Claire Aubert")
+
+    member = _load_member(app, "Claire Aubert")
     assert (member.kind, member.city, member.headcounts) == (PartyKind.PERSON, "Cognac", ())
     assert member.membership is not None
     assert member.membership.number == "2"
 
 
-def test_one_date_that_can_only_be_american_tells_the_order_of_its_column(app: Application, tmp_path: Path) -> None:
+def test_one_unambiguously_american_date_sets_the_order_of_its_column(app: Application, tmp_path: Path) -> None:
     rows = (("Nom", "Date d'adhésion"), ("Alpha SARL", "12/31/2020"), ("Beta SARL", "12/01/2020"))
-    assert _imported(app, tmp_path, *rows).warnings == 0
-    membership = _only(app, "Beta SARL").membership
+    assert _import_rows(app, tmp_path, *rows).warnings == 0
+    membership = _load_member(app, "Beta SARL").membership
     assert membership is not None
     assert membership.joined_on == date(2020, 12, 1)
 
 
-def test_a_member_s_second_address_raises_a_doubt_behind_the_first(app: Application, tmp_path: Path) -> None:
+def test_a_second_line_with_the_same_name_and_another_email_is_doubtful(app: Application, tmp_path: Path) -> None:
     headers = ("Nom", "Prénom", "E-mail")
-    _imported(app, tmp_path, headers, ("Martin", "Anne", "anne.martin@example.org"))
+    _import_rows(app, tmp_path, headers, ("Martin", "Anne", "anne.martin@example.org"))
     rows = (headers, ("MARTIN", "Anne", "anne.martin@example.org"), ("Martin", "Anne", "autre@example.org"))
     report = app.imports.import_file(csv_file(tmp_path / "deux.csv", rows), dry_run=True)
     assert counts(report) == {"unchanged": 1, "doubtful": 1}
 
 
 def test_a_line_without_a_name_is_another_contact_of_the_organisation_above(app: Application, tmp_path: Path) -> None:
-    report = _imported(
+    report = _import_rows(
         app,
         tmp_path,
         ("Entreprise", "Ville", "Contact", "E-mail"),
@@ -137,10 +142,13 @@ def test_a_line_without_a_name_is_another_contact_of_the_organisation_above(app:
     )
     assert report.refused == 0
     assert names(app) == ["Tannerie du Port", "Verrerie Noël"]
-    assert [contact.name for contact in _only(app, "Tannerie du Port").contacts] == ["Claire Aubert", "Paul Delmas"]
+    assert [contact.name for contact in _load_member(app, "Tannerie du Port").contacts] == [
+        "Claire Aubert",
+        "Paul Delmas",
+    ]
 
 
-def _workbook(
+def _build_workbook(
     path: Path, rows: Rows, *, readme: bool = False
 ) -> tuple[xlsxwriter.Workbook, xlsxwriter.worksheet.Worksheet]:
     book = xlsxwriter.Workbook(str(path))
@@ -160,24 +168,24 @@ LIST: Rows = (
 )
 
 
-def test_a_merged_cell_says_the_same_on_each_of_its_lines(app: Application, tmp_path: Path) -> None:
-    book, worksheet = _workbook(tmp_path / "liste.xlsx", LIST)
+def test_a_merged_cell_applies_to_each_of_its_lines(app: Application, tmp_path: Path) -> None:
+    book, worksheet = _build_workbook(tmp_path / "liste.xlsx", LIST)
     worksheet.merge_range("A2:A3", LIST[1][0])
     book.close()
     create_association(app).imports.import_file(tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel", "Menuiserie Fayolle"]
-    assert len(_only(app, "Menuiserie Fayolle").contacts) == 2
+    assert len(_load_member(app, "Menuiserie Fayolle").contacts) == 2
 
 
 def test_of_several_sheets_the_one_with_the_members_is_read(app: Application, tmp_path: Path) -> None:
-    _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]), readme=True)[0].close()
+    _build_workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]), readme=True)[0].close()
     report = create_association(app).imports.import_file(tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
     assert "Lisez-moi" in " ".join(report.notes)
 
 
-def test_lines_that_a_filter_hides_are_left_out_and_told(app: Application, tmp_path: Path) -> None:
-    book, worksheet = _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
+def test_hidden_rows_are_left_out_with_a_note(app: Application, tmp_path: Path) -> None:
+    book, worksheet = _build_workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
     worksheet.set_row(1, None, None, {"hidden": True})
     book.close()
     report = create_association(app).imports.import_file(tmp_path / "liste.xlsx")
@@ -185,16 +193,17 @@ def test_lines_that_a_filter_hides_are_left_out_and_told(app: Application, tmp_p
     assert report.notes[0].startswith("1 ligne")
 
 
-def test_the_charter_s_date_comes_in_and_goes_out_under_its_title(app: Application, tmp_path: Path) -> None:
-    _imported(app, tmp_path, ("Société", "Charte signée le"), ("Alpha", "01/03/2026"))
-    assert _only(app, "Alpha").extra == {"Charte signée le": "01/03/2026"}
+def test_an_unknown_date_column_is_imported_and_exported_as_a_custom_field(app: Application, tmp_path: Path) -> None:
+    _import_rows(app, tmp_path, ("Société", "Charte signée le"), ("Alpha", "01/03/2026"))
+    assert _load_member(app, "Alpha").extra == {"Charte signée le": "01/03/2026"}
+
     app.overview.export_members(tmp_path / "fiches.csv")
     headers, line = (tmp_path / "fiches.csv").read_text("utf-8-sig").splitlines()
     assert dict(zip(headers.split(";"), line.split(";"), strict=True))["Champ\u00a0: Charte signée le"] == "01/03/2026"
 
 
-def test_a_formula_that_was_never_calculated_names_nobody(app: Application, tmp_path: Path) -> None:
-    book, worksheet = _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
+def test_a_row_named_by_an_uncalculated_formula_creates_no_member(app: Application, tmp_path: Path) -> None:
+    book, worksheet = _build_workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
     worksheet.write_formula(1, 0, "=Z1")
     worksheet.write_row(1, 1, ("", "", "jean@example.org"))
     book.close()
@@ -202,30 +211,31 @@ def test_a_formula_that_was_never_calculated_names_nobody(app: Application, tmp_
     assert names(app) == ["Bois Morel"]
 
 
-def test_what_is_understood_in_half_fills_its_field_and_stays_whole_in_the_notes(
+def test_a_partly_understood_cell_fills_its_field_and_is_kept_whole_in_the_notes(
     app: Application, tmp_path: Path
 ) -> None:
-    _imported(
+    _import_rows(
         app,
         tmp_path,
         ("Raison sociale", "Email", "Téléphone", "Effectif", "Adhésion", "SIRET"),
         ("Delta", "Marc Petit <marc@example.org>", "0549123456 poste 12", "41 sal.", "mars 2013", "588003400011"),
         ("Gamma", "x@y.example (perso)", "0549123456 (matin)", "", "", ""),
     )
-    member = _only(app, "Delta")
+
+    member = _load_member(app, "Delta")
     assert (member.email, member.phone, member.headcounts[0].count) == ("marc@example.org", "+33549123456", 41)
     assert member.membership is not None
     assert member.membership.joined_on == date(2013, 3, 1)
     for typed in ("Marc Petit <marc@example.org>", "poste 12", "41 sal.", "mars 2013"):
         assert typed in member.notes
     assert member.siret == "00588003400011"
-    assert _only(app, "Gamma").email == "x@y.example"
+    assert _load_member(app, "Gamma").email == "x@y.example"
 
 
-def test_a_group_that_is_no_member_is_kept_as_it_is_written(app: Application, tmp_path: Path) -> None:
+def test_a_group_column_that_names_no_member_becomes_a_custom_field(app: Application, tmp_path: Path) -> None:
     rows = (("Nom", "Groupe", "Ville"), ("Aubert SARL", "Commission export", "Cognac"), ("Berger SAS", "Bureau", ""))
-    assert not _imported(app, tmp_path, *rows).notes
-    assert list(_only(app, "Berger SAS").extra.values()) == ["Bureau"]
+    assert not _import_rows(app, tmp_path, *rows).notes
+    assert list(_load_member(app, "Berger SAS").extra.values()) == ["Bureau"]
     again = app.imports.import_file(csv_file(tmp_path / "encore.csv", rows))
     assert again.to_change == 0
 
@@ -247,14 +257,14 @@ def test_a_group_that_is_no_member_is_kept_as_it_is_written(app: Application, tm
         ((("Nom", "Ville"), ("ACME", "Cognac"), ("BETA", ""), ("GAMMA", "")), ["ACME", "BETA", "GAMMA"]),
     ],
 )
-def test_a_title_between_the_lines_is_no_member(
+def test_a_section_title_between_the_lines_creates_no_member(
     app: Application, tmp_path: Path, rows: Rows, expected: list[str]
 ) -> None:
-    _imported(app, tmp_path, *map(tuple, rows))
+    _import_rows(app, tmp_path, *map(tuple, rows))
     assert names(app) == expected
 
 
-def test_a_firm_written_as_a_family_name_is_a_firm_and_a_birthday_is_its_contact_s(
+def test_a_firm_repeated_as_last_name_stays_a_firm_and_a_birth_date_goes_to_the_contact(
     app: Application, tmp_path: Path
 ) -> None:
     rows = (
@@ -262,9 +272,9 @@ def test_a_firm_written_as_a_family_name_is_a_firm_and_a_birthday_is_its_contact
         ("Verrerie", "", "Verrerie", ""),
         ("Aubert", "Claire", "Tannerie", "12/04/1975"),
     )
-    _imported(app, tmp_path, *rows)
-    assert _only(app, "Verrerie").kind is PartyKind.ORGANISATION
-    member = _only(app, "Tannerie")
+    _import_rows(app, tmp_path, *rows)
+    assert _load_member(app, "Verrerie").kind is PartyKind.ORGANISATION
+    member = _load_member(app, "Tannerie")
     assert (member.born_on, member.contacts[0].born_on) == (None, date(1975, 4, 12))
 
 
@@ -278,26 +288,29 @@ def test_a_second_address_never_mixes_with_the_first(app: Application, tmp_path:
         "Ville (domicile)",
         "Code postal (domicile)",
     )
-    _imported(
+
+    _import_rows(
         app,
         tmp_path,
         headers,
         ("Alpha", "1 rue Haute", "Cognac", "16100", "2 rue Basse", "Jarnac", "16200"),
         ("Beta", "", "", "", "2 rue Basse", "Jarnac", "16200"),
     )
-    alpha = _only(app, "Alpha")
-    beta = _only(app, "Beta")
+
+    alpha = _load_member(app, "Alpha")
+    beta = _load_member(app, "Beta")
     assert (alpha.street, alpha.postcode, alpha.city) == ("1 rue Haute", "16100", "Cognac")
     assert "2 rue Basse" in alpha.notes
     assert (beta.street, beta.postcode, beta.city) == ("2 rue Basse", "16200", "Jarnac")
 
 
-def test_a_secretary_s_own_workbook_comes_in_without_a_question(app: Application, tmp_path: Path) -> None:
-    """Titles above, merged cells, two columns of names, parts, totals, two e-mails in a cell, « 41 sal. », a month."""
+def test_a_hand_made_workbook_is_imported_without_a_doubtful_line(app: Application, tmp_path: Path) -> None:
+    """Test titles, merged cells, two header rows, sections, a total, two e-mails in a cell and loose values."""
     book = xlsxwriter.Workbook(str(tmp_path / "Adhérents 2026.xlsx"))
     worksheet = book.add_worksheet("Liste")
     worksheet.merge_range("A1:H1", "ADHÉRENTS DU RÉSEAU")
     worksheet.write("A2", "Mise à jour : mars 2026")
+
     rows: Rows = (
         ("Entreprise", "Contact", "", "Mails", "Tél.", "Effectif", "Adresse", "Entrée"),
         ("", "Nom", "Prénom", "", "", "", "", ""),
@@ -327,14 +340,17 @@ def test_a_secretary_s_own_workbook_comes_in_without_a_question(app: Application
         ("Librairie du Quai", "Fabre", "Léo", "", "06 12 34 56 78", "2", "4 place du Marché 16200 Jarnac", "2020"),
         ("TOTAL", "", "", "", "", "55", "", ""),
     )
+
     for line, row in enumerate(rows, start=3):
         worksheet.write_row(line, 0, row)
     worksheet.merge_range("A7:A8", "Tannerie du Port")
     book.close()
+
     report = create_association(app).imports.import_file(tmp_path / "Adhérents 2026.xlsx")
     assert report.doubtful == 0
     assert names(app) == ["Librairie du Quai", "Tannerie du Port", "Verrerie Noël"]
-    member = _only(app, "Tannerie du Port")
+
+    member = _load_member(app, "Tannerie du Port")
     assert [contact.name for contact in member.contacts] == ["Claire AUBERT", "Paul Delmas"]
     assert (member.email, member.postcode, member.headcounts[0].count) == ("contact@tannerie.example.org", "16000", 41)
     assert member.extra["second_email"] == "claire@tannerie.example.org"
@@ -342,7 +358,9 @@ def test_a_secretary_s_own_workbook_comes_in_without_a_question(app: Application
     assert member.membership.joined_on == date(2013, 3, 1)
 
 
-def test_a_contact_below_a_title_or_in_another_town_is_not_of_the_line_above(app: Application, tmp_path: Path) -> None:
+def test_a_contact_below_a_title_or_in_another_town_is_not_added_to_the_organisation_above(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         ("Entreprise", "Ville", "Contact", "E-mail"),
         ("Tannerie", "Cognac", "Claire Aubert", "c@example.org"),
@@ -350,55 +368,57 @@ def test_a_contact_below_a_title_or_in_another_town_is_not_of_the_line_above(app
         ("COMMERCE", "", "", ""),
         ("", "", "Léo Fabre", "l@example.org"),
     )
-    report = _imported(app, tmp_path, *rows)
+    report = _import_rows(app, tmp_path, *rows)
     assert counts(report) == {"new": 1, "refused": 3}
     assert names(app) == ["Tannerie"]
 
 
-def test_a_column_that_begins_late_or_differs_late_or_has_no_title_is_kept(app: Application, tmp_path: Path) -> None:
+def test_a_column_that_is_untitled_or_has_its_first_value_far_down_is_kept(app: Application, tmp_path: Path) -> None:
     empty = [(f"Membre {number}", "16000", "16000", "", "") for number in range(250)]
     headers = ("Société", "CP", "Secteur postal", "Parking", "")
-    _imported(app, tmp_path, headers, *empty, ("Dernier", "16000", "Ouest", "B12", "parle allemand"))
-    assert set(_only(app, "Dernier").extra.values()) == {"Ouest", "B12", "parle allemand"}
+    _import_rows(app, tmp_path, headers, *empty, ("Dernier", "16000", "Ouest", "B12", "parle allemand"))
+    assert set(_load_member(app, "Dernier").extra.values()) == {"Ouest", "B12", "parle allemand"}
 
 
-def test_a_second_telephone_leaves_the_mobile_its_place(app: Application, tmp_path: Path) -> None:
-    _imported(
+def test_of_several_phone_columns_the_mobile_field_gets_the_mobile_number(app: Application, tmp_path: Path) -> None:
+    _import_rows(
         app,
         tmp_path,
         ("Nom", "Prénom", "Téléphone", "Tél. fixe", "GSM"),
         ("Aubert", "Claire", "0545123456", "0545123457", "0612345678"),
         ("Caron", "Bruno", "0545123458", "0612345679", ""),
     )
-    claire = _only(app, "Claire Aubert")
-    bruno = _only(app, "Bruno Caron")
+
+    claire = _load_member(app, "Claire Aubert")
+    bruno = _load_member(app, "Bruno Caron")
     assert (claire.phone, claire.mobile, bruno.mobile) == ("+33545123456", "+33612345678", "+33612345679")
     assert "0545123457" in claire.notes
 
 
-def test_one_deposit_slip_turns_no_column_of_dates_and_a_column_that_is_turned_is_told(
+def test_one_mistyped_date_does_not_switch_a_column_to_american_order_and_a_switch_gives_a_note(
     app: Application, tmp_path: Path
 ) -> None:
     headers = ("Société", "Date d'adhésion")
     french = (("Slip", "05/13/2020"), ("Alpha", "03/04/2020"), ("Beta", "25/12/2019"), ("Gamma", "30/11/2019"))
-    assert not _imported(app, tmp_path, headers, *french).notes
-    membership = _only(app, "Alpha").membership
+    assert not _import_rows(app, tmp_path, headers, *french).notes
+    membership = _load_member(app, "Alpha").membership
     assert membership is not None
     assert membership.joined_on == date(2020, 4, 3)
+
     american = csv_file(tmp_path / "us.csv", (headers, ("Delta", "12/31/2020"), ("Omega", "12/01/2020")))
     (note,) = app.imports.import_file(american).notes
     assert "Date d'adhésion" in note
 
 
-def test_firms_that_bear_a_first_name_stay_firms_under_a_title_of_firms(app: Application, tmp_path: Path) -> None:
-    _imported(app, tmp_path, ("Société", "Ville"), ("Garage Bernard", "Cognac"), ("Chez Paul", "Niort"))
-    assert _only(app, "Garage Bernard").kind is PartyKind.ORGANISATION
-
-
-def test_a_later_sheet_with_a_few_more_titles_does_not_take_the_place_of_the_first(
+def test_firms_with_a_first_name_in_their_name_stay_firms_under_a_company_header(
     app: Application, tmp_path: Path
 ) -> None:
-    book, _worksheet = _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]))
+    _import_rows(app, tmp_path, ("Société", "Ville"), ("Garage Bernard", "Cognac"), ("Chez Paul", "Niort"))
+    assert _load_member(app, "Garage Bernard").kind is PartyKind.ORGANISATION
+
+
+def test_a_later_sheet_with_a_few_more_headers_is_not_preferred_to_the_first(app: Application, tmp_path: Path) -> None:
+    book, _worksheet = _build_workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]))
     other = book.add_worksheet("Anciens")
     other.write_row(0, 0, ("Raison sociale", "Nom", "Prénom", "Mail", "Ville", "Code postal"))
     other.write_row(1, 0, ("Parti", "Petit", "Anne", "anne@example.org", "Niort", "79000"))
@@ -408,9 +428,9 @@ def test_a_later_sheet_with_a_few_more_titles_does_not_take_the_place_of_the_fir
 
 
 @pytest.mark.parametrize("header", ["END_DATE", "End date", "Date fin", "Fin adh."])
-def test_the_day_of_an_end_is_never_that_of_joining(app: Application, tmp_path: Path, header: str) -> None:
-    _imported(app, tmp_path, ("FIRST_NAME", "LAST_NAME", header), ("Claire", "Aubert", "30.06.2026"))
-    member = _only(app, "Claire Aubert")
+def test_an_end_date_column_is_never_read_as_the_joining_date(app: Application, tmp_path: Path, header: str) -> None:
+    _import_rows(app, tmp_path, ("FIRST_NAME", "LAST_NAME", header), ("Claire", "Aubert", "30.06.2026"))
+    member = _load_member(app, "Claire Aubert")
     assert member.membership is not None
     assert (member.membership.joined_on, member.extra) == (None, {header: "30.06.2026"})
 
@@ -419,33 +439,35 @@ def test_the_day_of_an_end_is_never_that_of_joining(app: Application, tmp_path: 
 def test_cells_that_count_staff_are_headcounts_under_any_header(
     app: Application, tmp_path: Path, cells: tuple[str, ...], counted: bool
 ) -> None:
-    _imported(app, tmp_path, ("Entreprise", "Taille"), *zip(("Alpha SAS", "Bêta SAS", "Gamma SAS"), cells, strict=True))
+    _import_rows(
+        app, tmp_path, ("Entreprise", "Taille"), *zip(("Alpha SAS", "Bêta SAS", "Gamma SAS"), cells, strict=True)
+    )
     assert [row.headcount for row in app.overview.rows()] == ([41, 120, 12] if counted else [None] * 3)
 
 
 def test_firms_under_a_header_of_family_names_are_firms(app: Application, tmp_path: Path) -> None:
     rows = (("DOMAINE PICARD", ""), ("SCEV QUÉRÉ ET FILS", ""), ("LES TROIS CLOS", "FR64341463362"), ("LE GOFF", ""))
-    _imported(app, tmp_path, ("Nom adhérent", "N° TVA"), *rows)
+    _import_rows(app, tmp_path, ("Nom adhérent", "N° TVA"), *rows)
     assert [row.name for row in app.overview.rows() if row.kind is PartyKind.PERSON] == ["LE GOFF"]
 
 
-def test_of_two_addresses_with_their_titles_the_first_is_the_members(app: Application, tmp_path: Path) -> None:
+def test_of_two_labelled_addresses_in_a_cell_the_first_is_the_members(app: Application, tmp_path: Path) -> None:
     both = "Siège : 3 rue Kepler, 44240 La Chapelle-sur-Erdre\nUsine : 17 route de Vannes, 56130 Nivillac"
-    _imported(app, tmp_path, ("Entreprise", "Adresse"), ("Optilux", both))
-    member = _only(app, "Optilux")
+    _import_rows(app, tmp_path, ("Entreprise", "Adresse"), ("Optilux", both))
+    member = _load_member(app, "Optilux")
     assert (member.street, member.postcode, member.city) == ("3 rue Kepler", "44240", "La Chapelle-sur-Erdre")
     assert "Usine : 17 route de Vannes, 56130 Nivillac" in member.notes
 
 
-def test_dates_without_a_day_are_told_once_and_bury_no_doubt(app: Application, tmp_path: Path) -> None:
+def test_dates_without_a_day_give_one_note_and_only_unreadable_ones_a_warning(app: Application, tmp_path: Path) -> None:
     rows = (("Alpha SAS", "mars 2013"), ("Bêta SAS", "01/2020"), ("Gamma SAS", "2009"), ("Zêta SAS", "avant 2005"))
-    report = _imported(app, tmp_path, ("Entreprise", "Adhérent depuis"), *rows)
+    report = _import_rows(app, tmp_path, ("Entreprise", "Adhérent depuis"), *rows)
     assert [line.name for line in report.lines if line.warnings] == ["Zêta SAS"]
     assert ["01/03/2013" in note for note in report.notes] == [True]
     days = [date(2013, 3, 1), date(2020, 1, 1), date(2009, 1, 1), None]
     assert [row.joined_on for row in app.overview.rows()] == days
 
 
-def test_a_couple_where_a_first_name_belongs_is_a_civility(app: Application, tmp_path: Path) -> None:
-    _imported(app, tmp_path, ("Nom", "Prénom"), ("Cailleteau", "M. et Mme"), ("Aubert", "Marie Ange"))
-    assert (_only(app, "Cailleteau").civility, names(app)) == ("M. et Mme", ["Marie Ange Aubert", "Cailleteau"])
+def test_m_et_mme_in_the_first_name_column_is_read_as_a_civility(app: Application, tmp_path: Path) -> None:
+    _import_rows(app, tmp_path, ("Nom", "Prénom"), ("Cailleteau", "M. et Mme"), ("Aubert", "Marie Ange"))
+    assert (_load_member(app, "Cailleteau").civility, names(app)) == ("M. et Mme", ["Marie Ange Aubert", "Cailleteau"])
