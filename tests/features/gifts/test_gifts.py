@@ -1,4 +1,4 @@
-"""Gifts are a filter on the book; their tax receipts are numbered, complete and never silently untrue."""
+"""Test the list of gifts, and that tax receipts are numbered, complete and flagged when no longer true."""
 
 from __future__ import annotations
 
@@ -69,7 +69,8 @@ def gifts(app: Application) -> GiftsService:
 
 
 def read_receipt(gifts: GiftsService, receipt_id: int) -> str:
-    gifts.write_receipt(receipt_id, file := BytesIO())
+    file = BytesIO()
+    gifts.write_receipt(receipt_id, file)
     (page,) = texts(file.getvalue())
     return flat(page)
 
@@ -83,7 +84,7 @@ def bounce(app: Application, payment_id: int) -> None:
     )
 
 
-def test_every_split_to_the_category_is_a_gift_of_its_payer(app: Application, gifts: GiftsService) -> None:
+def test_every_split_to_the_gifts_category_is_a_gift_of_its_payer(app: Application, gifts: GiftsService) -> None:
     member = add_person_member(app, "Anne", "Roy")
     give(app, "200")
     add_gift(app, 15, payer="ombeline DRATZKOW")
@@ -93,6 +94,7 @@ def test_every_split_to_the_category_is_a_gift_of_its_payer(app: Application, gi
         given = SplitDraft(Decimal(60), category_id=find_category_id(app, CategoryKey.GIFTS))
         move_amounts(unit, payment_id, [SplitDraft(Decimal(-60)), given], app.today)
     give(app, "30", date(2026, 12, 31))
+
     book = gifts.book()
     assert (book.total, gifts.book(2026).total, [period.key for period in book.years]) == (280, 30, [2027, 2026])
     assert sorted((donor.count, donor.total) for donor in book.donors) == [(1, 60), (2, 215)]
@@ -100,7 +102,7 @@ def test_every_split_to_the_category_is_a_gift_of_its_payer(app: Application, gi
     assert next(row.balance for row in app.ledger.accounts() if row.kind is AccountKind.CHEQUES) == 230
 
 
-def test_no_receipt_is_issued_before_the_confirmation(app: Application) -> None:
+def test_no_receipt_is_issued_before_the_association_confirms_its_entitlement(app: Application) -> None:
     prepare(app)
     with pytest.raises(TaxReceiptError, match="Confirmez"):
         issue(app, give(app, "50"))
@@ -136,16 +138,21 @@ def test_no_receipt_is_issued_without_its_legal_basis(
     ],
 )
 @pytest.mark.usefixtures("gifts")
-def test_a_missing_mention_is_asked_for(app: Application, values: dict[str, Any], field: str) -> None:
+def test_a_missing_required_detail_is_refused_on_its_field(
+    app: Application, values: dict[str, Any], field: str
+) -> None:
     with pytest.raises(ValidationError) as refusal:
         issue(app, add_gift(app, 50, payer=DONOR), **values)
     assert list(refusal.value.errors) == [field]
 
 
-def test_the_receipt_of_a_person_has_every_mention_as_issued(app: Application, gifts: GiftsService) -> None:
+def test_a_persons_receipt_has_every_required_detail_as_on_the_day_of_issue(
+    app: Application, gifts: GiftsService
+) -> None:
     receipt_id = issue(app, give(app, "480.50", date(2027, 3, 12)), date(2027, 3, 12))
     with app.store.write("Moved") as unit:
         unit.get(Association, 1).rna = ""
+
     text = read_receipt(gifts, receipt_id)
     for mention in (
         "cerfa 11580",
@@ -175,7 +182,7 @@ def test_a_receipt_is_the_same_with_english_screens(app: Application, gifts: Gif
     assert "mille euros" in from_english
 
 
-def test_the_receipt_of_a_company_is_the_other_form(app: Application, gifts: GiftsService) -> None:
+def test_a_companys_receipt_uses_the_cerfa_form_for_companies(app: Application, gifts: GiftsService) -> None:
     firm = {"name": "Nacelle", "is_company": True, "legal_form": "SAS", "siren": "751 437 872 00029"}
     text = read_receipt(gifts, issue(app, give(app, "1000", payer="Nacelle"), **firm))
     assert all(
@@ -183,23 +190,27 @@ def test_the_receipt_of_a_company_is_the_other_form(app: Application, gifts: Gif
     )
 
 
-def test_the_same_money_never_has_two_receipts_and_undo_cancels(app: Application, gifts: GiftsService) -> None:
+def test_a_gift_never_has_two_valid_receipts_and_undo_cancels_a_receipt(app: Application, gifts: GiftsService) -> None:
     gift = give(app, "50")
     first = issue(app, gift)
     with pytest.raises(TaxReceiptError, match="déjà un reçu"):
         issue(app, gift)
+
     app.undo()
     app.redo()
+
     gifts.cancel_receipt(CancelTaxReceipt(id=first, reason="Adresse fausse"))
     cancellation = app.undo_log.next_undo()
     issue(app, gift)
     with pytest.raises(TaxReceiptError):
         app.undo_log.undo(cancellation)
+
     app.undo()
     assert [(row.number, bool(row.cancelled_on)) for row in gifts.receipts()] == [
         ("RF-2027-0001", True),
         ("RF-2027-0002", True),
     ]
+
     text = read_receipt(gifts, first)
     assert flat("aucune réduction") in text
     assert "certifie" not in text
@@ -214,9 +225,11 @@ def test_yearly_receipts_cover_what_is_left_of_each_donor_with_an_address(
     issue(app, give(app, "50"))
     give(app, "7", date(2027, 2, 2))  # her address is known from her receipt
     give(app, "9", payer="Pim Zwolle")
+
     gifts.issue_yearly_receipts(2027)
     assert {(row.donor.name, row.amount) for row in gifts.receipts()} == {(DONOR, 50), (DONOR, 7), ("Anne Roy", 40)}
     assert [donor.details.name for donor in gifts.book().donors if donor.need is ReceiptNeed.DETAILS] == ["Pim Zwolle"]
+
     with pytest.raises(TaxReceiptError, match="Aucun don de 2027"):
         gifts.issue_yearly_receipts(2027)
 
@@ -227,6 +240,7 @@ def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gi
     split = SplitDraft(Decimal(50), category_id=find_category_id(app, CategoryKey.GIFTS))
     same = SaveTransaction(id=gift, paid_on=app.today, splits=(split,), payer=DONOR, method=PaymentMethod.CASH)
     app.ledger.save_transaction(replace(same, note="Merci"))
+
     changes: tuple[dict[str, Any], ...] = (
         {"splits": (split._replace(amount=Decimal(40)),)},
         {"splits": (split._replace(category_id=find_category_id(app, CategoryKey.SALES)),)},
@@ -239,6 +253,7 @@ def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gi
             app.ledger.save_transaction(replace(same, **change))
     with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
         app.ledger.delete_transactions([gift])
+
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
     app.ledger.delete_transactions([gift])
     assert (gifts.book().total, len(gifts.book().receipts)) == (0, 1)
@@ -247,17 +262,19 @@ def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gi
 def test_a_bounce_flags_the_receipt(app: Application, gifts: GiftsService) -> None:
     gift = give(app, "50", date(2027, 3, 1))
     receipt_id = issue(app, gift, date(2027, 3, 1))
+
     bounce(app, gift)
     assert [(row.amount, row.need) for row in gifts.book().gifts] == [
         (-50, ReceiptNeed.NOTHING),
         (50, ReceiptNeed.CANCELLATION),
     ]
     assert [item.title for item in gifts.todo_items()] == ["Annuler le reçu fiscal RF-2027-0001"]
+
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Chèque rejeté"))
     assert (gifts.todo_items(), gifts.book().declaration.count, gifts.book().donors[0].pending) == ([], 0, ())
 
 
-def test_the_declaration_is_recalled_until_it_is_marked(
+def test_the_declaration_is_a_task_until_it_is_marked_as_done(
     app: Application, gifts: GiftsService, clock: FixedClock
 ) -> None:
     issue(app, give(app, "50", date(2026, 6, 1)), date(2026, 6, 1))
@@ -265,6 +282,7 @@ def test_the_declaration_is_recalled_until_it_is_marked(
     declaration = gifts.book(2026).declaration
     assert (declaration.count, declaration.total, declaration.deadline) == (1, 50, date(2027, 5, 4))
     assert [(item.key, item.is_late) for item in gifts.todo_items()] == [("gift-declaration", False)]
+
     gifts.mark_declared(2026)
     assert not gifts.todo_items()
 
@@ -274,32 +292,38 @@ def test_only_a_signed_receipt_is_attached_to_an_email(app: Application, gifts: 
         issue(app, give(app, "50"), email="od@ailleurs.example"),
         issue(app, give(app, "9", payer="Pim Zwolle"), name="Pim Zwolle"),
     ]
+
     unsigned = gifts.prepare_receipts(ids)
-    assert {(one.channel, one.email) for one in unsigned.addressees} == {(Channel.PAPER, "")}
+    assert {(addressee.channel, addressee.email) for addressee in unsigned.addressees} == {(Channel.PAPER, "")}
     assert unsigned.format_status(unsigned.addressees) == ("À imprimer et à signer à la main", "warn")
+
     Image.new("RGB", (180, 60), "navy").save(tmp_path / "signature.png")
     confirm_entitlement(app, tmp_path / "signature.png")
     assert "Signature" not in read_receipt(gifts, ids[0])
     letters = gifts.prepare_receipts(ids)
-    assert [(one.channel, one.exclusion_reason) for one in letters.addressees] == [
+    assert [(addressee.channel, addressee.exclusion_reason) for addressee in letters.addressees] == [
         (Channel.EMAIL, None),
         (Channel.PAPER, None),
     ]
     (file,) = letters.build_attachments(letters.addressees[0], {"letter"})
     assert (file.name, "RF-2027-0001" in texts(file.content)[0]) == (f"Reçu fiscal RF-2027-0001 - {DONOR}.pdf", True)
-    channels = {one.party_id: (one.channel,) for one in letters.addressees}
+
+    channels = {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}
     queue_mailing(app, letters, channels, enclosures=["letter"], sender="bureau@example.org", held_s=0)
-    assert all(one.exclusion_reason for one in gifts.prepare_receipts(ids).addressees)
+    assert all(addressee.exclusion_reason for addressee in gifts.prepare_receipts(ids).addressees)
+
     gifts.cancel_receipt(CancelTaxReceipt(id=ids[0], reason="Erreur"))
     assert app.outbox.claim_next_email("bureau@example.org") is None
 
 
-def test_a_receipt_follows_a_merge_and_stays_true(app: Application, gifts: GiftsService) -> None:
+def test_a_receipt_follows_its_donor_through_a_merge_and_stays_valid(app: Application, gifts: GiftsService) -> None:
     kept = add_person_member(app, "Anne", "Roy")
     absorbed = add_person_member(app, "Anna", "Roy")
     issue(app, give(app, "50", party_id=absorbed), name="Anna Roy")
+
     merge_id = merge(app, kept, absorbed)
     assert [(row.party_id, row.must_be_cancelled) for row in gifts.receipts()] == [(kept, False)]
+
     app.merge.unmerge(merge_id)
     assert [(row.party_id, row.must_be_cancelled) for row in gifts.receipts()] == [(absorbed, False)]
 
@@ -309,23 +333,27 @@ def test_a_donor_without_a_record_is_erased_except_from_a_recent_receipt(
 ) -> None:
     issue(app, give(app, "50"))
     issue(app, give(app, "9", payer="Pim Zwolle"), name="Pim Zwolle")
+
     app.privacy.anonymise([find_person(app, "Pim Zwolle").id])
     assert [row.donor.name for row in gifts.receipts()] == [DONOR, "Pim Zwolle"]
     assert "Pim Zwolle" not in [row.name for row in (*gifts.book().gifts, *app.privacy.people())]
+
     set_clock_date(clock, date(2038, 1, 1))
     app.privacy.anonymise([find_person(app, DONOR).id])
     assert not find_values_in_tables(app, ("Dratzkow",))
 
 
 @pytest.mark.parametrize("method", [PaymentMethod.TRANSFER, PaymentMethod.CHEQUE])
-def test_a_refund_flags_the_receipt_until_it_is_deleted(
+def test_a_refund_flags_the_receipt_until_the_refund_is_deleted(
     app: Application, gifts: GiftsService, method: PaymentMethod
 ) -> None:
     gift = give(app, "50", method=method)
     issue(app, gift)
+
     command = RecordRefund(transaction_id=gift, amount=Decimal(30), refunded_on=app.today, account_id=1)
     refund_id = app.ledger.record_refund(command)
     assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (20, True)
+
     with pytest.raises(ValidationError, match="dépasser 20,00"):
         app.ledger.record_refund(command)
     with pytest.raises(ValidationError, match="ultérieure"):
@@ -334,6 +362,7 @@ def test_a_refund_flags_the_receipt_until_it_is_deleted(
         app.ledger.record_refund(replace(command, transaction_id=refund_id))
     with pytest.raises(UserError, match="a été remboursée"):
         app.ledger.delete_transactions([gift])
+
     app.ledger.delete_transactions([refund_id])
     assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (50, False)
 
@@ -342,11 +371,13 @@ def test_the_receipt_of_a_childs_gift_names_the_guardian_of_that_time(app: Appli
     child = add_person_member(app, "Léa", "Belloir", born_on=date(2017, 1, 1), **ADDRESS)
     gift = give(app, "50", party_id=child, method=PaymentMethod.CASH)
     assert [donor.need for donor in gifts.book().donors] == [ReceiptNeed.DETAILS]
+
     app.members.set_guardian(child, NewGuardian(first_name="Claire", last_name="Aubrac"))
     (receipt_id,) = gifts.issue_yearly_receipts(2027)
     text = read_receipt(gifts, receipt_id)
     assert flat("Donateur Claire Aubrac, 4, rue des Lilas") in text
     assert "Léa" not in text
+
     app.members.set_guardian(child, NewGuardian(first_name="Marc", last_name="Belloir"))
     assert [row.need for row in gifts.book().gifts] == [ReceiptNeed.NOTHING]
     split = SplitDraft(Decimal(50), category_id=find_category_id(app, CategoryKey.GIFTS))
@@ -356,7 +387,9 @@ def test_the_receipt_of_a_childs_gift_names_the_guardian_of_that_time(app: Appli
         )
 
 
-def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_says_so(app: Application, gifts: GiftsService) -> None:
+def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_names_the_waiver(
+    app: Application, gifts: GiftsService
+) -> None:
     claim = SaveReceivable(
         called_on=app.today,
         amount=Decimal(-36),
@@ -367,19 +400,24 @@ def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_says_so(app: Appl
     )
     command = WaiveClaim(id=app.ledger.save_receivable(claim), paid_on=app.today)
     waiver_id = app.ledger.waive_claim(command)
+
     with pytest.raises(UserError, match="rien à payer"):
         app.ledger.waive_claim(command)
+
     for basis in AccountingBasis:
         report = app.ledger.report(basis=basis)
         assert (report.income, report.expenses, report.to_pay) == (36, 36, 0)
     assert not any(row.balance for row in app.ledger.accounts())
+
     with app.store.read() as unit:
         exported = list_period_receipts(unit.session, AccountingPeriod(app.today, app.today))
     assert [(row.piece, row.file_name) for row in exported] == [("DEP-2027-0001", "ticket.jpg")]
+
     receipt_id = issue(app, waiver_id)
     text = read_receipt(gifts, receipt_id)
     assert flat("Frais engagés par les bénévoles, dont ils renoncent expressément au remboursement") in text
     assert "numéraire" not in text
+
     with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
         app.ledger.delete_transactions([waiver_id])
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
@@ -395,19 +433,25 @@ def test_a_named_means_is_listed_and_printed(app: Application, gifts: GiftsServi
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_a_receipt_needs_a_confirmation_after_working_anyway(app: Application, gifts: GiftsService) -> None:
+def test_a_receipt_needs_a_confirmation_when_the_file_was_taken_over_from_another_user(
+    app: Application, gifts: GiftsService
+) -> None:
     forced = open_association(app.store.target, Settings(actor="Paul"), clock=app.clock, takes_over=True)
+
     with answering(lambda question: "deux fois" in question.title):
         gift = give(forced, "50")
         with pytest.raises(OperationCancelledError):
             issue(forced, gift)
+
     with answering(lambda _question: False):
         receipt_id = issue(forced, gift)
     forced.close_without_backup()
     assert "RF-2027-0001" in read_receipt(gifts, receipt_id)
 
 
-def test_a_gift_is_its_named_payers_who_stays_once_it_has_a_receipt(app: Application, gifts: GiftsService) -> None:
+def test_a_gift_belongs_to_its_named_payer_who_cannot_change_once_it_has_a_receipt(
+    app: Application, gifts: GiftsService
+) -> None:
     child = add_person_member(app, "Léa", "Belloir", born_on=date(2017, 1, 1), **ADDRESS)
     gift = pay(app, child, 50, allocation={}, rest_category=CategoryKey.GIFTS, payer_name=DONOR)
     assert [row.name for row in gifts.book().gifts] == [DONOR]

@@ -1,4 +1,4 @@
-"""An invoice with VAT holds what it says as data."""
+"""Test the Factur-X data that is embedded in an invoice with VAT."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
-BUYER = "73282932000074"
+BUYER_SIRET = "73282932000074"
 
 
 @pytest.fixture
@@ -32,19 +32,20 @@ def members(app: Application) -> dict[str, int]:
     settle(app, siret=SIRET)
     with app.store.write("Sample") as unit:
         party = unit.load(Party, party_ids["Écume"])
-        party.siret = BUYER
+        party.siret = BUYER_SIRET
         party.name = "Écume & <Fils>"
     return party_ids
 
 
-def files(app: Application, *invoice_ids: int) -> list[bytes]:
+def build_invoice_pdfs(app: Application, *invoice_ids: int) -> list[bytes]:
     """Return the content of each invoice's e-mail attachment."""
     letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
     letters.prerender_attachments(letters.addressees, (LETTER,))
     return [letters.build_enclosures(addressee, (LETTER,))[0].content for addressee in letters.addressees]
 
 
-def held(pdf: bytes) -> Element | None:
+def read_embedded_xml(pdf: bytes) -> Element | None:
+    """Return the root of the Factur-X file attached to a PDF, or None if it has no attachment."""
     with pypdfium2.PdfDocument(pdf) as document:
         if not document.count_attachments():
             return None
@@ -54,26 +55,30 @@ def held(pdf: bytes) -> Element | None:
 
 
 def read_xml_values(pdf: bytes, *paths: str) -> list[str]:
-    data = held(pdf)
+    data = read_embedded_xml(pdf)
     assert data is not None
     return [element.text or "" for path in paths for element in data.findall(".//{*}" + path.replace("/", "/{*}"))]
 
 
-def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
+def test_the_xml_has_the_figures_and_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
     pay(app, members["Écume"], "200")
     ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Écume"]).name = "Autre"
-    (pdf,) = files(app, *ids)
+
+    (pdf,) = build_invoice_pdfs(app, *ids)
     totals = ("TaxBasisTotalAmount", "TaxTotalAmount", "GrandTotalAmount", "TotalPrepaidAmount", "DuePayableAmount")
     assert read_xml_values(pdf, *totals) == ["416.67", "83.33", "500.00", "200.00", "300.00"]
     assert read_xml_values(pdf, "BilledQuantity", "ChargeAmount") == ["1", "-1", "500.00", "83.33"]
-    assert read_xml_values(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER[:9]]
+    assert read_xml_values(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER_SIRET[:9]]
     assert read_xml_values(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
-    about = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
-    assert [element.text for name in ("part", "ConformanceLevel") for element in about.findall(f".//{{*}}{name}")] == [
+
+    metadata = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
+    assert [
+        element.text for name in ("part", "ConformanceLevel") for element in metadata.findall(f".//{{*}}{name}")
+    ] == [
         "1",
         "3",
         "EN 16931",
@@ -82,56 +87,64 @@ def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Applica
     assert b"/OutputIntents" in pdf
 
 
-def test_a_paid_invoice_asks_for_nothing_and_its_credit_note_names_it(
+def test_a_paid_invoice_has_nothing_payable_and_its_credit_note_refers_to_it(
     app: Application, members: dict[str, int]
 ) -> None:
     (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
     pay(app, members["Écume"], "600")
     process = "BusinessProcessSpecifiedDocumentContextParameter/ID"
-    assert read_xml_values(files(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
-    (note,) = files(app, app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="Erreur")))
+    assert read_xml_values(build_invoice_pdfs(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
+
+    (note,) = build_invoice_pdfs(
+        app, app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="Erreur"))
+    )
     values = read_xml_values(
         note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount"
     )
     assert values == ["381", "FAC-2027-0001", "600.00"]
-    assert held(files(app, invoice)[0]) is None
+    assert read_embedded_xml(build_invoice_pdfs(app, invoice)[0]) is None
 
 
 def test_held_cheques_are_named_apart_from_what_is_payable(app: Application, members: dict[str, int]) -> None:
     (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
     pay(app, members["Écume"], "100", method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
 
-    (pdf,) = files(app, invoice)
+    (pdf,) = build_invoice_pdfs(app, invoice)
 
     assert read_xml_values(pdf, "DuePayableAmount") == ["600.00"]
     assert any("chèques" in note and "100,00" in note for note in read_xml_values(pdf, "IncludedNote/Content"))
 
 
-def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, members: dict[str, int]) -> None:
+def test_only_a_pdf_of_a_single_invoice_with_vat_embeds_xml(app: Application, members: dict[str, int]) -> None:
     ids = (*issue(app, members["Awa"]), *issue(app, members["Écume"], taxation=Taxation.VAT))
-    assert sorted(held(pdf) is None for pdf in files(app, *ids)) == [False, True]
-    for some, has_data in ((ids, False), (ids[1:], True)):
-        letters = app.service(InvoicesService).prepare_invoices(some)
-        letters.write_pages(printed := io.BytesIO(), letters.addressees, ())
-        assert (held(printed.getvalue()) is not None) == has_data
+    assert sorted(read_embedded_xml(pdf) is None for pdf in build_invoice_pdfs(app, *ids)) == [False, True]
+
+    for invoice_ids, has_data in ((ids, False), (ids[1:], True)):
+        letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
+        printed = io.BytesIO()
+        letters.write_pages(printed, letters.addressees, ())
+        assert (read_embedded_xml(printed.getvalue()) is not None) == has_data
 
 
-def test_a_buyer_is_reached_by_its_siren_or_the_treasurer_is_told(app: Application, members: dict[str, int]) -> None:
-    """BR-FR-12."""
+def test_a_buyer_is_addressed_by_siren_or_email_and_a_company_without_a_siren_gives_a_warning(
+    app: Application, members: dict[str, int]
+) -> None:
+    """Test the buyer's electronic address, which the French rule BR-FR-12 is about."""
     dues = [due_of(app, members[name]) for name in ("Écume", "Awa", "Nuage")]
     assert ": Nuage IA. " in format_undeliverable_invoice_warning(
         dues, app.service(InvoicesService).invoices(), Taxation.VAT
     )
     assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.OUTSIDE)
+
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
     assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.VAT)
-    pdfs = [files(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
-    assert [read_xml_values(pdf, "URIID")[1] for pdf in pdfs] == [BUYER[:9], "awa@exemple.fr", BUYER[:9]]
+
+    pdfs = [build_invoice_pdfs(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
+    assert [read_xml_values(pdf, "URIID")[1] for pdf in pdfs] == [BUYER_SIRET[:9], "awa@exemple.fr", BUYER_SIRET[:9]]
 
 
-def test_who_is_concerned_by_electronic_invoicing_is_told_from_when(app: Application) -> None:
-    """EINV-2."""
+def test_the_electronic_invoicing_notice_names_2027_for_vat_and_the_franchise_only(app: Application) -> None:
     concerned = {taxation for taxation in Taxation if "2027" in _(taxation.e_invoicing_notice)}
     assert concerned == {
         Taxation.VAT,

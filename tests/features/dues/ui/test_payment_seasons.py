@@ -75,9 +75,11 @@ def club(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[ClubWindo
 def test_a_paid_up_household_is_proposed_the_next_season_and_a_housemate_can_be_unticked(club: ClubWindow) -> None:
     dialog = club.open_dialog(club.michel)
     assert (dialog.season.current(), dialog.title.text().split()[2]) == ("2027", "215,00")
+
     dialog.housemate_boxes[(club.annie,)].click()
     club.settle()
     assert dialog.title.text().split()[2] == "65,00"
+
     dialog.save_button.click()
     club.settle()
     assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0, 2027: 0}, {2026: 0})
@@ -86,9 +88,11 @@ def test_a_paid_up_household_is_proposed_the_next_season_and_a_housemate_can_be_
 def test_an_earlier_debt_is_paid_only_once_ticked(club: ClubWindow) -> None:
     dialog = club.open_dialog(club.paul)
     assert dialog.season.current() == "2026"
+
     dialog.season.choose("2027")
     club.settle()
     assert dialog.title.text().split()[2] == "40,00"
+
     dialog.debt_boxes[2026].click()
     club.settle()
     dialog.save_button.click()
@@ -102,10 +106,12 @@ def test_the_full_form_keeps_the_total_of_a_renewal_and_a_ticked_debt(club: Club
     club.settle()
     dialog.debt_boxes[2026].click()
     club.settle()
+
     dialog.full_form_link.click()
     club.settle()
     club.window.findChild(PaymentDialog).form.submit()
     club.settle()
+
     assert club.balances(club.paul) == {2026: 0, 2027: 0}
 
 
@@ -116,6 +122,7 @@ def test_the_form_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     debt = next(box for box in form.findChildren(QCheckBox) if "2026-2027" in box.accessibleName())
     debt.click()
     assert form.amount.value() == 80
+
     debt.click()
     form.submit()
     club.settle()
@@ -129,9 +136,11 @@ def test_the_form_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
     app.dues.record_payment(RecordPayment(party_id=club.anne, amount=Decimal(10), paid_on=app.today, keep_credit=True))
     club.go_to(date(2028, 6, 21))
     app.dues.enrol([club.paul], 2028)
+
     form = club.open_form(party_id=club.anne)
     next(box for box in form.findChildren(QCheckBox) if "2028-2029" in box.accessibleName()).click()
     assert form.amount.value() == 70
+
     form.amount.set_value(Decimal(paid))
     form.submit()
     club.settle()
@@ -146,12 +155,14 @@ def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindo
     club.settle()
     assert_no_cut_text(form, allow_elided=True)
     assert_accessible(form)
+
     form.submit()
     club.settle()
     cheques = app.dues.payments()[2::-1]
     assert [str(cheque.amount) for cheque in cheques] == ["71.66", "71.67", "71.67"]
-    assert [cheque.kept_until and cheque.kept_until.month for cheque in cheques] == [None, 7, 8]
+    assert [cheque.kept_until.month if cheque.kept_until else None for cheque in cheques] == [None, 7, 8]
     assert app.dues.payment_draft(club.annie, 2027).expected == 0
+
     app.undo()
     assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0}, {2026: 0})
 
@@ -175,8 +186,10 @@ def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot:
     form.cheques_link.click()
     for line in form.cheques.lines:
         qtbot.keyClicks(line.number, "12")
+
     form.submit()
     assert form.strip.text.text() == "Deux chèques portent le même numéro."
+
     form.cheques.lines[0].amount.selectAll()
     qtbot.keyClicks(form.cheques.lines[0].amount, "5")
     form.submit()
@@ -184,13 +197,14 @@ def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot:
     form.window().reject()
 
 
-def test_a_refund_without_a_payer_goes_to_its_expense_with_its_file_and_is_questioned_when_repeated(
+def test_an_expense_refund_without_a_payer_keeps_its_receipt_and_needs_confirmation_when_repeated(
     club: ClubWindow, app: Application, tmp_path: Path
 ) -> None:
     expense = next(category for category in app.ledger.categories() if category.kind is CategoryKind.EXPENSE)
     file = tmp_path / "avis.txt"
     file.write_bytes(b"40")
     club.context.ask = Mock(return_value=False)
+
     for _twice in range(2):
         form = club.open_form(is_income=True, method=PaymentMethod.TRANSFER)
         form.amount.set_value(Decimal(40))
@@ -199,6 +213,7 @@ def test_a_refund_without_a_payer_goes_to_its_expense_with_its_file_and_is_quest
         form.income.receipt.set_value(str(file))
         form.submit()
         club.settle()
+
     (refund,) = app.ledger.transactions(TransactionFilter(category_id=expense.id))
     assert (refund.amount, refund.description, refund.receipt_name) == (40, "Trop-perçu", "avis.txt")
     club.context.ask.assert_called_once()
@@ -210,31 +225,35 @@ def test_a_gift_or_a_sale_leaves_the_dues_of_its_payer_unpaid(club: ClubWindow, 
     form.amount.set_value(Decimal(30))
     form.submit()
     club.settle()
+
     club.open_form(receivable_id=add_sale(app, "Maillot", 40, party_id=club.paul)).submit()
     club.settle()
+
     assert [payment.parts[0].label for payment in app.dues.payments()[:2]] == ["Maillot", "Don"]
     assert club.balances(club.paul) == {2026: 40}
 
 
-def type_last_march(field: QLineEdit) -> None:
+def type_march_2028(field: QLineEdit) -> None:
     field.selectAll()
     QTest.keyClicks(field, "15/03/2028")
 
 
 @pytest.mark.parametrize("shown_year", [None, 2028])
-def test_the_form_follows_an_old_date_even_if_it_is_submitted_at_once(club: ClubWindow, shown_year: int | None) -> None:
+def test_the_form_pays_the_season_of_a_past_date_even_if_submitted_at_once(
+    club: ClubWindow, shown_year: int | None
+) -> None:
     club.go_to(date(2028, 10, 10))
     form = club.open_form(party_id=club.anne, year=shown_year)
-    type_last_march(form.paid_on)
+    type_march_2028(form.paid_on)
     form.submit()
     club.settle()
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 
 
-def test_has_paid_follows_an_old_date(club: ClubWindow) -> None:
+def test_the_mark_paid_dialog_pays_the_season_of_a_past_date(club: ClubWindow) -> None:
     club.go_to(date(2028, 10, 10))
     dialog = club.open_dialog(club.anne)
-    type_last_march(dialog.paid_on)
+    type_march_2028(dialog.paid_on)
     club.settle()
     assert "2027-2028" in dialog.summary.text()
 
@@ -243,12 +262,12 @@ def test_has_paid_follows_an_old_date(club: ClubWindow) -> None:
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 
 
-def test_batch_entry_follows_an_old_date(club: ClubWindow, qtbot: QtBot) -> None:
+def test_batch_entry_pays_the_season_of_a_past_date(club: ClubWindow, qtbot: QtBot) -> None:
     club.go_to(date(2028, 10, 10))
     batch = PaymentBatchView(club.context)
     qtbot.addWidget(batch)
     batch.show()
-    type_last_march(batch.row.paid_on)
+    type_march_2028(batch.row.paid_on)
     club.settle()
 
     batch.row.name.set_choice(batch.row.cache.build_choice(club.anne, "Anne Royer"))
@@ -327,7 +346,7 @@ def test_a_ticked_child_stays_when_the_date_changes_the_season(
     club.go_to(date(2028, 10, 10))
     form = club.open_form(party_id=club.anne) if is_full_form else club.open_dialog(club.anne)
 
-    type_last_march(form.paid_on)
+    type_march_2028(form.paid_on)
     club.settle()
     form.submit()
     club.settle()

@@ -54,44 +54,56 @@ def save(qtbot: QtBot, view: RatesView) -> None:
 
 def test_activities_stay_behind_a_link_until_used(qtbot: QtBot, app: Application, view: RatesView) -> None:
     assert not view.prices.activities.isVisible()
+
     view.prices.activities_link.click()
     line = view.prices.activities.lines[0]
     qtbot.keyClicks(line.amount, "150")
     view.save_button.click()
     qtbot.waitUntil(lambda: "activité" in line.error)
+
     qtbot.keyClicks(line.name, "Piano")
     save(qtbot, view)
     assert [(item.name, item.amount) for item in app.dues.activities()] == [("Piano", 150)]
 
 
-def test_the_rule_for_late_joiners_reaches_unpaid_dues(qtbot: QtBot, app: Application, view: RatesView) -> None:
+def test_the_late_joining_rule_is_validated_and_reprices_unpaid_dues(
+    qtbot: QtBot, app: Application, view: RatesView
+) -> None:
     ava = add_person(app, "Ava Tardif", joined_on=date(2027, 3, 15))
+
     view.prices.late_link.click()
     view.prices.prorata.set_value(Prorata.FROM_DATE)
     view.save_button.click()
     qtbot.waitUntil(view.prices.strip.isVisible)
+
     qtbot.keyClicks(view.prices.late_percent, "50")
     qtbot.keyClicks(view.prices.late_from, "1/3")
     save(qtbot, view)
     assert view.prices.late_from.value() == date(2027, 3, 1)
     assert app.dues.member_dues(ava)[0].called == 20
+
     view.prices.prorata.set_value(Prorata.NONE)
     save(qtbot, view)
     assert app.dues.member_dues(ava)[0].called == 40
 
 
-def test_the_next_season_is_opened_then_edited_apart(qtbot: QtBot, app: Application, view: RatesView) -> None:
+def test_the_next_season_is_opened_then_edited_without_changing_the_current_one(
+    qtbot: QtBot, app: Application, view: RatesView
+) -> None:
     app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
     anne = add_person(app, "Anne Petit", discount=Discount(percent=10))
     add_person(app, "Karim Amar", discount=Discount(percent=50, year=2026))
     running = app.dues.current_season()
+
     view.new_season.click()
     qtbot.waitUntil(lambda: view.findChild(NewSeasonDialog) is not None)
     dialog = view.findChild(NewSeasonDialog)
     text = flat(" ".join(item.text() for item in dialog.findChildren(QLabel)))
     assert "1 réduction durable est reconduite. 1 réduction limitée à 2026-2027 prend fin." in text
+
     dialog.save_button.click()
     qtbot.waitUntil(lambda: "2027-2028" in view.title.text())
+
     view.prices.activities.lines[0].amount.set_value(Decimal(160))
     view.editor.lines[0].remove.click()
     save(qtbot, view)
@@ -99,25 +111,29 @@ def test_the_next_season_is_opened_then_edited_apart(qtbot: QtBot, app: Applicat
     assert current == running
     assert (following.rates, following.activities[0].amount) == (running.rates[1:], 160)
     assert app.dues.member_dues(anne)[0].called == 36
+
     view.season_choice.set_value(2026)
     view.season_choice.activated.emit(0)
     assert view.editor.rates() == running.rates
 
 
-def test_the_scale_editor_keeps_a_discount_from_a_date_and_opens_activities(
+def test_the_scale_editor_keeps_the_late_joining_rule_and_opens_the_activity_prices(
     qtbot: QtBot, app: Application, context: UiContext
 ) -> None:
     rule = LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))
     app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=rule))
+
     view = ScaleView(context)
     qtbot.addWidget(view)
     view.resize(1366, 640)
     view.show()
     qtbot.waitUntil(lambda: view.prorata.value() is Prorata.FROM_DATE)
+
     view.new_record()
     view.save()
     qtbot.waitUntil(lambda: len(app.dues.open_seasons()) == 2)
     assert app.dues.open_seasons()[1].late_joining == rule
+
     view.amounts.activities_link.click()
     qtbot.waitUntil(lambda: view.findChild(ActivityPricesDialog) is not None)
     dialog = view.findChild(ActivityPricesDialog)
@@ -133,11 +149,12 @@ def test_a_new_season_saved_by_a_colleague_is_not_overwritten(
     season = app.dues.season_draft()
     dialog = NewSeasonDialog(view, context, season)
     dialog.open()
-    theirs = tuple(replace(rate, amount=rate.amount + 5) for rate in season.rates)
-    app.dues.start_season(StartSeason(year=season.period.year, rates=theirs))
+    colleague_rates = tuple(replace(rate, amount=rate.amount + 5) for rate in season.rates)
+    app.dues.start_season(StartSeason(year=season.period.year, rates=colleague_rates))
+
     dialog.submit()
     qtbot.waitUntil(dialog.prices.strip.isVisible)
-    assert app.dues.rates(season.period.starts_on) == theirs
+    assert app.dues.rates(season.period.starts_on) == colleague_rates
     dialog.reject()
 
 
@@ -170,7 +187,9 @@ def test_the_scale_editor_keeps_and_changes_never_reduced(qtbot: QtBot, app: App
     assert [line.is_never_reduced for line in card.lines()] == [False, False]
 
 
-def test_a_past_season_is_added_then_corrected_apart(qtbot: QtBot, app: Application, view: RatesView) -> None:
+def test_a_past_season_is_added_then_corrected_without_changing_the_current_one(
+    qtbot: QtBot, app: Application, view: RatesView
+) -> None:
     running = app.dues.current_season()
     view.past_season.click()
     qtbot.waitUntil(lambda: view.findChild(NewSeasonDialog) is not None)

@@ -1,4 +1,4 @@
-"""« Barème » on a real file: the consequence of each amount, and the reductions."""
+"""Test the scale editor: the forecast beside each amount, the brackets and the reductions."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def scales(window: MainWindow, user: SimulatedUser) -> ScaleView:
+def open_scale_view(window: MainWindow, user: SimulatedUser) -> ScaleView:
     window.go_to(DuesScalesRoute())
     user.wait()
     page = window.current_page()
@@ -52,21 +52,20 @@ def view(screen: Screen, user: SimulatedUser) -> ScaleView:  # noqa: F811
     return screen.page.scale
 
 
-def beside(view: ScaleView) -> list[str]:
+def list_bracket_effects(view: ScaleView) -> list[str]:
     return [flat(row.effect_label.text()) for row in view.cards[0].rows]
 
 
-def total(view: ScaleView) -> str:
+def read_total(view: ScaleView) -> str:
     return flat(view.frame.total.text())
 
 
-def test_a_new_scale_stands_first_in_the_list_by_its_name_until_it_is_saved(
-    view: ScaleView, user: SimulatedUser
-) -> None:
+def test_a_new_scale_is_shown_as_a_named_draft_until_it_is_saved(view: ScaleView, user: SimulatedUser) -> None:
     draft = view.frame.draft
     assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Tarifs 2028", True, False)
     assert view.frame.choice.placeholderText() == "Tarifs 2028"
-    view.save()
+
+    user.click(view.save_button)
     user.wait(300)
     assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Tarifs 2028")
 
@@ -77,22 +76,26 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
         user.press("Tab")
     user.type("1150")
     user.wait(300)
-    assert beside(view) == ["1 adhérent", "1 adhérent", "0 adhérent", "1 adhérent"]
-    assert total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"
+
+    assert list_bracket_effects(view) == ["1 adhérent", "1 adhérent", "0 adhérent", "1 adhérent"]
+    assert read_total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
     assert_accessible(view)
     assert_no_cut_text(view)
 
 
-def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView, user: SimulatedUser) -> None:
+def test_the_forecast_omits_a_bracket_without_an_amount_and_has_no_total_with_invalid_brackets(
+    view: ScaleView, user: SimulatedUser
+) -> None:
     user.press("Del")
     user.wait(300)
-    assert total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"
+    assert read_total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"
     assert flat(view.frame.left_out.text()) == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
+
     user.click(view.cards[0].rows[1].from_edit)
     user.type("5")
     user.wait(300)
-    assert (total(view), set(beside(view))) == ("Corrigez d’abord les tranches de tarif.", {""})
+    assert (read_total(view), set(list_bracket_effects(view))) == ("Corrigez d’abord les tranches de tarif.", {""})
 
 
 def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, user: SimulatedUser) -> None:
@@ -102,19 +105,20 @@ def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, u
     user.type("14")
     user.wait(300)
     assert second.from_edit.text() == "15"
-    assert beside(view)[:2] == ["2 adhérents", "0 adhérent"]
+    assert list_bracket_effects(view)[:2] == ["2 adhérents", "0 adhérent"]
 
 
-def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleView, user: SimulatedUser) -> None:
+def test_an_ambiguous_amount_is_marked_when_its_field_loses_the_focus(view: ScaleView, user: SimulatedUser) -> None:
     first = view.cards[0].rows[0]
     user.type("1.600")
     assert not first.message.isVisible()
+
     user.press("Tab")
     assert "est ambigu" in first.message.text()
     assert first.amount.property("state") == "error"
 
 
-def test_a_reduction_is_added_judged_and_saved(view: ScaleView, user: SimulatedUser) -> None:
+def test_a_reduction_is_added_validated_and_saved(view: ScaleView, user: SimulatedUser) -> None:
     card = view.amounts.reductions
     assert card is not None
     user.click(card.add_rule)
@@ -122,10 +126,12 @@ def test_a_reduction_is_added_judged_and_saved(view: ScaleView, user: SimulatedU
     (rule,) = card.rows
     assert not rule.effect_label.text()
     assert flat(rule.complete.text()) == "Saisir la date de création de 3 entreprises"
+
     user.press("Tab")
     user.type("150")
     user.press("Ctrl+Return")
     assert (rule.percent.hasFocus(), "de 1 à 100" in rule.message.text()) == (True, True)
+
     rule.percent.selectAll()
     user.type("-25 %")
     user.press("Ctrl+Return")
@@ -133,17 +139,18 @@ def test_a_reduction_is_added_judged_and_saved(view: ScaleView, user: SimulatedU
 
 
 def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, app) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
-    """It proposed 1 January where the year begins in September."""
     prepare(app)
     with app.store.write("Sample") as unit:
         association = unit.get(Association, 1)
         association.year_kind = MembershipYearKind.FIXED
         association.year_start_month = 9
+
     shown = Screen(qtbot, app_theme, app)
     shown.page.go_to(DuesScalesRoute())
     shown.settle()
     view = shown.page.scale
     assert (view.name.text(), view.effective_on.value()) == ("Tarifs 2026-2027", date(2026, 9, 1))
+
     for row in view.amounts.rows():
         row.amount.set_value(Decimal(10))
     view.save()
@@ -154,10 +161,9 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
     shown.close()
 
 
-def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
+def test_calling_the_next_year_is_offered_only_from_the_latest_campaign_once_it_has_begun(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    """From the campaign before, it was one click to the year after the next."""
     demo_window.go_to(DuesRoute())
     user.wait(200)
     page = demo_window.current_page()
@@ -165,37 +171,39 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
 
     def is_offered() -> bool:
         user.wait(200)
-        return "Demander les cotisations de l’année suivante" in [
-            action.text() for action in list_entries(page.season.build_more_menu())
-        ]
+        texts = [action.text() for action in list_entries(page.season.build_more_menu())]
+        return "Demander les cotisations de l’année suivante" in texts
 
     latest, before, *_others = get_app(demo_window).dues.campaign_detail().campaigns
     assert is_offered()
-    next(
-        action for action in list_entries(page.season.build_more_menu()) if "année suivante" in action.text()
-    ).trigger()
+
+    actions = list_entries(page.season.build_more_menu())
+    next(action for action in actions if "année suivante" in action.text()).trigger()
     user.wait(200)
     (dialog,) = demo_window.findChildren(RequestAnnualDuesDialog)
     assert dialog.early_call_note.isVisible()
     dialog.reject()
+
     page.season.show_year(before.year)
     assert not is_offered()
+
     with get_app(demo_window).store.write("Sample") as unit:
         unit.get(Campaign, latest.id).starts_on = date(latest.year + 1, 1, 1)
     page.season.show_year(latest.year)
     assert not is_offered()
 
 
-def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_click_away(
+def test_a_narrow_window_shows_the_total_and_links_to_the_members_without_a_founding_date(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.resize(911, 500)
-    view = scales(demo_window, user)
+    view = open_scale_view(demo_window, user)
     user.press("Ctrl+N")
     assert view.frame.total.isVisible()
     assert view.save_button.isVisible()
     assert_within_reach(demo_window)
     assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
+
     view.amounts.complete_requested.emit()
     user.wait()
     page = demo_window.current_page()
@@ -207,6 +215,7 @@ def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, user: Simulated
     party_id = prepare_with_dues(app, currency="XPF")["Brume"]
     app.dues.record_headcounts(RecordHeadcounts(counts={party_id: 30}))
     shown = Screen(qtbot, app_theme, app)
+
     for route in (HeadcountsRoute(), DuesScalesRoute()):
         shown.page.go_to(route)
         user.wait()
@@ -217,7 +226,9 @@ def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, user: Simulated
     shown.close()
 
 
-def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleView, user: SimulatedUser) -> None:
+def test_shift_tab_returns_to_the_previous_amount_and_left_moves_to_its_bracket(
+    view: ScaleView, user: SimulatedUser
+) -> None:
     rows = view.cards[0].rows
     for keys, reached in ((("Tab", "Tab", "Shift+Backtab"), rows[1].amount), (("Home", "Left"), rows[1].to_edit)):
         for key in keys:
@@ -236,12 +247,14 @@ def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
     view = screen.page.scale
     if is_new_scale:
         view.new_record()
+
     view.amounts.add_rate.click()
     dialog = screen.page.findChild(NewRateDialog)
     dialog.form.set_values({"name": "Famille", "amount": Decimal(65), "is_per_household": True})
     dialog.submit()
     screen.settle()
     screen.settle()
+
     assert [(line.category, line.amount) for line in view.amounts.value()[0]][-1] == ("Famille", 65)
     saved = screen.context.opened.dues.rates()
     assert [rate.is_per_household for rate in saved if rate.name == "Famille"] == ([] if is_new_scale else [True])

@@ -146,15 +146,17 @@ def club(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Club]:
 
 
 @pytest.mark.quick
-def test_has_paid_on_everybody_records_each_rate_and_a_household_once(club: Club) -> None:
+def test_marking_everybody_as_paid_records_each_rate_and_a_household_once(club: Club) -> None:
     assert club.view.card.title.text() == "Cotisations 2026-2027"
     assert club.statuses() == dict.fromkeys(RATES, "Pas payé") | {"Emma": "Gratuit"}
     assert club.totals() == (0, 130)
+
     club.view.list.table.selectAll()
     club.view.has_paid.click()
     club.settle()
     dialog = club.page.findChild(MarkPaidDialog)
     assert dialog.title.text().split() == ["Paiement", "de", "130,00", "€"]
+
     dialog.save_button.click()
     club.settle()
     assert club.statuses() == dict.fromkeys(RATES, "Payé") | {"Emma": "Gratuit"}
@@ -166,6 +168,7 @@ def test_remind_writes_to_the_unpaid_and_once_to_a_couple(club: Club) -> None:
     club.page.go_to(LateDuesRoute())
     club.settle()
     assert list(club.statuses()) == ["Bruno", "Claire", "Denis"]
+
     club.view.card.remind.click()
     assert club.routes == [SendRemindersRoute(tuple(club.ids[name] for name in ("Bruno", "Claire", "Denis")))]
     assert len(club.app.dues_letters.prepare_reminders(club.routes[0].party_ids).addressees) == 2
@@ -176,9 +179,11 @@ def test_payment_form_proposes_the_household_rate_to_the_spouse_and_keeps_an_exc
     club.settle()
     form = club.page.findChild(PaymentDialog).form
     assert form.amount.value() == 65
+
     form.amount.selectAll()
     club.qtbot.keyClicks(form.amount, "75")
     assert "10,00" in form.fields[form.amount].message
+
     form.submit()
     club.settle()
     assert (club.statuses()["Claire"], club.totals()) == ("Payé", (65, 65))
@@ -189,18 +194,21 @@ def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> 
     club.page.go_to(DuesScalesRoute())
     club.settle()
     view = club.page.rates
+
     view.editor.add_button.click()
     club.qtbot.keyClicks(view.editor.lines[-1].name, "Soutien")
     club.qtbot.keyClicks(view.editor.lines[-1].amount, "80")
     view.prices.prorata.set_value(Prorata.MONTH)
     view.save_button.click()
     club.settle()
+
     season = club.app.dues.current_season()
     assert (season.rates[-1].name, season.rates[-1].amount, season.late_joining.prorata) == (
         "Soutien",
         80,
         Prorata.MONTH,
     )
+
     view.editor.lines[0].remove.click()
     view.save_button.click()
     club.settle()
@@ -213,20 +221,23 @@ def test_the_new_season_is_offered_from_june_and_leads_to_its_list(club: Club) -
     club.move_to(date(2027, 5, 31))
     for unused in (card.new_season, card.seasons, card.apart, club.view.enrol, club.view.activity):
         assert unused.isHidden()
+
     club.move_to(date(2027, 6, 1))
     club.click(card.new_season)
     dialog = club.page.findChild(NewSeasonDialog)
     dialog.editor.lines[0].amount.set_value(Decimal(45))
     club.click(dialog.save_button)
+
     club.page.go_to(club.routes[-1])
     club.settle()
+
     assert (card.title.text(), card.new_season.isHidden()) == ("Cotisations 2027-2028", True)
     assert club.statuses() == dict.fromkeys(RATES, "À renouveler")
     assert [row.expected for row in club.view.season.rows] == [45, 25, 65, 0, 0]
     assert [action.text() for action in list_entries(club.view.build_seasons_menu())] == ["2027-2028", "2026-2027"]
 
 
-def test_a_payment_in_june_goes_to_the_season_on_screen_and_shows_apart_in_the_running_one(club: Club) -> None:
+def test_a_june_payment_goes_to_the_season_on_screen_and_is_an_advance_in_the_current_one(club: Club) -> None:
     club.open_next_season()
     club.choose_action("Alice", "A payé…")
     club.click(club.page.findChild(MarkPaidDialog).save_button)
@@ -243,8 +254,10 @@ def test_everybody_who_did_not_renew_is_listed_and_can_leave_even_with_a_debt_or
     club.page.go_to(RenewalsRoute())
     club.settle()
     assert list(club.statuses()) == list(RATES)
+
     club.click(club.view.card.renewal_letter)
     assert club.routes == [SendRenewalLettersRoute(2027)]
+
     club.view.list.table.selectAll()
     club.context.choose = Mock(return_value=False)
     club.click(club.view.has_left)
@@ -265,15 +278,19 @@ def test_september_keeps_renewals_and_earlier_debts_out_of_what_is_owed(club: Cl
     club.move_to(date(2027, 9, 1))
     club.app.dues.enrol([club.ids["Bruno"]])
     club.move_to(date(2027, 9, 20))
+
     card = club.view.card
     assert flat(card.owed.accessibleName()) == "Reste à payer : 25,00 €, 1 adhérent"
     assert flat(card.apart.text()) == "Réinscriptions attendues : 105,00 € · Dettes antérieures : 130,00 €"
+
     figure = build_dues_figure(club.app.dues.season_totals(), has_calls=False)
     assert flat(figure.chart.description) == "0,00 € reçus sur 25,00 € · Reste 25,00 € à payer"
     (late,) = iter_debt_todos(club.app.dues.debts_detail())
     assert flat(late.detail) == "25,00 € en retard · Dettes antérieures : 130,00 €"
+
     renewals = next(todo for todo in load_campaign_todos(club.app, club.app.today) if todo.key == "renewals")
     assert (renewals.title, renewals.urgency) == ("4 adhérents à renouveler", Urgency.WEEK)
+
     club.page.resize(900, 500)
     club.settle()
     assert_no_cut_text(card)
@@ -286,6 +303,7 @@ def test_enrolling_one_member_proposes_her_housemates_who_can_be_unticked(club: 
     dialog = club.page.findChild(EnrolDialog)
     assert flat(dialog.total.text()) == "2 adhérents · 65,00 €"
     assert_accessible(dialog)
+
     dialog.table.ticked.emit(dialog.model.rows[1:], False)
     club.settle()
     club.click(dialog.save_button)
@@ -305,16 +323,18 @@ def test_a_member_who_holds_a_credit_is_offered_for_enrolment(club: Club) -> Non
     payment = RecordPayment(party_id=club.ids["Alice"], paid_on=club.app.today, amount=Decimal(80), keep_credit=True)
     club.app.dues.record_payment(payment)
     club.move_to(date(2027, 9, 20))
+
     club.click(club.view.enrol_with_credit)
     club.click(club.page.findChild(EnrolDialog).save_button)
     assert (club.statuses()["Alice"], club.totals(), club.view.credit_offer.isHidden()) == ("Payé", (40, 0), True)
 
 
-def test_a_cancelled_due_is_asked_again(club: Club) -> None:
+def test_a_cancelled_due_can_be_requested_again_from_the_menu(club: Club) -> None:
     (due,) = club.app.dues.member_dues(club.ids["Alice"])
     club.app.dues.cancel_dues((CancelDue(id=due.id, version=due.version, reason="Erreur"),))
     club.choose_action("Alice", "Demander de nouveau…")
     assert (club.statuses()["Alice"], club.totals()) == ("Annulée", (0, 90))
+
     club.click(club.page.findChild(EnrolDialog).save_button)
     assert (club.statuses()["Alice"], club.totals()) == ("Pas payé", (0, 130))
 
@@ -322,15 +342,18 @@ def test_a_cancelled_due_is_asked_again(club: Club) -> None:
 def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -> None:
     club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
     piano_id = club.app.dues.activities()[0].activity_id
+
     club.choose_action("Alice", "Modifier l’inscription…")
     club.settle()
     dialog = club.page.findChild(FormDialog)
     dialog.form.set_values({"activity_ids": [piano_id], "discount": Discount(percent=10, reason="fratrie")})
     club.click(dialog.record)
+
     club.view.activity.set_value(piano_id)
     (alice,) = club.view.list.model.shown_rows()
     assert (alice.rate, alice.asked) == ("Normal + Piano", 171)
     assert flat(club.view.list.table.shown_columns()[-1].text(alice)) == "Réduction de 10 % (fratrie)"
+
     club.view.list.clear_filters()
     assert list(club.statuses()) == list(RATES)
 
@@ -351,6 +374,7 @@ def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app:
     year = None if is_lasting else club.view.season.year
     give_discount(app, alice_id, Discount(percent=50, year=year))
     club.qtbot.waitUntil(lambda: club.view.season.rows[0].discount is not None)
+
     club.choose_action("Alice", "Modifier l’inscription…")
     club.settle()
     dialog = club.page.findChild(FormDialog)
@@ -359,7 +383,7 @@ def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app:
     assert app.members.member(alice_id).discount == Discount(percent=50, year=year, reason="Arbitre")
 
 
-def test_a_new_season_starts_from_the_rates_too(club: Club) -> None:
+def test_the_new_season_dialog_also_opens_from_the_rates_page(club: Club) -> None:
     club.page.go_to(DuesScalesRoute())
     club.page.rates.new_season.click()
     club.qtbot.waitUntil(lambda: club.page.findChild(NewSeasonDialog) is not None)
@@ -376,6 +400,7 @@ def open_form_from_dialog(club: Club) -> PaymentDialog:
 def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Club, in_form: bool) -> None:
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
+
     club.choose_action("Alice", "A payé…")
     save = club.page.findChild(MarkPaidDialog).save_button
     if in_form:
@@ -388,6 +413,7 @@ def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Clu
 def test_the_season_can_be_unticked_to_pay_only_an_earlier_debt(club: Club) -> None:
     club.move_to(date(2027, 9, 20))
     club.choose_action("Alice", "A payé…")
+
     dialog = club.page.findChild(MarkPaidDialog)
     dialog.season_box.click()
     dialog.debt_boxes[2026].click()
@@ -395,17 +421,19 @@ def test_the_season_can_be_unticked_to_pay_only_an_earlier_debt(club: Club) -> N
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
 
-def test_one_cheque_in_the_form_renews_the_family_and_says_so(club: Club) -> None:
+def test_one_cheque_in_the_form_renews_the_family_and_its_notice_counts_the_enrolments(club: Club) -> None:
     club.app.members.group_into_household([club.ids[name] for name in ("Alice", "Bruno", "Emma")])
     club.open_next_season()
     club.choose_action("Alice", "A payé…")
     payment = open_form_from_dialog(club)
     assert payment.form.amount.value() == 65
+
     changes: list[Changes] = []
     club.app.changes.subscribe(changes.append)
     club.click(payment.record)
     assert [club.statuses()[name] for name in ("Alice", "Bruno", "Emma")] == ["Payé", "Payé", "Gratuit"]
     assert flat(changes[0].label).endswith("avec 3 inscriptions pour 2027-2028")
+
     club.app.undo()
     assert club.app.dues.season_totals(2027).expected.count == 5
 
@@ -428,7 +456,7 @@ def test_the_home_page_counts_the_earlier_debt_of_a_member_who_left(club: Club) 
     assert flat(late.detail) == "Dettes antérieures : 170,00 €"
 
 
-def test_not_paid_means_the_running_season_everywhere(club: Club) -> None:
+def test_the_overdue_summary_counts_the_current_season_and_gives_earlier_debts_separately(club: Club) -> None:
     club.move_to(date(2027, 9, 20))
     club.app.dues.enrol([club.ids["Bruno"]])
     detail = load_overdue_details(club.app)[LateDuesRoute()]
@@ -472,14 +500,17 @@ def test_one_cheque_pays_the_earlier_debts_of_a_family_without_enrolling(club: C
     club.app.members.group_into_household(family)
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
+
     club.choose_action("Alice", "A payé…")
     payment = open_form_from_dialog(club)
     boxes = {box.accessibleName().partition(" ")[2]: box for box in payment.form.debts.findChildren(QCheckBox)}
     assert payment.form.amount.value() == 40
     assert not boxes["2027-2028 · Bruno Martin"].isChecked()
+
     boxes["2026-2027 · Bruno Martin"].click()
     boxes["2026-2027 · Claire Martin"].click()
     assert payment.form.amount.value() == 130
+
     payment.form.number.setText("1234567")
     club.click(payment.record)
     assert {(due.year, due.balance) for id_ in family for due in club.app.dues.member_dues(id_)} == {(2026, 0)}
@@ -504,12 +535,15 @@ def test_children_may_share_a_cheque_which_the_slip_lists_under_their_guardian(
     club.app.members.group_into_household([family.hugo, family.lea])
     club.context.choose = Mock(return_value=is_single)
     club.settle()
+
     club.view.list.search.setText("chevalier")
     club.view.list.table.selectAll()
     club.click(club.view.has_paid)
     club.click(club.page.findChild(MarkPaidDialog).save_button)
+
     assert flat(club.context.choose.call_args.args[1].title) == "Un seul chèque ?"
     assert club.statuses() == {"Hugo": "Payé", "Léa": "Payé"}
+
     slip = club.app.dues.create_deposit_slip(club.app.dues.undeposited_cheques().ids)
     lines = read_deposit_slip_lines(club.app, slip.id)
     assert [(line.name, line.amount) for line in lines] == [("Sophie Martin", amount) for amount in amounts]
@@ -521,11 +555,13 @@ def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Clu
     club.page.activateWindow()
     club.settle()
     form = club.page.batch.row
+
     club.qtbot.keyClicks(form.name, "alice")
     form.name.accept_suggestion()
     form.amount.selectAll()
     club.qtbot.keyClicks(form.amount, "130")
     assert flat(form.household.text.text()) == "Le foyer doit aussi 90,00 € : Bruno Martin et Claire Martin"
+
     club.click(form.add_household_link)
     club.click(form.record)
     assert (club.totals(), len(club.app.dues.payments())) == ((130, 0), 1)
@@ -542,11 +578,13 @@ def test_ticks_are_cleared_once_members_are_enrolled_or_have_paid(club: Club, ac
     club.open_next_season()
     for name in ("Alice", "Bruno")[:count]:
         tick(name)
+
     club.click(club.view.enrol if action == "enrol" else club.view.has_paid)
     if action == "form":
         club.click(open_form_from_dialog(club).record)
     else:
         club.click(club.page.findChild(EnrolDialog if action == "enrol" else MarkPaidDialog).save_button)
+
     tick("Emma")
     assert [row.id for row in table.selected_rows()] == [club.ids["Emma"]]
 
@@ -564,7 +602,7 @@ def test_the_footer_gives_the_total_of_the_chosen_activity_alone(club: Club) -> 
     assert "190" not in footer
 
 
-def test_certificates_follow_the_ticks(club: Club) -> None:
+def test_certificates_are_prepared_for_the_ticked_members(club: Club) -> None:
     table = club.view.list.table
     club.qtbot.mouseClick(
         table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(table.model().index(0, 0)).center()
@@ -591,7 +629,7 @@ def test_a_forgotten_member_is_renewed_in_a_season_that_is_over(club: Club) -> N
     assert [due.party_id for due in club.app.dues.debts(date(2027, 9, 1)) if due.year == 2027] == [club.ids["Alice"]]
 
 
-def test_a_member_whose_due_was_cancelled_can_be_left_to_renew(club: Club) -> None:
+def test_removing_an_enrolment_with_a_cancelled_due_leaves_the_member_to_renew(club: Club) -> None:
     club.move_to(date(2027, 9, 20))
     club.app.dues.enrol([club.ids["Alice"]])
     due = club.app.dues.member_dues(club.ids["Alice"])[0]

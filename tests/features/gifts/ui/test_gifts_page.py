@@ -1,4 +1,4 @@
-"""« Dons » in the window, from the first gift to its receipt in the composer."""
+"""Test the page « Dons », from the first gift to its receipt in the composer."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def submit(window: MainWindow, **values: object) -> None:
     settle(window)
 
 
-def list_marked_fields(window: MainWindow) -> list[str]:
+def list_required_fields(window: MainWindow) -> list[str]:
     return [
         key
         for key, field in find_open_form(window).fields.items()
@@ -38,44 +38,54 @@ def list_marked_fields(window: MainWindow) -> list[str]:
 
 
 @pytest.mark.quick
-def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(demo_window: MainWindow) -> None:
+def test_a_gift_gets_its_receipt_once_the_association_has_confirmed_its_entitlement(demo_window: MainWindow) -> None:
     demo_window.go_to(NewGiftRoute())
     save_payment(demo_window, "200", name=DONOR)
     page = demo_window.current_page()
     assert isinstance(page, GiftsPage)
     row = page.gifts.list.table.current_row()
     assert (row.name, row.amount, page.issue_button.isVisible()) == (DONOR, 200, False)
+
+    # The association must confirm that it may issue tax receipts.
     demo_window.go_to(TaxReceiptsRoute())
     page.enable_button.click()
     signer = {"signatory_name": "Claire Aubert", "signatory_title": "Présidente"}
     submit(demo_window, quality=BeneficiaryQuality.GENERAL_INTEREST, purpose="Le chant", **signer)
     assert find_open_form(demo_window).invalid_keys() == ("is_confirmed",)
     submit(demo_window, is_confirmed=True)
+
+    # The required fields depend on the donor's kind and country.
     page.choice.choose("gifts")
     settle(demo_window)
     page.gifts.inspector.buttons[0].click()
     submit(demo_window)
     assert "street" in find_open_form(demo_window).invalid_keys()
     submit(demo_window, kind="company")
-    assert list_marked_fields(demo_window) == ["name", "legal_form", "siren", "street", "postcode", "city"]
+    assert list_required_fields(demo_window) == ["name", "legal_form", "siren", "street", "postcode", "city"]
     submit(demo_window, country="Belgique")
-    assert list_marked_fields(demo_window) == ["name", "legal_form", "street", "city"]
+    assert list_required_fields(demo_window) == ["name", "legal_form", "street", "city"]
+
     submit(demo_window, kind="person", country="", **ADDRESS)
     letters = demo_window.current_page().correspondence  # type: ignore[attr-defined]
     assert [(addressee.name, addressee.document_number[:3]) for addressee in letters.addressees] == [(DONOR, "RF-")]
 
 
-def test_switching_receipts_on_completes_the_association(demo_window: MainWindow) -> None:
+def test_enabling_tax_receipts_asks_for_the_associations_missing_details_and_saves_them(
+    demo_window: MainWindow,
+) -> None:
     store = get_app(demo_window).store
     with store.write("Emptied") as unit:
         association = unit.get(Association, 1)
         association.rna = association.siret = association.street = association.locality = association.purpose = ""
+
     demo_window.go_to(TaxReceiptsRoute())
     settle(demo_window)
     demo_window.current_page().enable_button.click()  # type: ignore[attr-defined]
+
     signer = {"signatory_name": "Claire Aubert", "signatory_title": "Présidente"}
     submit(demo_window, quality=BeneficiaryQuality.GENERAL_INTEREST, is_confirmed=True, **signer)
     assert set(find_open_form(demo_window).invalid_keys()) == {"purpose", "street", "rna"}
+
     submit(demo_window, purpose="Le chant", rna="w632001234", **ADDRESS)
     with store.read() as reading:
         saved = reading.session.get_one(Association, 1)
