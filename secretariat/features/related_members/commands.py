@@ -7,6 +7,9 @@ from dataclasses import dataclass, fields
 from secretariat.core.field_validation import FieldValidator
 from secretariat.features.related_members.rules import RelatedMembersLimits
 
+_MAX_DAYS = 730
+_MAX_PERCENT_OR_COUNT = 100
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetRelatedMembersLimits:
@@ -22,5 +25,6 @@ class SetRelatedMembersLimits:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         for limit_field in fields(RelatedMembersLimits):
-            check.check_range(limit_field.name, 1, 730 if limit_field.name == "days" else 100, is_required=True)
+            maximum = _MAX_DAYS if limit_field.name == "days" else _MAX_PERCENT_OR_COUNT
+            check.check_range(limit_field.name, 1, maximum, is_required=True)
         check.finish()

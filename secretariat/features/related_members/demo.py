@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.context import DemoContext
@@ -10,12 +12,14 @@ from secretariat.features.related_members import FEATURE
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 
-def link_demo_subsidiaries(app: Application, profile: DemoProfile, board_party_ids: set[int]) -> None:
+def link_demo_subsidiaries(app: Application, profile: DemoProfile, board_party_ids: Collection[int | None]) -> None:
     """Make two member companies subsidiaries of a third. None of the three sits on the board."""
     meeting_id = app.meetings.find(app.meetings.next_assembly_reference())
     roll = app.meetings.roll(meeting_id).entries
     voters = [entry.party_id for entry in roll if entry.may_vote and entry.college == "Entreprises"]
-    parent_id, *subsidiary_ids = [voter_id for voter_id in voters if voter_id not in board_party_ids][-9::3]
+    eligible_ids = [voter_id for voter_id in voters if voter_id not in board_party_ids]
+    parent_id, *subsidiary_ids = eligible_ids[-9::3]  # every third of the last nine
+
     for party_id in subsidiary_ids:
         version = app.members.member(party_id).version
         app.members.edit_member(

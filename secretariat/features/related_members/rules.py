@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from fractions import Fraction
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 
@@ -63,49 +64,57 @@ class RelatedMemberGroup:
     links: tuple[SharedMemberFact, ...]
 
 
-def find_shared_facts(facts: Iterable[tuple[int, MemberRelationKind, object, str]]) -> tuple[SharedMemberFact, ...]:
-    """Return the facts that several members share.
+class MemberFact(NamedTuple):
+    """Hold a fact about one member. Members share it if its ``kind`` and ``key`` are equal."""
 
-    Each fact is (party id, relation kind, comparison key, display text); empty keys are ignored.
-    """
+    party_id: int
+    kind: MemberRelationKind
+    key: object
+    display_text: str
+
+
+def find_shared_facts(facts: Iterable[MemberFact]) -> tuple[SharedMemberFact, ...]:
+    """Return the facts that several members share, by kind and then the most shared first. Empty keys are ignored."""
     ids_by_fact: dict[tuple[MemberRelationKind, object], set[int]] = defaultdict(set)
     display_texts: dict[tuple[MemberRelationKind, object], str] = {}
     for party_id, kind, key, text in facts:
         if key:
             ids_by_fact[kind, key].add(party_id)
             display_texts.setdefault((kind, key), text)
-    links = (
-        SharedMemberFact(kind=key[0], display_text=display_texts[key], party_ids=frozenset(ids))
-        for key, ids in ids_by_fact.items()
+
+    links = [
+        SharedMemberFact(kind=kind, display_text=display_texts[kind, key], party_ids=frozenset(ids))
+        for (kind, key), ids in ids_by_fact.items()
         if len(ids) > 1
-    )
-    return tuple(
-        sorted(
-            links, key=lambda link: (list(MemberRelationKind).index(link.kind), -len(link.party_ids), link.display_text)
-        )
-    )
+    ]
+    kinds = list(MemberRelationKind)
+    return tuple(sorted(links, key=lambda link: (kinds.index(link.kind), -len(link.party_ids), link.display_text)))
 
 
 def group_related_members(
     links: Collection[SharedMemberFact],
 ) -> tuple[tuple[RelatedMemberGroup, ...], tuple[SharedMemberFact, ...]]:
     """Return the groups of related members, largest first, and the weak links not within one group."""
-    sets: list[frozenset[int]] = []
-    for link in (fact for fact in links if fact.kind not in WEAK_RELATIONS):
-        joined = link.party_ids.union(*(members for members in sets if members & link.party_ids))
-        sets = [*(members for members in sets if not members & joined), joined]
-    groups = tuple(
-        RelatedMemberGroup(
-            party_ids=ids,
-            links=tuple(
-                SharedMemberFact(kind=fact.kind, display_text=fact.display_text, party_ids=fact.party_ids & ids)
-                for fact in links
-                if len(fact.party_ids & ids) > 1
-            ),
-        )
-        for ids in sorted(sets, key=lambda members: (-len(members), min(members)))
+    # Each strong link merges the sets of members that it touches.
+    id_sets: list[frozenset[int]] = []
+    for link in links:
+        if link.kind not in WEAK_RELATIONS:
+            joined = link.party_ids.union(*(ids for ids in id_sets if ids & link.party_ids))
+            id_sets = [*(ids for ids in id_sets if not ids & joined), joined]
+    id_sets.sort(key=lambda ids: (-len(ids), min(ids)))
+
+    groups = tuple(_build_group(ids, links) for ids in id_sets)
+    weak_links = tuple(link for link in links if not any(link.party_ids <= ids for ids in id_sets))
+    return groups, weak_links
+
+
+def _build_group(party_ids: frozenset[int], links: Iterable[SharedMemberFact]) -> RelatedMemberGroup:
+    inner_links = tuple(
+        SharedMemberFact(kind=link.kind, display_text=link.display_text, party_ids=link.party_ids & party_ids)
+        for link in links
+        if len(link.party_ids & party_ids) > 1
     )
-    return groups, tuple(fact for fact in links if not any(fact.party_ids <= ids for ids in sets))
+    return RelatedMemberGroup(party_ids=party_ids, links=inner_links)
 
 
 def find_controlled_voters(party_ids: Collection[int], holder_by_voter: Mapping[int, int]) -> frozenset[int]:

@@ -95,7 +95,7 @@ def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> It
 
 
 def record_attendance_hours(app: Application, years: range, pending_count: int = 0) -> None:
-    """Record volunteer hours from meeting attendance in the given years.
+    """Record volunteer hours from meeting attendance in the seasons that start in ``years``.
 
     Args:
         pending_count: Number of the last year's latest meetings left for the user to record.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
+from decimal import Decimal
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
@@ -13,6 +14,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import (
@@ -48,9 +50,11 @@ from secretariat.features.volunteering.rules import (
     sum_volunteer_hours,
 )
 
+_MAX_DURATION = timedelta(hours=12)
+
 
 def load_hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
-    """Load the volunteer hours entries of the association year that begins in ``year``, latest first."""
+    """Load the volunteer hours entries of the season that starts in ``year``, latest first."""
     period = load_year_starting_in(session, year)
     return load_hours_between(session, period.starts_on, period.ends_on)
 
@@ -71,15 +75,8 @@ def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple
         .order_by(VolunteerHours.given_on.desc(), VolunteerHours.id.desc())
     )
     records = session.execute(query).all()
-    minutes_by_rate = Counter[VolunteerRate | None]()
-    worth = {}
-    # Group by purpose, like the annex, so that rounding differences stay within each purpose.
-    for row, *_names in sorted(
-        records, key=lambda record: (record[0].body_id or 0, not record[0].event_id, record[0].id)
-    ):
-        rate = find_rate_on(rates, row.given_on)
-        worth[row.id] = compute_time_value(row.minutes, rate, currency, minutes_by_rate[rate])
-        minutes_by_rate[rate] += row.minutes
+    worth = _compute_values([row for row, *_names in records], rates, currency)
+
     return tuple(
         HoursRow(
             id=row.id,
@@ -103,8 +100,22 @@ def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple
     )
 
 
+def _compute_values(
+    entries: Iterable[VolunteerHours], rates: Sequence[VolunteerRate], currency: Currency
+) -> dict[int, Decimal | None]:
+    """Return the value of each entry by id; None where no rate applies."""
+    minutes_by_rate = Counter[VolunteerRate | None]()
+    values = {}
+    # Group by purpose, like the annex, so that rounding differences stay within each purpose.
+    for entry in sorted(entries, key=lambda entry: (entry.body_id or 0, not entry.event_id, entry.id)):
+        rate = find_rate_on(rates, entry.given_on)
+        values[entry.id] = compute_time_value(entry.minutes, rate, currency, minutes_by_rate[rate])
+        minutes_by_rate[rate] += entry.minutes
+    return values
+
+
 def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
-    """Load a season's volunteer hours with the totals per member and the hourly rates."""
+    """Load the hours of the season that starts in ``year``, with the totals per member and the hourly rates."""
     return load_period_hours(session, load_year_starting_in(session, year))
 
 
@@ -114,6 +125,7 @@ def load_period_hours(session: Session, period: MembershipPeriod) -> AnnualVolun
     sums = Counter[int]()
     for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
+
     names = select(Party.id, Party.name, Party.sort_key).where(Party.id.in_(sums))
     member_totals = []
     if sums:
@@ -122,6 +134,7 @@ def load_period_hours(session: Session, period: MembershipPeriod) -> AnnualVolun
             for row in session.execute(names)
         ]
     member_totals.sort(key=lambda member_total: (-member_total.minutes, member_total.sort_key))
+
     return AnnualVolunteerHours(
         period=period,
         financial_years=load_financial_years(session),
@@ -156,13 +169,10 @@ def load_hours_by_rate(session: Session, first_on: date, last_on: date) -> tuple
     return tuple(periods)
 
 
-_MAX_DURATION = timedelta(hours=12)
-
-
 def load_unrecorded_occasions(
     session: Session, year: int, now: datetime, durations: Mapping[int, timedelta]
 ) -> tuple[VolunteerOccasion, ...]:
-    """Load a year's meetings and events whose volunteer hours are not recorded yet, earliest first.
+    """Load the meetings and events of the season that starts in ``year`` whose hours are not recorded, earliest first.
 
     Hours count for attendees of committee meetings and committee events, and for leaders at club events; not for
     assemblies or guests. People who already have an entry are skipped, and so is an occasion already recorded from its
@@ -170,20 +180,25 @@ def load_unrecorded_occasions(
     """
     period = load_year_starting_in(session, year)
     query = select(VolunteerHours).where(VolunteerHours.given_on.between(period.starts_on, period.ends_on))
-    lines = defaultdict(list)
-    for line in session.scalars(query):
-        lines[line.event_id or (line.body_id, line.given_on)].append(line)
+    entries_by_occasion = defaultdict(list)
+    for entry in session.scalars(query):
+        entries_by_occasion[entry.event_id or (entry.body_id, entry.given_on)].append(entry)
+
     mandates = defaultdict(list)
     for mandate in load_mandate_rows(session, period.ends_on):
         mandates[mandate.body_id, mandate.person_id].append(mandate)
+
     unrecorded = []
     for occasion in (
         *_iter_meeting_occasions(session, period, mandates, durations),
         *_iter_event_occasions(session, period, now, mandates),
     ):
-        noted = lines[occasion.event_id or (occasion.body_id, occasion.on)]
-        people = tuple(person for person in occasion.people if all(line.person_id != person[0] for line in noted))
-        if people and not any(line.is_from_presence for line in noted):
+        entries = entries_by_occasion[occasion.event_id or (occasion.body_id, occasion.on)]
+        recorded_ids = {entry.person_id for entry in entries}
+        people = tuple(
+            (person_id, member_id) for person_id, member_id in occasion.people if person_id not in recorded_ids
+        )
+        if people and not any(entry.is_from_presence for entry in entries):
             unrecorded.append(replace(occasion, people=people))
     return tuple(sorted(unrecorded, key=lambda occasion: (occasion.on, occasion.key)))
 
@@ -204,8 +219,7 @@ def _iter_meeting_occasions(
     durations: Mapping[int, timedelta],
 ) -> Iterator[VolunteerOccasion]:
     merged_into = {merge.absorbed_id: merge.kept_id for merge in session.scalars(select(PartyMerge))}
-    attendees: dict[Meeting, list[int]] = defaultdict(list)
-    for meeting, person_id in session.execute(
+    query = (
         select(Meeting, Attendance.party_id)
         .join(Attendance, Attendance.meeting_id == Meeting.id)
         .where(
@@ -216,16 +230,21 @@ def _iter_meeting_occasions(
             Attendance.presence.in_((AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)),
         )
         .order_by(Attendance.id)
-    ):
+    )
+
+    attendees: dict[Meeting, list[int]] = defaultdict(list)
+    for meeting, person_id in session.execute(query):
         assert person_id is not None
         while person_id in merged_into:
             person_id = merged_into[person_id]
         attendees[meeting].append(person_id)
+
     for meeting, people in attendees.items():
         on = meeting.held_on
         planned = timedelta()
         if meeting.starts and meeting.ends:
             planned = compute_end_datetime(on, meeting.starts, meeting.ends) - datetime.combine(on, meeting.starts)
+
         mandates_by_person = {
             attendee_id: _filter_in_office(mandates[meeting.body_id, attendee_id], on) for attendee_id in people
         }
@@ -247,9 +266,9 @@ def _iter_event_occasions(
     session: Session, period: MembershipPeriod, now: datetime, mandates: dict[tuple[int, int], list[MandateRow]]
 ) -> Iterator[VolunteerOccasion]:
     zone = ZoneInfo(load_time_zone(session))
-    first, after = (datetime.combine(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))
-    attendees: dict[Event, dict[int, int | None]] = defaultdict(dict)
-    for event, kind, person_id, organisation_id in session.execute(
+    first = datetime.combine(period.starts_on, time(), zone)
+    after = datetime.combine(period.ends_on + timedelta(days=1), time(), zone)
+    query = (
         select(Event, Committee.kind, Registration.person_id, Registration.organisation_id)
         .join(Committee, Committee.id == Event.body_id)
         .join(Registration, Registration.event_id == Event.id)
@@ -262,12 +281,16 @@ def _iter_event_occasions(
             Registration.person_id.is_not(None),
         )
         .order_by(Registration.id)
-    ):
+    )
+
+    attendees: dict[Event, dict[int, int | None]] = defaultdict(dict)
+    for event, kind, person_id, organisation_id in session.execute(query):
         assert event.body_id is not None
         assert person_id is not None
         held = _filter_in_office(mandates[event.body_id, person_id], event.starts_at.astimezone(zone).date())
         if kind is not CommitteeKind.CLUB or any(mandate.function is MandateFunction.LEADER for mandate in held):
             attendees[event][person_id] = organisation_id
+
     for event, people in attendees.items():
         yield VolunteerOccasion(
             key=f"event:{event.id}",

@@ -48,7 +48,7 @@ class MemberVolunteerTotal:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AnnualVolunteerHours:
-    """Hold an association year's volunteer entries (latest first), totals per member and all known rates."""
+    """Hold the entries of a season or financial year (latest first), the totals per member and all known rates."""
 
     period: MembershipPeriod
     financial_years: FinancialYears

@@ -13,6 +13,9 @@ from secretariat.features.reports.rules import FULL_TIME_HOURS
 
 DAY_HOURS = 7
 STEP_MINUTES = 15
+_HOURS = re.compile(r"(?P<hours>\d{1,4})\s*(?:h|:)\s*(?P<minutes>[0-5]\d)?\s*(?:min|mn)?")
+_DECIMAL_HOURS = re.compile(r"(?P<hours>\d{1,4})(?:[.,](?P<decimals>\d{1,2}))?\s*(?:heures?)?")
+_MINUTES = re.compile(r"(?P<minutes>\d{1,5})\s*(?:min|mn|minutes?)")
 
 
 class VolunteerRate(NamedTuple):
@@ -69,10 +72,9 @@ def compute_time_value(
     """
     if rate is None:
         return None
-    before, running_total = (
-        round_half_up(rate.amount * total_minutes / 60, currency)
-        for total_minutes in (previous_minutes, previous_minutes + minutes)
-    )
+
+    before = round_half_up(rate.amount * previous_minutes / 60, currency)
+    running_total = round_half_up(rate.amount * (previous_minutes + minutes) / 60, currency)
     return running_total - before
 
 
@@ -83,8 +85,10 @@ def sum_volunteer_hours(lines: Iterable[Any]) -> VolunteerTotal:
     unvalued = 0
     for entry in lines:
         minutes += entry.minutes
-        worth += entry.worth or 0
-        unvalued += entry.minutes if entry.worth is None else 0
+        if entry.worth is None:
+            unvalued += entry.minutes
+        else:
+            worth += entry.worth
     return VolunteerTotal(minutes, worth, unvalued)
 
 
@@ -98,19 +102,14 @@ def round_to_quarter_hour(minutes: int) -> int:
     return (minutes + STEP_MINUTES // 2) // STEP_MINUTES * STEP_MINUTES
 
 
-_HOURS = re.compile(r"(\d{1,4})\s*(?:h|:)\s*([0-5]\d)?\s*(?:min|mn)?")
-_PLAIN = re.compile(r"(\d{1,4})(?:[.,](\d{1,2}))?\s*(?:heures?)?")
-_MINUTES = re.compile(r"(\d{1,5})\s*(?:min|mn|minutes?)")
-
-
 def parse_duration_minutes(text: str) -> int | None:
     """Parse « 2 h 30 », « 2:30 », « 1,5 » (hours) or « 45 min » into minutes; None if invalid."""
     typed = " ".join(text.lower().split())
     if match := _MINUTES.fullmatch(typed):
-        return int(match[1])
+        return int(match["minutes"])
     if match := _HOURS.fullmatch(typed):
-        return int(match[1]) * 60 + int(match[2] or 0)
-    if match := _PLAIN.fullmatch(typed):
-        hundredths = int((match[2] or "0").ljust(2, "0"))
-        return int(match[1]) * 60 + (hundredths * 60 + 50) // 100
+        return int(match["hours"]) * 60 + int(match["minutes"] or 0)
+    if match := _DECIMAL_HOURS.fullmatch(typed):
+        hundredths = int((match["decimals"] or "0").ljust(2, "0"))
+        return int(match["hours"]) * 60 + (hundredths * 60 + 50) // 100
     return None

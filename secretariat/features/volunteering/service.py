@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import fields, replace
 from pathlib import Path
+from typing import Any
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, document_language
@@ -74,20 +75,21 @@ class VolunteeringService(BaseService):
         assert command.since is not None
         with self._store.write(N_("Hourly rate from {date} changed"), date=format_short_date(command.since)) as unit:
             row = find_record_by(unit.session, HourRate.since, command.since)
-            if command.amount is not None:
-                try:
-                    amount = check_amount(command.amount, load_currency(unit.session))
-                except InvalidAmountError as error:
-                    raise ValidationError({"amount": error}) from None
-                row = row or HourRate(since=command.since)
-                row.amount = amount
-                unit.add(row)
-            elif row is None:
-                raise ValidationError(
-                    {"amount": UserError(N_("No rate starts on that date. Enter an amount to create one."))}
-                )
-            else:
+            if command.amount is None:
+                if row is None:
+                    raise ValidationError(
+                        {"amount": UserError(N_("No rate starts on that date. Enter an amount to create one."))}
+                    )
                 unit.delete(row)
+                return
+
+            try:
+                amount = check_amount(command.amount, load_currency(unit.session))
+            except InvalidAmountError as error:
+                raise ValidationError({"amount": error}) from None
+            row = row or HourRate(since=command.since)
+            row.amount = amount
+            unit.add(row)
 
     @document_language()
     def print_hours(
@@ -101,11 +103,12 @@ class VolunteeringService(BaseService):
     ) -> int:
         """Write the timesheets or certificates of one volunteer or all to a PDF; return the number of pages.
 
-        Raises ``NoHoursError``.
+        Covers the season that starts in ``year``. Raises ``NoHoursError`` if it has no hours to print.
         """
         with self._store.read() as unit:
             year_hours = queries.load_hours_year(unit.session, year)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+
         build_document = documents.build_volunteer_certificate if is_attestation else documents.build_timesheet
         summaries = [
             build_document(lines, year_hours.period, letter_stationery)
@@ -131,9 +134,9 @@ class VolunteeringService(BaseService):
             )
 
             year_hours = queries.load_period_hours(unit.session, period)
-            days = period.starts_on, period.ends_on
-            periods = queries.load_hours_by_rate(unit.session, *days)
+            periods = queries.load_hours_by_rate(unit.session, period.starts_on, period.ends_on)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+
         if not year_hours.entries:
             raise NoHoursError(period.label)
         return write_summary(
@@ -141,7 +144,7 @@ class VolunteeringService(BaseService):
         )
 
     def occasions(self, year: int) -> tuple[VolunteerOccasion, ...]:
-        """Return the meetings and events of a year whose volunteer hours are not recorded yet."""
+        """Return the meetings and events of the season that starts in ``year`` whose hours are not recorded yet."""
         with self._store.read() as unit:
             return queries.load_unrecorded_occasions(
                 unit.session, year, self._store.clock.now(), load_meeting_durations(unit.session)
@@ -150,7 +153,8 @@ class VolunteeringService(BaseService):
     def record_hours(self, year: int, keys: Collection[str], default_minutes: int = 0) -> int:
         """Record volunteer hours for each attendee of the chosen occasions; return the total minutes.
 
-        ``default_minutes`` applies to occasions of unknown duration. Raises ``NoHoursToRecordError``.
+        The occasions belong to the season that starts in ``year``. ``default_minutes`` applies to those of unknown
+        duration. Raises ``NoHoursToRecordError`` if none is left to record.
         """
         with self._store.write() as unit:
             # Acts as a lock, so two workstations cannot both record.
@@ -158,6 +162,7 @@ class VolunteeringService(BaseService):
             unrecorded = queries.load_unrecorded_occasions(
                 unit.session, year, unit.now, load_meeting_durations(unit.session)
             )
+
             chosen = [
                 replace(occasion, minutes=occasion.minutes or default_minutes)
                 for occasion in unrecorded
@@ -165,23 +170,28 @@ class VolunteeringService(BaseService):
             ]
             if not chosen:
                 raise NoHoursToRecordError(N_("These hours are already recorded, or their meeting has no end time."))
-            unit.insert_rows(
-                VolunteerHours,
-                [
-                    {
-                        "person_id": person_id,
-                        "organisation_id": organisation_id,
-                        "body_id": occasion.body_id,
-                        "event_id": occasion.event_id,
-                        "given_on": occasion.on,
-                        "minutes": occasion.minutes,
-                        "task": "",
-                        "is_from_presence": True,
-                    }
-                    for occasion in chosen
-                    for person_id, organisation_id in occasion.people
-                ],
-            )
+
+            rows = []
+            for occasion in chosen:
+                rows += _build_attendance_entries(occasion)
+            unit.insert_rows(VolunteerHours, rows)
+
             minutes = sum(occasion.total_minutes for occasion in chosen)
             unit.label(N_("{time} recorded from attendance"), time=format_duration(minutes))
             return minutes
+
+
+def _build_attendance_entries(occasion: VolunteerOccasion) -> list[dict[str, Any]]:
+    return [
+        {
+            "person_id": person_id,
+            "organisation_id": organisation_id,
+            "body_id": occasion.body_id,
+            "event_id": occasion.event_id,
+            "given_on": occasion.on,
+            "minutes": occasion.minutes,
+            "task": "",
+            "is_from_presence": True,
+        }
+        for person_id, organisation_id in occasion.people
+    ]

@@ -29,6 +29,7 @@ def format_hours_summary(year: AnnualVolunteerHours) -> str:
     """Summarise a year's volunteer hours: value, full-time equivalent and days per volunteering member."""
     if not year.entries:
         return ""
+
     totals = sum_volunteer_hours(year.entries)
     days = minutes_to_workdays(totals.minutes, len(year.sums))
     parts = (

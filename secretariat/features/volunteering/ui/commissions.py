@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import partial
@@ -16,9 +17,10 @@ from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
+from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning, MandateRow
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.committees.ui.shared.person_choices import build_person_picker
+from secretariat.features.events.rows.events import AttendeeCount
 from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.meetings.decisions.rows import DecisionRow
@@ -94,39 +96,18 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
     body = next((committee for committee in groups if committee.id == body_id), next(iter(groups), None))
     if body is None:
         return ClubPageData(groups=groups, now=now)
+
     events = app.events.load_committee_events(body.id)
     held = [event.id for event in events if event.status is EventStatus.HELD and event.starts_at > now - _YEAR]
-    attendees = {attendee.person_id or attendee.name: attendee for attendee in app.events.attendee_counts(held)}
+    attendees = app.events.attendee_counts(held)
     mandates = app.committees.mandates(body.id)
-    today = app.today
-    people = [
-        ClubParticipant(
-            id=mandate.id,
-            mandate_id=mandate.id,
-            name=mandate.person,
-            organisation=mandate.organisation,
-            title=mandate.title,
-            count=attendance.count if (attendance := attendees.pop(mandate.person_id, None)) else 0,
-            starts_on=None if mandate.starts_on == SINCE_ALWAYS else mandate.starts_on,
-        )
-        for mandate in mandates
-        if mandate.is_sitting or mandate.starts_on > today
-    ]
-    people += [
-        ClubParticipant(
-            id=f"came:{key}",
-            mandate_id=None,
-            name=attendee.name,
-            organisation=attendee.organisation_name,
-            title="",
-            count=attendee.count,
-        )
-        for key, attendee in attendees.items()
-    ]
+    people = _list_participants(mandates, attendees, app.today)
+
     meetings = (
         build_meeting_entry(meeting, str(app.zone)) for meeting in app.meetings.meetings() if meeting.body_id == body.id
     )
     dates = sorted((*map(build_event_entry, events), *meetings), key=lambda entry: abs(entry.starts_at - now))
+
     return ClubPageData(
         groups=groups,
         body=body,
@@ -138,6 +119,39 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
         now=now,
         decisions=app.decisions.decisions(body_id=body.id),
     )
+
+
+def _list_participants(
+    mandates: Iterable[MandateRow], attendees: Iterable[AttendeeCount], today: date
+) -> list[ClubParticipant]:
+    """List the present and future members, then the other people who attended events."""
+    visitors = {attendee.person_id or attendee.name: attendee for attendee in attendees}
+    people = []
+    for mandate in mandates:
+        if mandate.is_sitting or mandate.starts_on > today:
+            attendance = visitors.pop(mandate.person_id, None)
+            member = ClubParticipant(
+                id=mandate.id,
+                mandate_id=mandate.id,
+                name=mandate.person,
+                organisation=mandate.organisation,
+                title=mandate.title,
+                count=attendance.count if attendance else 0,
+                starts_on=None if mandate.starts_on == SINCE_ALWAYS else mandate.starts_on,
+            )
+            people.append(member)
+
+    for key, attendee in visitors.items():
+        visitor = ClubParticipant(
+            id=f"came:{key}",
+            mandate_id=None,
+            name=attendee.name,
+            organisation=attendee.organisation_name,
+            title="",
+            count=attendee.count,
+        )
+        people.append(visitor)
+    return people
 
 
 class ClubPage(QWidget):
@@ -154,12 +168,31 @@ class ClubPage(QWidget):
         self._context = context
         self._is_editor_open = False
         self._is_showing = False
-        self._group = ClubPageData(groups=(), now=context.opened.clock.now())
+        self._data = ClubPageData(groups=(), now=context.opened.clock.now())
         self._live = LiveQuery(self, context, partial(load_club_page_data, body_id=None), self._show)
+
         self.choice = with_accessible_name(TextList(), _("Club or commission"), width=220)
         set_prop(self.choice, plain=True, framed=True)
         self.choice.setWordWrap(True)
         self.choice.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self._build_joining_fields()
+        self._build_head()
+        self._build_tables()
+
+        self.warnings = ResultStrip("warn", "")
+        details = column(self._head, self.undated, (wrap_in_card(self._stack), 1), self.warnings)
+        self.setLayout(row(self.choice, (details, 1), spacing=16))
+
+        self.choice.selectionModel().currentChanged.connect(self._on_club_chosen)
+        self.parts.chosen.connect(self._show_part)
+        for signal in (self.tables[PEOPLE].activated_row, self.tables[PEOPLE].edit_requested):
+            signal.connect(self._open_person)
+        self.tables[DATES].activated_row.connect(self._open_date)
+        self.tables[DECISIONS].activated_row.connect(self._open_decision)
+
+    def _build_joining_fields(self) -> None:
+        """Build the fields that add a member, and the strip that asks for missing start dates."""
+        context = self._context
         self.person = with_accessible_name(build_person_picker(outsiders=Outsiders.ADDED), _("Add a participant"))
         self.person.setPlaceholderText(_("To add a person, type a name and press Enter"))
         self._proposed_start = context.today()
@@ -177,6 +210,7 @@ class ClubPage(QWidget):
         self.undated.add_action(self.undated_button)
         restrict(Permission.SECRETARIAT, self.person, self.since, self.undated_since)
 
+    def _build_head(self) -> None:
         self.about = ElidedLabel("", "small")
         self.edit = button(
             _("Committee settings"),
@@ -184,48 +218,42 @@ class ClubPage(QWidget):
             on=lambda: self.committee_requested.emit(self.body_id),
             needs=Permission.SECRETARIAT,
         )
+
         self.parts = ChipBar()
-        for key, text in (
-            (PEOPLE, pgettext("group", "People")),
-            (DATES, pgettext("events", "Gatherings")),
-            (DECISIONS, _("Decisions")),
-        ):
-            self.parts.add_state(key, text)
+        self.parts.add_state(PEOPLE, pgettext("group", "People"))
+        self.parts.add_state(DATES, pgettext("events", "Gatherings"))
+        self.parts.add_state(DECISIONS, _("Decisions"))
         self.add = button(_("New event"), icon="plus", compact=True, on=self._add_event)
+
+        self._head = wrap_layout(
+            column(row((self.about, 1), self.edit), row(self.parts, None, self.add), self._joining_row)
+        )
+
+    def _build_tables(self) -> None:
         self.tables = {
             PEOPLE: RowTableView(
-                RowTableModel(self._people_columns(), group=_get_participant_group), row_height=46, name=_("People")
+                RowTableModel(self._build_people_columns(), group=_get_participant_group),
+                row_height=46,
+                name=_("People"),
             ),
             DATES: RowTableView(
-                RowTableModel(_date_columns(), group=self._get_date_group), row_height=46, name=_("Dates")
+                RowTableModel(_build_date_columns(), group=self._get_date_group), row_height=46, name=_("Dates")
             ),
             DECISIONS: RowTableView(RowTableModel(build_decision_columns()), row_height=32, name=_("Decisions")),
         }
         self._empty = EmptyState("people", "")
         self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
-        self._head = wrap_layout(
-            column(row((self.about, 1), self.edit), row(self.parts, None, self.add), self._joining_row)
-        )
-        self.warnings = ResultStrip("warn", "")
-        details = column(self._head, self.undated, (wrap_in_card(self._stack), 1), self.warnings)
-        self.setLayout(row(self.choice, (details, 1), spacing=16))
-        self.choice.selectionModel().currentChanged.connect(self._on_club_chosen)
-        self.parts.chosen.connect(self._show_part)
-        for signal in (self.tables[PEOPLE].activated_row, self.tables[PEOPLE].edit_requested):
-            signal.connect(self._open_person)
-        self.tables[DATES].activated_row.connect(self._open_date)
-        self.tables[DECISIONS].activated_row.connect(self._open_decision)
 
     @property
     def body_id(self) -> int | None:
         """Return the id of the selected club or commission, if any."""
         position = self.choice.currentRow()
-        return self._group.groups[position].id if position >= 0 else None
+        return self._data.groups[position].id if position >= 0 else None
 
     def set_editor_open(self, is_open: bool) -> None:
         """Give the place of the list of commissions to an editor, or take it back."""
         self._is_editor_open = is_open
-        self.choice.setVisible(bool(self._group.groups) and not is_open)
+        self.choice.setVisible(bool(self._data.groups) and not is_open)
 
     def _on_club_chosen(self) -> None:
         if not self._is_showing:
@@ -248,13 +276,13 @@ class ClubPage(QWidget):
     def shown_list(self) -> ExportableList:
         """Return the current table for export or printing, titled with the club's name."""
         table_list = build_exportable_list(self.tables[self.parts.current()])
-        if self._group.body:
-            return replace(table_list, title=join_details(self._group.body.name, table_list.title))
+        if self._data.body:
+            return replace(table_list, title=join_details(self._data.body.name, table_list.title))
         return table_list
 
     def _show_start_dates(self, group: ClubPageData) -> None:
         """Propose today for new seats, unless a date was typed for this commission, and ask for the missing dates."""
-        shown = self._group.body
+        shown = self._data.body
         is_other = shown is None or group.body is None or shown.id != group.body.id
         if is_other or self.since.value() == self._proposed_start:
             self._proposed_start = self._context.today()
@@ -273,15 +301,17 @@ class ClubPage(QWidget):
 
     def _show(self, group: ClubPageData) -> None:
         self._show_start_dates(group)
-        self._group = group
+        self._data = group
         body = group.body
         self._head.setVisible(body is not None)
         self.warnings.set_result("warn", " ".join(_(warning.message, **warning.values) for warning in group.warnings))
+
         self._is_showing = True
         self.choice.set_texts([committee.name for committee in group.groups])
         self.choice.setCurrentRow(group.groups.index(body) if body else -1)
         self._is_showing = False
         self.set_editor_open(self._is_editor_open)
+
         for key, rows in ((PEOPLE, group.people), (DATES, group.dates), (DECISIONS, group.decisions)):
             self.tables[key].rows_model().replace(rows)
             self.parts.set_counts({key: len(rows)})
@@ -290,9 +320,10 @@ class ClubPage(QWidget):
             coming = next(
                 (entry for entry in group.dates if entry.ends_at > group.now and not entry.is_cancelled), None
             )
-            when = (
-                _("next on {date}", date=format_short_date(coming.starts_at.date())) if coming else _("no date planned")
-            )
+            if coming:
+                when = _("next on {date}", date=format_short_date(coming.starts_at.date()))
+            else:
+                when = _("no date planned")
             self.about.setText(f"{when.capitalize()} · {_(JOINING_LABELS[body.is_by_admission])}")
         self._show_part()
 
@@ -300,6 +331,7 @@ class ClubPage(QWidget):
         key = self.parts.current()
         self._joining_row.setVisible(key == PEOPLE)
         self.add.setVisible(key == DATES)
+
         empty = {
             PEOPLE: (_("No members in this committee yet"), _("People who attend its events will also be shown here.")),
             DATES: (
@@ -308,9 +340,10 @@ class ClubPage(QWidget):
             ),
             DECISIONS: (_("No decision yet"), _("The decisions of its meetings will be shown here.")),
         }[key]
-        if self._group.body is None:
+        if self._data.body is None:
             empty = _("No club or commission yet"), ""
         self._empty.set_texts(*empty)
+
         table = self.tables[key]
         self._stack.setCurrentIndex(self._stack.indexOf(table) if table.rows_model().rows else len(self.tables))
 
@@ -323,17 +356,17 @@ class ClubPage(QWidget):
             self.mandate_requested.emit(person.mandate_id)
 
     def _open_date(self, entry: EventCalendarEntry) -> None:
-        self._context.go_to((EventRoute if entry.is_event else MeetingRoute)(entry.record_id))
+        self._context.go_to(EventRoute(entry.record_id) if entry.is_event else MeetingRoute(entry.record_id))
 
     def _open_decision(self, decision: DecisionRow) -> None:
         self._context.go_to(DecisionsRoute(decision.id))
 
     def _get_date_group(self, entry: EventCalendarEntry) -> tuple[int, str]:
-        return (0, _("To come")) if entry.ends_at > self._group.now else (1, pgettext("events", "Past"))
+        return (0, _("To come")) if entry.ends_at > self._data.now else (1, pgettext("events", "Past"))
 
-    def _people_columns(self) -> tuple[TableColumn, ...]:
+    def _build_people_columns(self) -> tuple[TableColumn, ...]:
         def format_attendance(person: ClubParticipant) -> str:
-            held = self._group.held_count
+            held = self._data.held_count
             return ngettext("{count} of {held}", "{count} of {held}", person.count, held=held) if held else ""
 
         return (
@@ -370,7 +403,7 @@ def _get_participant_group(person: ClubParticipant) -> tuple[int, str]:
     return (0, _("Group members")) if person.mandate_id is not None else (1, _("Other participants"))
 
 
-def _date_columns() -> tuple[TableColumn, ...]:
+def _build_date_columns() -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="day",

@@ -62,6 +62,8 @@ from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _LENGTHS = (*range(30, 240, 30), *range(240, 481, 60))  # minutes
 _MAX_NAMES = 3
+_SEASON_COUNT = 6
+_MEMBER_COLUMN_MIN_WIDTH = 1000
 
 
 def _format_calculation(occasion: VolunteerOccasion, minutes: int) -> str:
@@ -97,7 +99,7 @@ class HoursSuggestionStrip(ResultStrip):
         self.set_result("info", "")
 
     def show_occasions(self, year: int, occasions: Sequence[VolunteerOccasion]) -> None:
-        """Show the meetings of a year whose attendance is not yet recorded as hours."""
+        """Show the meetings whose attendance is not yet recorded as hours, in the season that starts in ``year``."""
         self._year = year
         self._occasions = occasions
         minutes = sum(occasion.total_minutes for occasion in occasions)
@@ -108,6 +110,7 @@ class HoursSuggestionStrip(ResultStrip):
             time=format_duration(minutes),
         )
         details = ""
+
         if not minutes:
             message = ngettext(
                 "The duration of {count} meeting is unknown. Choose it to count the hours.",
@@ -118,6 +121,7 @@ class HoursSuggestionStrip(ResultStrip):
             if len(occasions) > _MAX_NAMES:
                 names.append("…")
             details = ", ".join(names)
+
         self.set_result("info", message if occasions else "", details)
         self.choose_button.setText(_("Choose meetings") if minutes else _("Choose the duration"))
         self.record_all_button.setVisible(minutes > 0)
@@ -139,6 +143,7 @@ class HoursSuggestionStrip(ResultStrip):
             if occasion.minutes:
                 entry.triggered.connect(lambda _checked=False, occasion=occasion: self._record_hours((occasion,)))
                 continue
+
             lengths = PlainMenu(menu)
             for length in _LENGTHS:
                 lengths.addAction(
@@ -162,6 +167,7 @@ class RateEditor(FormPanel):
     def __init__(self, context: UiContext) -> None:
         self.rates_label = label("", "", wrap=True)
         self.amount = MoneyEdit()
+
         form = FormWidget(context)
         form.add_date("since", _("Effective from"), tense=DateTense.EITHER, span=6, required=True)
         form.add("amount", _("Value of one hour"), self.amount, 6)
@@ -176,6 +182,7 @@ class RateEditor(FormPanel):
             )
         )
         form.add_widget(self.rates_label)
+
         super().__init__(
             form, lambda values: SetHourRate(**values), title=_("Hourly rate"), verb=_("Save"), drafts=context.drafts
         )
@@ -235,21 +242,17 @@ def build_hours_documents_menu(
     return menu
 
 
-_YEARS = 6
-_MEMBER_COLUMN_MIN_WIDTH = 1000
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _MemberTotalRow:
     id: int
     row: MemberVolunteerTotal
 
 
-def _time_title() -> str:
+def _get_time_title() -> str:
     return pgettext("hours", "Time")
 
 
-def _columns() -> tuple[TableColumn, ...]:
+def _build_entry_columns() -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="given_on",
@@ -269,7 +272,7 @@ def _columns() -> tuple[TableColumn, ...]:
         TableColumn(key="to", title=lambda: _("Volunteer activity"), text=format_hours_purpose, width=160, stretch=2),
         TableColumn(
             key="minutes",
-            title=_time_title,
+            title=_get_time_title,
             text=lambda entry: format_duration(entry.minutes),
             width=80,
             sort=lambda entry: entry.minutes,
@@ -277,7 +280,7 @@ def _columns() -> tuple[TableColumn, ...]:
     )
 
 
-def _sum_columns() -> tuple[TableColumn, ...]:
+def _build_total_columns() -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="name",
@@ -289,7 +292,7 @@ def _sum_columns() -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="minutes",
-            title=_time_title,
+            title=_get_time_title,
             text=lambda entry: format_duration(entry.row.minutes),
             width=90,
             sort=lambda entry: entry.row.minutes,
@@ -320,6 +323,7 @@ class HoursPage(QWidget):
         super().__init__(parent)
         self._context = context
         self._year_hours: AnnualVolunteerHours | None = None
+
         self.proposal = HoursSuggestionStrip(context)
         self.figures = label("", "small", wrap=True)
         self.rate = button(_("Hourly rate"), on=self.rate_requested.emit, needs=Permission.COMMON)
@@ -336,11 +340,13 @@ class HoursPage(QWidget):
             on=lambda: self.entry_requested.emit(None),
             needs=Permission.COMMON,
         )
-        self.model = RowTableModel(_columns())
-        self.sums = RowTableModel(_sum_columns())
+
+        self.model = RowTableModel(_build_entry_columns())
+        self.sums = RowTableModel(_build_total_columns())
         self.table = RowTableView(self.model, row_height=32, name=_("Volunteer hours"))
         self.sum_table = RowTableView(self.sums, row_height=32, name=_("Hours by member"))
         self.sum_table.setMinimumWidth(330)
+
         both = row(spacing=16)
         self._sums_card = CardPanel(margins=(1,), spacing=0)
         for table, card, stretch in (
@@ -349,14 +355,18 @@ class HoursPage(QWidget):
         ):
             card.add(table)
             both.addWidget(card, stretch)
+
         self.tools = (self.year, self.rate, self.documents_button, self.add)
         self.setLayout(column(self.proposal, (both, 1), spacing=10))
-        self.table.menu_requested.connect(
-            lambda position, entries: self._show_documents_menu(position, entries[0]) if entries else None
-        )
+
+        self.table.menu_requested.connect(self._on_menu_requested)
         self.table.activated_row.connect(self.entry_requested.emit)
         self.table.edit_requested.connect(self.entry_requested.emit)
         self.table.remove_requested.connect(self.removal_requested.emit)
+
+    def _on_menu_requested(self, position: QPoint, entries: Sequence[HoursRow]) -> None:
+        if entries:
+            self._show_documents_menu(position, entries[0])
 
     def _on_documents_clicked(self) -> None:
         self._show_documents_menu(
@@ -387,11 +397,12 @@ class HoursPage(QWidget):
     def show_hours(
         self, year_hours: AnnualVolunteerHours, this_year: int, occasions: Sequence[VolunteerOccasion]
     ) -> None:
-        """Show a year's hours, and the hours suggested from attendance."""
+        """Show a season's hours and those suggested from attendance. The current season starts in ``this_year``."""
         month = year_hours.period.starts_on.month
-        years = range(this_year, this_year - _YEARS, -1)
+        years = range(this_year, this_year - _SEASON_COUNT, -1)
         self.year.set_options([(year, format_year_containing(date(year, month, 1), month)) for year in years])
         self.year.set_value(year_hours.period.year)
+
         self._year_hours = year_hours
         entries = year_hours.entries
         self.model.replace(list(entries))
@@ -399,16 +410,14 @@ class HoursPage(QWidget):
             [_MemberTotalRow(id=member_total.party_id, row=member_total) for member_total in year_hours.sums]
         )
         self.proposal.show_occasions(year_hours.period.year, occasions)
-        summary = " ".join(
-            filter(
-                None,
-                (
-                    format_hours_summary(year_hours) and format_hours_summary(year_hours) + ".",
-                    format_rate_warning(year_hours),
-                ),
-            )
-        )
-        self.figures.setText(summary)
+
+        sentences = []
+        if summary := format_hours_summary(year_hours):
+            sentences.append(f"{summary}.")
+        if warning := format_rate_warning(year_hours):
+            sentences.append(warning)
+        self.figures.setText(" ".join(sentences))
+
         minutes = sum(entry.minutes for entry in entries)
         self.total = ngettext(
             "{time} volunteered, {count} entry",
@@ -428,14 +437,16 @@ class HoursEditor(FormPanel):
         self.person = build_person_picker()
         self.body_field = ComboField([(None, "—")])
         self.event_field = ComboField([(None, "—")])
+
         form = FormWidget()
         form.add("person", _("Person"), self.person, required=True)
         self.day = DateEdit(DateTense.PAST, today=lambda: self._today)
         form.add("given_on", _("Day"), self.day, 6, required=True)
-        form.add("minutes", _time_title(), DurationEdit(), 6, required=True, help=_("For example 2 h 30 or 45 min"))
+        form.add("minutes", _get_time_title(), DurationEdit(), 6, required=True, help=_("For example 2 h 30 or 45 min"))
         form.add("body_id", _("Body"), self.body_field)
         form.add("event_id", _("Event"), self.event_field)
         form.add_text("task", _("Task"), help=_("Preparing the assembly, running a stand…"))
+
         super().__init__(
             form, self._build_command, title=_("Record hours"), verb=_("Save"), drafts=drafts, parent=parent
         )
@@ -454,11 +465,13 @@ class HoursEditor(FormPanel):
         self._entry = entry
         self._today = today
         self._events = {event.id: event for event in events}
+
         event_options = [(event.id, f"{format_short_date(event.starts_at)} · {event.title}") for event in events]
         if entry is not None and entry.event_id is not None and entry.event_id not in self._events:
             event_options.append((entry.event_id, entry.event))
         self.event_field.set_options([(None, "—"), *event_options])
         self.body_field.set_options([(None, "—"), *((body.id, body.name) for body in committees)])
+
         values = dict.fromkeys(self.form.fields) | {"given_on": today}
         if entry is not None:
             chosen = CommitteePersonChoice(
@@ -471,6 +484,7 @@ class HoursEditor(FormPanel):
             people = people if chosen in people else [*people, chosen]
             values = {key: getattr(entry, key) for key in self.form.fields} | {"person": chosen}
         self.person.set_choices(map(describe_person, people))
+
         name = f"hours:{entry.id}" if entry else "hours:new"
         self.begin(values, title=_("Edit the hours") if entry else _("Record hours"), draft_name=name)
 

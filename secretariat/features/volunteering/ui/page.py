@@ -38,7 +38,7 @@ _KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _HoursData:
-    """Hold a year's hours, and what they can be given to: any committee, and the events of that year and the last."""
+    """Hold a season's hours, and what they can be for: any committee, and the events of that season and the last."""
 
     hours: AnnualVolunteerHours
     occasions: tuple[VolunteerOccasion, ...]
@@ -70,6 +70,7 @@ class VolunteeringPage(MandatesPage):
     def __init__(self, context: UiContext) -> None:
         self.hours = HoursPage(context)
         super().__init__(context, _("Commissions and volunteering"), _KINDS)
+
         # A small window's header has no room for these beside the view switch.
         self.body.addLayout(row(self.hours.year, (self.hours.figures, 1), self.hours.rate, self.hours.documents_button))
         self.new_committee_button.hide()
@@ -81,30 +82,37 @@ class VolunteeringPage(MandatesPage):
             needs=Permission.SECRETARIAT,
         )
         self.header.add_main_action(self.new_commission_button, self.hours.add)
+
         self._service = self._app.service(VolunteeringService)
         self._hours_data: _HoursData | None = None
         self._hours_query = LiveQuery(self, context, _load_hours, self._show_hours)
         self.group = ClubPage(context)
         self._saved_body_id: int | None = None
+
         parts = {
             GROUP: (_("Clubs and commissions"), self.group),
             MANDATES: (_("Mandates"), self._mandates_part),
             HOURS: (_("Hours"), self.hours),
         }
         self._set_parts(parts)
+        self._connect()
+        self._show_header()
+
+    def _connect(self) -> None:
         self.parts.chosen.connect(lambda _key: self._show_header())
-        self.group.person.value_changed.connect(lambda person: person and self._join())
+
+        self.group.person.value_changed.connect(self._on_person_chosen)
         self.group.person.returnPressed.connect(self._join)
         self.group.since.returnPressed.connect(self._confirm_start)
         self.group.undated_since.returnPressed.connect(self._set_missing_starts)
         self.group.undated_button.clicked.connect(lambda: self._set_missing_starts())
         self.group.mandate_requested.connect(self._open_mandate_by_id)
         self.group.committee_requested.connect(self._open_committee_by_id)
+
         self.hours.year_chosen.connect(self._choose_year)
         self.hours.entry_requested.connect(self._open_hours)
         self.hours.removal_requested.connect(self._remove_hours)
         self.hours.rate_requested.connect(self._open_rate)
-        self._show_header()
 
     @cached_property
     def hours_editor(self) -> HoursEditor:
@@ -148,6 +156,10 @@ class VolunteeringPage(MandatesPage):
         if self.parts.current() == GROUP:
             return self.group.shown_list()
         return build_exportable_list(self.hours.table if self.parts.current() == HOURS else self.table)
+
+    def _on_person_chosen(self, person: object) -> None:
+        if person:
+            self._join()
 
     @needs(Permission.SECRETARIAT)
     def _join(self) -> None:
