@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from decimal import Decimal
 from io import BytesIO
 from itertools import groupby
@@ -38,6 +38,10 @@ from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySe
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 _BLANK = "…" * 12
+_BLANK_AMOUNT = "…" * 3
+_HEADING_LENGTH = 2  # the forms group accounts by their first digits
+_SALES_HEADING = 70
+_GRANTS_HEADING = 74
 
 
 class DossierPdfWriter:
@@ -67,14 +71,12 @@ class DossierPdfWriter:
                 "These answers follow cerfa form {number}. Copy them into the form or the funder’s website.",
                 number=get_dossier_form_number(self._detail, self._dossier.step),
             )
-            return self._render_pdf(
-                title,
-                self._build_application_parts() if is_request else self._build_financial_report_parts(),
-                self._subtitle,
-                note,
-            )
+            parts = self._build_application_parts() if is_request else self._build_financial_report_parts()
+            return self._render_pdf(title, parts, self._subtitle, note)
+
         if document is GrantDocumentKind.STORY:
             return self._render_pdf(title, self._build_narrative_parts(), self._subtitle)
+
         build_parts = {
             GrantDocumentKind.OFFICERS: self._build_officer_parts,
             GrantDocumentKind.BANK: self._build_bank_parts,
@@ -114,29 +116,27 @@ class DossierPdfWriter:
         rows = []
         for key in keys:
             text = self._detail.answers.get(key, "")
-            full_time_count = shares_and_funding_limits.parse_full_time_equivalent(text) if key == "full_time" else None
-            if text or questions[key].is_needed:
-                rows.append(
-                    (
-                        _(questions[key].label),
-                        text if full_time_count is None else locale_formatting.format_number(full_time_count),
-                    )
-                )
+            if not text and not questions[key].is_needed:
+                continue
+
+            if key == "full_time":
+                full_time_count = shares_and_funding_limits.parse_full_time_equivalent(text)
+                if full_time_count is not None:
+                    text = locale_formatting.format_number(full_time_count)
+            rows.append((_(questions[key].label), text))
         return rows
 
     def _build_identity_rows(self) -> list[tuple[str, str]]:
         association = self._association
+        rows = [(_("Name"), association.name)]
         if association.ridet:
-            number = ("RIDET", locale_formatting.format_ridet(association.ridet))
+            rows.append(("RIDET", locale_formatting.format_ridet(association.ridet)))
         else:
-            number = ("SIRET", locale_formatting.format_siret(association.siret))
-        rna_rows = [("RNA", association.rna)] if association.rna else []
-        return [
-            (_("Name"), association.name),
-            number,
-            *rna_rows,
-            (_("Registered seat"), format_registered_address(association)),
-        ]
+            rows.append(("SIRET", locale_formatting.format_siret(association.siret)))
+        if association.rna:
+            rows.append(("RNA", association.rna))
+        rows.append((_("Registered seat"), format_registered_address(association)))
+        return rows
 
     def _build_signature_part(self, title: str, *texts: str, signer: str = "") -> SummarySection:
         signer = signer or self._detail.answers.get("signer") or self._dossier.representative
@@ -145,7 +145,7 @@ class DossierPdfWriter:
 
     def _iter_statement_rows(self) -> Iterator[tuple[str, Decimal, Decimal]]:
         """Yield (label, planned, spent) by category, with a subtotal where a heading of the form has several."""
-        for heading, group in groupby(self._detail.lines, lambda line: line.ledger_number[:2]):
+        for heading, group in groupby(self._detail.lines, lambda line: line.ledger_number[:_HEADING_LENGTH]):
             lines = list(group)
             yield from ((f"{heading} · {line.label}", line.planned, line.kept) for line in lines)
             if len(lines) > 1:
@@ -159,16 +159,18 @@ class DossierPdfWriter:
         Contributions in kind are labelled by meaning, not by account number (NET-12, NET-23).
         """
         row = self._row
-        volunteering = self._row.volunteering or ZERO
         is_request = self._dossier.step is GrantStepKind.REQUEST  # a report lists only funders who granted
-        payers = (
-            (row, row.funding),
-            *((other, part) for other, part in self._detail.co_funding if is_request or other.granted),
-        )
-        rows = [(f"{70 if payer.aid is AidType.SERVICE else 74} · {payer.funder}", part) for payer, part in payers]
+        funding = [(row, row.funding)]
+        funding += [(other, part) for other, part in self._detail.co_funding if is_request or other.granted]
+
+        rows = []
+        for grant, part in funding:
+            heading = _SALES_HEADING if grant.aid is AidType.SERVICE else _GRANTS_HEADING
+            rows.append((f"{heading} · {grant.funder}", part))
         rows.append((_("Own resources"), max(ZERO, cost - sum_optional_amounts(part for _name, part in rows))))
-        if volunteering:
-            rows.append((_("Volunteering, in kind"), volunteering))
+        if row.volunteering:
+            rows.append((_("Volunteering, in kind"), row.volunteering))
+
         total_income = sum_optional_amounts(part for _name, part in rows)
         share = shares_and_funding_limits.ratio(row.funding, total_income)
         note = _(
@@ -176,6 +178,7 @@ class DossierPdfWriter:
             amount=self._format_amount(row.funding),
             share=locale_formatting.NOTHING if share is None else locale_formatting.format_percent(share),
         )
+
         return SummarySection(
             title=_("Income of the action"),
             columns=(PdfColumn(title=_("Origin"), width=3), _build_right_aligned_column(_("Amount"))),
@@ -193,9 +196,10 @@ class DossierPdfWriter:
             association.website,
         )
         lines = [
-            (label, self._format_amount(planned) if planned else _BLANK[:3])
+            (label, self._format_amount(planned) if planned else _BLANK_AMOUNT)
             for label, planned, _kept in self._iter_statement_rows()
         ]
+
         return [
             self._build_answer_table(
                 _("The application"),
@@ -239,64 +243,64 @@ class DossierPdfWriter:
         ]
 
     def _build_financial_report_parts(self) -> list[SummarySection]:
-        row = self._row
-        detail = self._detail
+        return [
+            self._build_answer_table(_("The association"), *self._build_identity_rows()),
+            self._build_answer_table(
+                _("The action"),
+                (_("Title"), self._row.title),
+                (_("Work carried out"), self._dossier.story),
+                *self._build_answer_rows("reached", "places", "results", "remarks"),
+            ),
+            self._build_actual_costs_part(),
+            self._build_income_part(self._detail.actual_cost),
+            self._build_allocation_part(),
+            self._build_variance_part(),
+            self._build_signature_part(_("Signature")),
+        ]
 
+    @property
+    def _amount_width(self) -> float:
+        return 1.1 if self._row.currency == EUR else 1.6  # amounts in francs run into millions
+
+    def _build_expense_column(self) -> PdfColumn:
+        return PdfColumn(title=_("Expense"), width=3.7 - self._amount_width)
+
+    def _build_actual_costs_part(self) -> SummarySection:
         def format_cells(name: str, planned: Decimal, actual: Decimal) -> tuple[str, ...]:
             return (
                 name,
                 self._format_amount(planned),
                 self._format_amount(actual),
                 grants_text.format_whole_percent(shares_and_funding_limits.whole_percent(actual, planned)),
-                grants_text.format_budget_variance(planned, actual, row.currency),
+                grants_text.format_budget_variance(planned, actual, self._row.currency),
             )
 
-        lines = [format_cells(*line) for line in self._iter_statement_rows()]
-        amount_width = 1.1 if row.currency == EUR else 1.6  # amounts in francs run into millions
-        expense = PdfColumn(title=_("Expense"), width=3.7 - amount_width)
+        rows = [format_cells(*line) for line in self._iter_statement_rows()]
+        rows.append(format_cells(_("Total"), self._detail.planned, self._detail.actual_cost))
+
         columns = (
-            expense,
-            _build_right_aligned_column(_("Forecast"), amount_width),
-            _build_right_aligned_column(_("Actual spending"), amount_width),
+            self._build_expense_column(),
+            _build_right_aligned_column(_("Forecast"), self._amount_width),
+            _build_right_aligned_column(_("Actual spending"), self._amount_width),
             _build_right_aligned_column("%", 0.7),
-            _build_right_aligned_column(_("Budget variance"), amount_width + 0.8),
+            _build_right_aligned_column(_("Budget variance"), self._amount_width + 0.8),
         )
-        allocation_rows = [
-            (
-                str(cost.number),
-                " · ".join((locale_formatting.format_short_date(cost.on) if cost.on else str(cost.year), cost.label)),
-                self._format_amount(cost.paid),
-                ", ".join(f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares),
-            )
-            for cost in detail.costs
-        ]
-        return [
-            self._build_answer_table(_("The association"), *self._build_identity_rows()),
-            self._build_answer_table(
-                _("The action"),
-                (_("Title"), row.title),
-                (_("Work carried out"), self._dossier.story),
-                *self._build_answer_rows("reached", "places", "results", "remarks"),
-            ),
-            SummarySection(
-                title=_("Costs of the action"),
-                columns=columns,
-                rows=[*lines, format_cells(_("Total"), detail.planned, detail.actual_cost)],
-            ),
-            self._build_income_part(detail.actual_cost),
-            SummarySection(
-                title=_("Allocation of expenses"),
-                rows=allocation_rows,
-                columns=(
-                    PdfColumn(title=_("No."), width=0.4),
-                    expense,
-                    _build_right_aligned_column(_("Total paid"), amount_width),
-                    PdfColumn(title=_("Split between actions"), width=3.3),
-                ),
-            ),
-            self._build_variance_part(),
-            self._build_signature_part(_("Signature")),
-        ]
+        return SummarySection(title=_("Costs of the action"), columns=columns, rows=rows)
+
+    def _build_allocation_part(self) -> SummarySection:
+        rows = []
+        for cost in self._detail.costs:
+            when = locale_formatting.format_short_date(cost.on) if cost.on else str(cost.year)
+            shares = (f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares)
+            rows.append((str(cost.number), f"{when} · {cost.label}", self._format_amount(cost.paid), ", ".join(shares)))
+
+        columns = (
+            PdfColumn(title=_("No."), width=0.4),
+            self._build_expense_column(),
+            _build_right_aligned_column(_("Total paid"), self._amount_width),
+            PdfColumn(title=_("Split between actions"), width=3.3),
+        )
+        return SummarySection(title=_("Allocation of expenses"), rows=rows, columns=columns)
 
     def _build_variance_part(self) -> SummarySection:
         rows = (
@@ -376,11 +380,12 @@ def build_dossier_file_name(dossier: GrantDossier, suffix: str) -> str:
 
 
 def _build_file_stems(dossier: GrantDossier) -> dict[GrantDocumentKind, str]:
-    stems = _(
+    """Return the start of each document's file name. The form has two words, then each other kind has one in order."""
+    request_stem, report_stem, *other_stems = _(
         "request account statutes officers accounts auditor activity budget bank power convention proof story paper"
     ).split()
-    del stems[dossier.step is GrantStepKind.REQUEST]
-    return dict(zip(GrantDocumentKind, stems, strict=False))
+    form_stem = request_stem if dossier.step is GrantStepKind.REQUEST else report_stem
+    return dict(zip(GrantDocumentKind, (form_stem, *other_stems), strict=False))
 
 
 def assign_dossier_file_names(dossier: GrantDossier, files: Sequence[DossierFile]) -> dict[str, DossierFile]:
@@ -389,16 +394,27 @@ def assign_dossier_file_names(dossier: GrantDossier, files: Sequence[DossierFile
     The number of a missing document is skipped.
     """
     stems = _build_file_stems(dossier)
-    named = {}
+    named: dict[str, DossierFile] = {}
     for number, document in enumerate(dossier.required_documents, 1):
-        for file in (candidate for candidate in files if candidate.kind is document.kind):
-            original = PurePosixPath(file.name.replace("/", "-"))
-            stem = f"{number:02}-{stems[file.kind]}"
-            stem += f"-{_slugify(original.stem)}".rstrip("-") if file.kind in MULTI_FILE_KINDS else ""
-            suffix = ".pdf" if file.preview_pdf else f".{_slugify(original.suffix)}".rstrip(".")
-            names = (f"{stem}{f'-{rank}' * (rank > 1)}{suffix}" for rank in range(1, len(files) + 1))
-            named[next(name for name in names if name not in named)] = file
+        for file in files:
+            if file.kind is document.kind:
+                named[_build_free_name(f"{number:02}-{stems[file.kind]}", file, named)] = file
     return named
+
+
+def _build_free_name(stem: str, file: DossierFile, taken_names: Container[str]) -> str:
+    """Complete a stem with the file's own name if its kind may have several, a rank if needed, and an extension."""
+    original = PurePosixPath(file.name.replace("/", "-"))
+    if file.kind in MULTI_FILE_KINDS:
+        stem += f"-{_slugify(original.stem)}".rstrip("-")
+    suffix = ".pdf" if file.preview_pdf else f".{_slugify(original.suffix)}".rstrip(".")
+
+    name = f"{stem}{suffix}"
+    rank = 1
+    while name in taken_names:
+        rank += 1
+        name = f"{stem}-{rank}{suffix}"
+    return name
 
 
 def list_items_to_supply(dossier: GrantDossier) -> list[str]:
@@ -434,16 +450,17 @@ def build_grant_dossier_pdf(
 
     The items, which include the files that are not PDFs, are rendered by ``render_checklist`` as the first page.
     """
-    buffer = BytesIO()
     named = assign_dossier_file_names(dossier, files).values()
     pending = list_items_to_supply(dossier)
-    pending += (
-        _("“{name}” is not a readable PDF. Send it separately.", name=file.name)
-        for file in named
-        if not file.preview_pdf
-    )
-    concatenate_pdfs(
-        buffer,
-        [*([render_checklist(pending)] if pending else []), *(file.preview_pdf for file in named if file.preview_pdf)],
-    )
+    pdfs = []
+    for file in named:
+        if file.preview_pdf:
+            pdfs.append(file.preview_pdf)
+        else:
+            pending.append(_("“{name}” is not a readable PDF. Send it separately.", name=file.name))
+    if pending:
+        pdfs.insert(0, render_checklist(pending))
+
+    buffer = BytesIO()
+    concatenate_pdfs(buffer, pdfs)
     return buffer.getvalue(), pending

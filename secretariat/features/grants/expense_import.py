@@ -58,10 +58,16 @@ _DATE_OR_YEAR = re.compile(
 _MAX_LINES = 1000
 _MAX_LABEL_LENGTH = 200
 _NON_EXPENSE_CLASSES = frozenset("12345789")  # first digit of the account number
+_UNREADABLE_YEAR = 0  # outside any grant's period, so that it is refused
+
+
+class _YearMention(NamedTuple):
+    text: str
+    year: int
 
 
 class ImportedExpense(NamedTuple):
-    """Hold one expense read from a spreadsheet; missing amounts and dates are None."""
+    """Hold one expense read from a spreadsheet, with its financial year; missing amounts and dates are None."""
 
     label: str
     year: int
@@ -78,7 +84,10 @@ def propose_expense_columns(headers: Sequence[str], rows: Sequence[Sequence[Any]
 
 
 def _choose_paid_column(columns: list[ImportColumn]) -> None:
-    """Take a plain amount as paid if no column says so. Doubt it beside a remainder, and any amount given twice."""
+    """Take a plain amount as the amount paid, if no column is named so.
+
+    It is doubtful beside a column of what is left to pay, and so is any kind of amount that has several columns.
+    """
     keys = [column.key for column in columns]
     for column in columns:
         if column.key in ("paid", "planned", "amount") and keys.count(column.key) > 1:
@@ -101,51 +110,93 @@ def parse_expense_table(
     """
     proposal = propose_expense_columns(headers, rows).point_at(pointed or {})
     keys = proposal.require(["label"], ["paid", "planned"], sure=["paid", "planned"])
-    header_years = [
-        (header, year) for header, key in zip(headers, keys, strict=True) if key for year in _iter_years(header, grant)
-    ]
-    title_years = [(title, year) for year in _iter_years(title, grant)][:1]
+
+    header_years = []
+    for header, key in zip(headers, keys, strict=True):
+        if key:
+            header_years += [_YearMention(header, year) for year in _iter_years(header, grant)]
+    title_years = [_YearMention(title, year) for year in _iter_years(title, grant)][:1]
+
     if len(rows) > _MAX_LINES:
         raise UserError(
             N_("This table has more than {most} rows. Use one row for the total of each expense."), most=_MAX_LINES
         )
-    expenses: dict[tuple[str, int], ImportedExpense] = {}
-    previous_account = ""  # from the last line that is not a total
+
+    reader = _ExpenseReader(grant, header_years, title_years)
     for cells in rows:
-        line = {key: collapse_spaces("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
+        texts = (collapse_spaces("" if cell is None else str(cell)) for cell in cells)
+        reader.read_line(dict(zip(keys, texts, strict=False)))
+    if not reader.expenses:
+        raise UserError(N_("This table contains no expenses. Choose another file."))
+    return reader.expenses
+
+
+class _ExpenseReader:
+    """Collect the expenses of a table from the top, since a total is recognised by the lines above it."""
+
+    def __init__(
+        self, grant: GrantRow, header_years: Sequence[_YearMention], title_years: Sequence[_YearMention]
+    ) -> None:
+        self.expenses: list[ImportedExpense] = []
+        self._grant = grant
+        self._header_years = header_years
+        self._title_years = title_years
+        self._seen: set[tuple[str, int]] = set()  # (key of the label, year)
+        self._previous_account = ""  # from the last line that is not a total
+
+    def read_line(self, line: dict[str, str]) -> None:
+        """Add the expense of a line, given by field key, unless it is a total or no expense. Raises ``UserError``."""
         label = line.get("label", "")[:_MAX_LABEL_LENGTH]
         account = line.get("account", "")
-        has_account = len(account.rstrip("0")) > len("60")  # more specific than a two-digit class
         if not name_key(label):
-            if (account or previous_account)[:1] in _NON_EXPENSE_CLASSES:
-                previous_account = account or previous_account
-            elif not mentions_total(account):
-                _check_unlabelled_line(line, [] if has_account else list(expenses.values()), grant.currency)
-            continue
-        if is_total_label(label) and not has_account:
-            continue
-        if _is_non_expense(label, account, previous_account):
-            previous_account = account or previous_account
-            continue
-        paid, planned = (_parse_expense_amount(label, line.get(key, ""), grant.currency) for key in ("paid", "planned"))
-        may_sum = mentions_total(label) and (not has_account or previous_account.startswith(account.rstrip("0")))
-        if may_sum and _is_sum(paid, planned, list(expenses.values())):
-            continue
+            self._skip_unlabelled_line(line, account)
+            return
+        if is_total_label(label) and not _is_specific_account(account):
+            return
+        if _is_non_expense(label, account, self._previous_account):
+            self._previous_account = account or self._previous_account
+            return
+
+        paid, planned = _parse_amounts(label, line, self._grant.currency)
+        if self._is_total(label, account, paid, planned):
+            return
+        self._previous_account = account
+
+        mentions = [*_find_line_years(label, line, self._grant), *self._header_years] or self._title_years
+        year = _resolve_year(label, mentions, self._grant)
+        if (name_key(label), year) in self._seen:
+            raise UserError(N_("“{label}” appears twice in this table. Put its total on one row."), label=label)
+        self._seen.add((name_key(label), year))
+
+        on = _parse_day(label, line["day"], self._grant) if line.get("day") else None
+        self.expenses.append(ImportedExpense(label, year, account, paid, planned, on))
+
+    def _skip_unlabelled_line(self, line: dict[str, str], account: str) -> None:
+        if (account or self._previous_account)[:1] in _NON_EXPENSE_CLASSES:
+            self._previous_account = account or self._previous_account
+        elif not mentions_total(account):
+            above = [] if _is_specific_account(account) else self.expenses
+            _check_unlabelled_line(line, above, self._grant.currency)
+
+    def _is_total(self, label: str, account: str, paid: Decimal | None, planned: Decimal | None) -> bool:
+        """Return whether a line sums up those above it. Raises ``UserError`` if only its label says so."""
+        has_account = _is_specific_account(account)
+        may_sum = not has_account or self._previous_account.startswith(account.rstrip("0"))
+        if mentions_total(label) and may_sum and _is_sum(paid, planned, self.expenses):
+            return True
+
         if is_likely_total(label) and not has_account:
             message = N_(
                 "“{label}” is not the sum of the lines above it. If it is a total, remove its line; if it is an "
                 "expense, begin its label with another word."
             )
             raise UserError(message, label=label)
-        previous_account = account
-        year = _resolve_year(label, [*_find_line_years(label, line, grant), *header_years] or title_years, grant)
-        if (name_key(label), year) in expenses:
-            raise UserError(N_("“{label}” appears twice in this table. Put its total on one row."), label=label)
-        on = _parse_day(label, line["day"], grant) if line.get("day") else None
-        expenses[name_key(label), year] = ImportedExpense(label, year, account, paid, planned, on)
-    if not expenses:
-        raise UserError(N_("This table contains no expenses. Choose another file."))
-    return list(expenses.values())
+        return False
+
+
+def _is_specific_account(account: str) -> bool:
+    """Return whether an account number says more than its two-digit class."""
+    return len(account.rstrip("0")) > len("60")
 
 
 def _is_non_expense(label: str, account: str, previous_account: str) -> bool:
@@ -177,41 +228,50 @@ def _parse_financial_year(label: str, text: str, grant: GrantRow) -> int:
     return find_grant_year(grant.financial_years, grant.year_from, day)
 
 
-def _find_line_years(label: str, line: dict[str, str], grant: GrantRow) -> list[tuple[str, int]]:
-    """Return (source text, year) pairs for a line.
+def _find_line_years(label: str, line: dict[str, str], grant: GrantRow) -> list[_YearMention]:
+    """Return the financial years that a line mentions.
 
     The year column takes precedence over the date, because a December bill may be paid in January.
     """
     if text := line.get("year"):
-        return [(_("Year") + " " + text, year) for year in [*_iter_years(text, grant)] or [0]]
-    return [(text, _parse_financial_year(label, text, grant))] if (text := line.get("day")) else []
+        years = list(_iter_years(text, grant)) or [_UNREADABLE_YEAR]
+        return [_YearMention(_("Year") + " " + text, year) for year in years]
+    if text := line.get("day"):
+        return [_YearMention(text, _parse_financial_year(label, text, grant))]
+    return []
 
 
-def _resolve_year(label: str, candidates: Sequence[tuple[str, int]], grant: GrantRow) -> int:
-    """Return the year on which all (source text, year) candidates agree, or raise ``UserError``."""
-    for text, year in candidates:
+def _resolve_year(label: str, mentions: Sequence[_YearMention], grant: GrantRow) -> int:
+    """Return the year on which all mentions agree, or else the grant's only year. Raises ``UserError``."""
+    if not mentions:
+        if grant.year_from != grant.year_to:
+            raise UserError(
+                N_("Enter the year of “{label}” in a “Year” column. It must be within the grant period."), label=label
+            )
+        return grant.year_from
+
+    first = mentions[0]
+    for text, year in mentions:
         if not grant.year_from <= year <= grant.year_to:
             message = N_("“{label}”: “{text}” is outside the grant period ({years}). Correct or remove this row.")
             raise UserError(message, label=label, text=text, years=grant.years)
-        if year != candidates[0][1]:
+        if year != first.year:
             message = N_("“{one}” and “{other}” are in different years. Import one year at a time.")
-            raise UserError(message, one=candidates[0][0], other=text)
-    if not candidates and grant.year_from != grant.year_to:
-        raise UserError(
-            N_("Enter the year of “{label}” in a “Year” column. It must be within the grant period."), label=label
-        )
-    return candidates[0][1] if candidates else grant.year_from
+            raise UserError(message, one=first.text, other=text)
+    return first.year
 
 
 def _is_sum(paid: Decimal | None, planned: Decimal | None, above: Sequence[ImportedExpense]) -> bool:
-    amounts = ((expense.paid if paid else expense.planned) or 0 for expense in reversed(above))
-    return (paid or planned or 0) in (0, *accumulate(amounts))
+    """Return whether a line has no amount, or the sum of the last lines above: as paid, or else as planned."""
+    if paid:
+        return paid in accumulate(expense.paid or 0 for expense in reversed(above))
+    return not planned or planned in accumulate(expense.planned or 0 for expense in reversed(above))
 
 
 def _check_unlabelled_line(line: dict[str, str], above: Sequence[ImportedExpense], currency: Currency) -> None:
     """Raise ``UserError`` if a line without a label has an amount that is not a sum of the lines above."""
     cells = " · ".join(cell for key, cell in line.items() if key and cell)
-    paid, planned = (_parse_expense_amount(cells, line.get(key, ""), currency) for key in ("paid", "planned"))
+    paid, planned = _parse_amounts(cells, line, currency)
     if not _is_sum(paid, planned, above):
         raise UserError(N_("The row “{cells}” has an amount but no label. Add a label or delete the row."), cells=cells)
 
@@ -222,6 +282,13 @@ def _prefix_errors(label: str) -> Iterator[None]:
         yield
     except UserError as error:
         raise UserError(N_("“{label}”: {why}"), label=label, why=str(error)) from error
+
+
+def _parse_amounts(label: str, line: dict[str, str], currency: Currency) -> tuple[Decimal | None, Decimal | None]:
+    """Return the amounts paid and planned of a line."""
+    paid = _parse_expense_amount(label, line.get("paid", ""), currency)
+    planned = _parse_expense_amount(label, line.get("planned", ""), currency)
+    return paid, planned
 
 
 def _parse_expense_amount(label: str, text: str, currency: Currency) -> Decimal | None:

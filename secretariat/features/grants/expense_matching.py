@@ -1,4 +1,4 @@
-"""Find the lines of a table of expenses in the book, and record those that are not there."""
+"""Find the lines of a table of expenses in the ledger, and record those that are not there."""
 
 from __future__ import annotations
 
@@ -29,6 +29,7 @@ from secretariat.features.ledger.service import record_transaction
 
 _SAME_EXPENSE_DAYS = 45  # between the date of a bill and its payment
 _CLASS_LENGTH = len("60")
+_NUMBER_LENGTH = 6
 _KEY_PREFIX = "expense:"  # of the idempotency key of a transaction that a table added
 
 
@@ -39,20 +40,23 @@ def get_or_create_category(unit: WriteUnit, line: ImportedExpense) -> int | None
     """
     if not (match := re.match(r"6\d{1,11}", line.ledger_number, re.ASCII)):
         return None
-    number = match[0].ljust(6, "0")
-    categories = unit.session.scalars(select(FinanceCategory).filter_by(kind=CategoryKind.EXPENSE)).all()
+    number = match.group().ljust(_NUMBER_LENGTH, "0")
+
+    def count_common_digits(category: FinanceCategory) -> int:
+        return max(size for size in range(len(number) + 1) if category.ledger_number.startswith(number[:size]))
 
     def rank(category: FinanceCategory) -> tuple[int, bool, int]:
-        common = max(size for size in range(len(number) + 1) if category.ledger_number.startswith(number[:size]))
-        return common, category.key is not CategoryKey.BAD_DEBTS, -category.id
+        return count_common_digits(category), category.key is not CategoryKey.BAD_DEBTS, -category.id
 
-    if rank(closest := max(categories, key=rank))[0] >= _CLASS_LENGTH:
+    categories = unit.session.scalars(select(FinanceCategory).filter_by(kind=CategoryKind.EXPENSE)).all()
+    closest = max(categories, key=rank)
+    if count_common_digits(closest) >= _CLASS_LENGTH:
         return closest.id
     return unit.add(FinanceCategory(name=line.label, kind=CategoryKind.EXPENSE, ledger_number=number)).id
 
 
 class ExpenseMatcher:
-    """Turn the lines of one table into transactions, so that nothing is in the book twice.
+    """Turn the lines of one table into transactions, so that nothing is in the ledger twice.
 
     ``replaced`` describes the amounts that were changed.
     """
@@ -63,15 +67,18 @@ class ExpenseMatcher:
         self._unit = unit
         self._row = row
         self._account_id = account_id
-        self._free = [cost for costs in load_costs(unit.session, row) for cost in costs]
+        self.replaced: list[str] = []
+        self._has_lock_notice = False
+
+        charged, others = load_costs(unit.session, row)
+        self._free = [*charged, *others]  # the expenses that no line stands for yet
         self._categories = {line: get_or_create_category(unit, line) for line in lines}
-        self._matches: dict[ImportedExpense, list[GrantExpenseRow]] = {}
         self._earlier = {line: self._load_earlier_entry(line) for line in lines}
         of_tables = select(Transaction.id).where(Transaction.operation.startswith(_KEY_PREFIX))
         self._table_ids = set(unit.session.scalars(of_tables))
         self._sundry_id = load_category_id(unit.session, CategoryKey.OTHER_EXPENSES)
-        self.replaced: list[str] = []
-        self._is_lock_told = False
+
+        self._matches: dict[ImportedExpense, list[GrantExpenseRow]] = {}
         for line, earlier in self._earlier.items():
             self._take(line, [cost for cost in self._free if earlier and cost.id == earlier.id])
         for find in (self._find_by_label, self._find_by_amount, self._find_by_category):  # the surest first
@@ -80,7 +87,7 @@ class ExpenseMatcher:
                     self._take(line, find(line))
 
     def get_matches(self, line: ImportedExpense) -> list[GrantExpenseRow]:
-        """Return the expenses of the book that a line stands for."""
+        """Return the expenses of the ledger that a line stands for."""
         return self._matches[line]
 
     def get_category_id(self, line: ImportedExpense) -> int:
@@ -90,42 +97,51 @@ class ExpenseMatcher:
         return category_id or self._sundry_id
 
     def record(self, line: ImportedExpense) -> list[int]:
-        """Return the ids of a line's transactions, after adding it to the book or updating what an earlier table added.
+        """Return the ids of a line's transactions, after adding one or updating what an earlier table added.
 
-        Raises ``UserError`` if the line may include expenses that the book already has.
+        Raises ``UserError`` if the line may include expenses that the ledger already has, or cannot be recorded.
         """
         matches = self._matches[line]
         earlier = self._earlier[line]
-        currency = self._row.currency
         split = SplitDraft(-(line.paid or ZERO), category_id=self.get_category_id(line))
-        if matches and earlier and line.paid and line.paid != matches[0].paid:
-            self._check_not_in_book(line)
-            check_changeable(
-                self._unit, earlier, is_shared=len(matches[0].parts) > 1 or earlier.amount != -matches[0].paid
-            )
-            old, new = (format_money(amount, currency) for amount in (matches[0].paid, line.paid))
-            self.replaced.append(_("{label} (paid: {old} → {new})", label=matches[0].label, old=old, new=new))
-            earlier.amount = split.amount
-            replace_splits(self._unit, earlier, [split])
-        if matches or not line.paid:
-            return [cost.id for cost in matches]
-        self._check_not_in_book(line)
+        if line.paid and not matches:
+            self._check_not_in_ledger(line)
+            transaction = self._add_transaction(line, split)
+            transaction.operation = None if earlier else _build_key(line)
+            return [transaction.id]
+
+        if line.paid and earlier and line.paid != matches[0].paid:
+            self._check_not_in_ledger(line)
+            self._replace_amount(earlier, matches[0], split)
+        return [cost.id for cost in matches]
+
+    def _replace_amount(self, transaction: Transaction, cost: GrantExpenseRow, split: SplitDraft) -> None:
+        check_changeable(self._unit, transaction, is_shared=len(cost.parts) > 1 or transaction.amount != -cost.paid)
+
+        old = format_money(cost.paid, self._row.currency)
+        new = format_money(-split.amount, self._row.currency)
+        self.replaced.append(_("{label} (paid: {old} → {new})", label=cost.label, old=old, new=new))
+
+        transaction.amount = split.amount
+        replace_splits(self._unit, transaction, [split])
+
+    def _add_transaction(self, line: ImportedExpense, split: SplitDraft) -> Transaction:
+        """Record a line on its date, or else on the day of its year nearest to today; never in a locked period."""
         period = compute_grant_period(self._row.financial_years, line.year, line.year)
         open_on = load_first_unlocked_date(self._unit.session)
         on = line.on or max(period.starts_on, min(period.ends_on, self._row.today))
-        if on < open_on and not self._is_lock_told:
-            self._is_lock_told = True
+        if on < open_on and not self._has_lock_notice:
+            self._has_lock_notice = True
             message = N_("The accounts of that year are locked, so the new expenses are dated {date}.")
             add_notice(self._unit, _(message, date=format_short_date(open_on)))
+
         command = SaveTransaction(
             paid_on=max(on, open_on), splits=(split,), account_id=self._account_id, description=line.label
         )
         try:
-            transaction = record_transaction(self._unit, command)
+            return record_transaction(self._unit, command)
         except ValidationError as error:
             raise UserError(N_("“{label}”: {why}"), label=line.label, why=str(error)) from error
-        transaction.operation = None if earlier else _build_key(line)
-        return [transaction.id]
 
     def _load_earlier_entry(self, line: ImportedExpense) -> Transaction | None:
         """Load what an earlier table, or an earlier version, recorded under a line's label and year."""
@@ -159,7 +175,7 @@ class ExpenseMatcher:
         ]
 
     def _list_of_amount(self, line: ImportedExpense) -> list[GrantExpenseRow]:
-        """List the expenses of a line's amount, but for those that a table gave under another label."""
+        """List the expenses of a line's amount, except those that a table added under another label."""
         return [
             cost for cost in self._list_candidates(line) if cost.paid == line.paid and cost.id not in self._table_ids
         ]
@@ -182,7 +198,7 @@ class ExpenseMatcher:
         costs = self._list_of_category(line)
         return costs if sum(cost.paid for cost in costs) == line.paid else []
 
-    def _check_not_in_book(self, line: ImportedExpense) -> None:
+    def _check_not_in_ledger(self, line: ImportedExpense) -> None:
         """Raise ``UserError`` if a free expense has a line's amount or label, or may be part of an undated total."""
         doubtful = self._list_of_amount(line) + self._list_namesakes(line)
         if line.on is None:
@@ -200,4 +216,5 @@ class ExpenseMatcher:
 
 
 def _build_key(line: ImportedExpense) -> str:
-    return f"{_KEY_PREFIX}{line.year}:{sha256(f'{name_key(line.label)} {line.on}'.encode()).hexdigest()[:24]}"
+    digest = sha256(f"{name_key(line.label)} {line.on}".encode()).hexdigest()
+    return f"{_KEY_PREFIX}{line.year}:{digest[:24]}"

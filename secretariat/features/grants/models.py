@@ -1,4 +1,4 @@
-"""Define the tables for funders, grants, steps, budgets, shares of expenses and files. The money is in the book."""
+"""Define the tables for funders, grants, steps, budgets, shares of expenses and files; money is in the ledger."""
 
 from datetime import date
 from decimal import Decimal
@@ -57,8 +57,9 @@ class Grant(Record):
 class GrantStep(Record):
     """Store a grant step with its due date and completion date.
 
-    An advance or a balance in money holds only what is planned, and has no ``done_on``: it is done when the book shows
-    the payment. Transactions up to ``last_transaction_id`` were there before it was planned, so they are others.
+    An advance or a balance in money holds only what is planned, and has no ``done_on``: it is done when the ledger
+    shows the payment. Transactions up to ``last_transaction_id`` were recorded before it was planned, so they do not
+    count as its payment.
     """
 
     __tablename__ = "subsidy_step"
@@ -86,8 +87,8 @@ class ActionBudget(Record):
 class ExpenseShare(Record):
     """Store the percentage of a transaction's expenses that is charged to an action for a financial year.
 
-    ``expense_id`` is the transaction's id. It is no foreign key, so that the book can delete a transaction while this
-    feature is off; the share then counts for nothing, and counts again if the deletion is undone.
+    ``expense_id`` is the transaction's id. It is not a foreign key, so that the ledger can delete a transaction while
+    this feature is off; the share then counts for nothing, and counts again if the deletion is undone.
     """
 
     __tablename__ = "expense_share"

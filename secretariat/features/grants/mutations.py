@@ -1,8 +1,8 @@
-"""Provide the writes shared by grant actions: create funders and actions, and keep the book in step with a grant."""
+"""Provide the writes shared by grant actions: create funders and actions, and keep the ledger up to date."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from itertools import pairwise
@@ -66,7 +66,7 @@ def add_notice(unit: WriteUnit, text: str) -> None:
 
 
 def set_budget(unit: WriteUnit, action_id: int, year: int, amounts: Mapping[int, Decimal | None]) -> None:
-    """Set an action's budget for a year, by category id; an empty amount removes the line."""
+    """Set an action's budget for a financial year, by category id; an empty amount removes the line."""
     for category_id, amount in amounts.items():
         key = {"action_id": action_id, "year": year, "category_id": category_id}
         budget = unit.session.scalar(select(ActionBudget).filter_by(**key))
@@ -83,39 +83,33 @@ def copy_budget(unit: WriteUnit, grant: Grant) -> bool:
     query = select(ActionBudget.category_id, ActionBudget.amount).filter_by(action_id=grant.action_id)
     years = load_financial_years(unit.session)
     previous = years.find_previous(years.get(grant.year_from)).starts_on.year
-    before, now = (dict(unit.session.execute(query.filter_by(year=year)).all()) for year in (previous, grant.year_from))
-    set_budget(unit, grant.action_id, grant.year_from, before | now)
-    return bool(before.keys() - now.keys())
+
+    previous_amounts = dict(unit.session.execute(query.filter_by(year=previous)).all())
+    amounts = dict(unit.session.execute(query.filter_by(year=grant.year_from)).all())
+    set_budget(unit, grant.action_id, grant.year_from, previous_amounts | amounts)
+    return bool(previous_amounts.keys() - amounts.keys())
 
 
 def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
-    """Make the book owe a grant ``granted``, in equal parts over its years; aid in kind is owed nothing.
+    """Make the funder owe ``granted`` in the ledger, in equal parts over the grant's years; nothing for aid in kind.
 
     ``row`` gives the grant's current funder, years and decision. A receivable of a locked period is corrected by an
     adjustment on the first open day, on which a new one that would fall in such a period is called too.
     """
-    is_in_kind = row.aid is AidType.IN_KIND
     session = unit.session
+    is_in_kind = row.aid is AidType.IN_KIND
     unit.get(Grant, row.id).granted_in_kind = granted if is_in_kind else None
     total = ZERO if is_in_kind else granted or ZERO
     open_on = load_first_unlocked_date(session)
     decided_on = row.step(GrantStepKind.DECISION).done_on or row.today
-    count = row.year_to - row.year_from + 1
     if total != row.granted:
         give_up(unit, row, ZERO, decided_on)
+
     receivables = _load_receivables(unit, row)
-    while total and len(receivables) < count:
-        category_id = load_category_id(session, CategoryKey.GRANTS)
-        new = GrantReceivable(
-            grant_id=row.id, finance_category_id=category_id, amount=ZERO, called_on=max(decided_on, open_on)
-        )
-        receivables.append(add_receivable(unit, new, "SUB"))
-        if decided_on < open_on and len(receivables) == 1:
-            message = N_("The accounts are locked on that date, so the grant is recorded on {date}.")
-            add_notice(unit, _(message, date=format_short_date(open_on)))
-    running = [round_half_up(total * min(index, count) / count, row.currency) for index in range(len(receivables) + 1)]
-    paid = [load_amount_and_paid(session, receivable.id)[1] for receivable in receivables]
-    amounts = _cover_payments([after - before for before, after in pairwise(running)], paid)
+    if total:
+        _add_missing_receivables(unit, row, receivables, decided_on, open_on)
+    amounts = _share_among_years(unit, row, total, receivables)
+
     is_corrected = False
     for year, (receivable, amount) in enumerate(zip(receivables, amounts, strict=True), row.year_from):
         changes = session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=receivable.id)).all()
@@ -123,26 +117,60 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         if receivable.called_on < open_on:
             _adjust(unit, receivable, difference, open_on)
             is_corrected = is_corrected or bool(difference)
-            continue
-        if not amount and not changes and not session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
+        elif amount or changes or session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
+            receivable.amount += difference
+            _describe_receivable(receivable, row, min(year, row.year_to), max(decided_on, open_on))
+        else:
             unit.delete(receivable)
-            continue
-        covered = min(year, row.year_to)
-        period = compute_grant_period(row.financial_years, covered, covered)
-        receivable.amount += difference
-        receivable.counterparty = row.funder
-        receivable.description = f"{row.action} {period.label}"
-        receivable.called_on = max(decided_on, open_on)
-        receivable.starts_on = period.starts_on
-        receivable.ends_on = period.ends_on
-        receivable.due_on = max(receivable.called_on, row.report_due_on)
+
     if is_corrected:
         message = N_("The decision is in a locked period, so the change of amount is dated {date}.")
         add_notice(unit, _(message, date=format_short_date(open_on)))
 
 
+def _count_years(row: GrantRow) -> int:
+    return row.year_to - row.year_from + 1
+
+
+def _add_missing_receivables(
+    unit: WriteUnit, row: GrantRow, receivables: list[GrantReceivable], decided_on: date, open_on: date
+) -> None:
+    """Create empty receivables, and append them, until there is one for each year of a grant."""
+    while len(receivables) < _count_years(row):
+        category_id = load_category_id(unit.session, CategoryKey.GRANTS)
+        new = GrantReceivable(
+            grant_id=row.id, finance_category_id=category_id, amount=ZERO, called_on=max(decided_on, open_on)
+        )
+        receivables.append(add_receivable(unit, new, "SUB"))
+        if decided_on < open_on and len(receivables) == 1:
+            message = N_("The accounts are locked on that date, so the grant is recorded on {date}.")
+            add_notice(unit, _(message, date=format_short_date(open_on)))
+
+
+def _share_among_years(
+    unit: WriteUnit, row: GrantRow, total: Decimal, receivables: list[GrantReceivable]
+) -> list[Decimal]:
+    """Share a total equally among the grant's years, then raise each receivable to what was already paid on it."""
+    # Rounding running totals loses no cent.
+    count = _count_years(row)
+    running = [round_half_up(total * min(index, count) / count, row.currency) for index in range(len(receivables) + 1)]
+
+    balances = [load_amount_and_paid(unit.session, receivable.id) for receivable in receivables]
+    return _cover_payments([after - before for before, after in pairwise(running)], [paid for _owed, paid in balances])
+
+
+def _describe_receivable(receivable: GrantReceivable, row: GrantRow, year: int, called_on: date) -> None:
+    period = compute_grant_period(row.financial_years, year, year)
+    receivable.counterparty = row.funder
+    receivable.description = f"{row.action} {period.label}"
+    receivable.called_on = called_on
+    receivable.starts_on = period.starts_on
+    receivable.ends_on = period.ends_on
+    receivable.due_on = max(called_on, row.report_due_on)
+
+
 def follow_financial_years(unit: WriteUnit) -> None:
-    """Give what funders owe the new dates of its financial years, outside locked periods."""
+    """Move the grants' receivables to the new dates of their financial years, outside locked periods."""
     rows = load_grants(unit.session, load_today(unit))
     for row in rows:
         if row.granted:
@@ -165,8 +193,10 @@ def give_up(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date) -> None:
     session = unit.session
     receivables = _load_receivables(unit, row)
     open_on = load_first_unlocked_date(session)
-    if amount == book.load_awards(session).get(row.id, (ZERO, ZERO))[1]:
+    if amount == book.load_awards(session).get(row.id, book.GrantAward()).given_up:
         return
+
+    # The last years are given up first. What was given up in a locked period stays, and is made up for.
     for receivable in reversed(receivables):
         changes = session.scalars(
             select(ReceivableAdjustment).filter_by(receivable_id=receivable.id, is_automatic=True)
@@ -177,6 +207,7 @@ def give_up(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date) -> None:
                 locked += change.amount
             else:
                 unit.delete(change)
+
         owed, paid = load_amount_and_paid(session, receivable.id)
         part = max(ZERO, min(amount, owed - locked - paid))
         _adjust(unit, receivable, -part - locked, max(on, open_on, receivable.called_on), is_automatic=True)
@@ -212,25 +243,21 @@ def record_grant_payment(
 
     Raises ``UserError`` for a change to a transaction that holds something else too, or was seen on a statement.
     """
-    session = unit.session
     receivables = _load_receivables(unit, row)
     existing = None if transaction_id is None else unit.get(Transaction, transaction_id)
-    splits = session.scalars(select(Split).filter_by(transaction_id=transaction_id or 0)).all()
-    own = [split for split in splits if split.receivable_id in {receivable.id for receivable in receivables}]
-    replaced = own or [split for split in splits if split.category_id == receivables[0].finance_category_id]
+
+    # The payment replaces what already pays this grant, or else the income in the category of grants.
+    splits = unit.session.scalars(select(Split).filter_by(transaction_id=transaction_id or 0)).all()
+    grant_splits = [split for split in splits if split.receivable_id in {receivable.id for receivable in receivables}]
+    replaced = grant_splits or [split for split in splits if split.category_id == receivables[0].finance_category_id]
     drafts = [
         SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
         for split in splits
         if split not in replaced
     ]
     is_shared = bool(drafts)
-    left = amount
-    for receivable in receivables:
-        owed, paid = load_amount_and_paid(session, receivable.id)
-        part = min(left, owed - paid + sum(split.amount for split in own if split.receivable_id == receivable.id))
-        if part > 0:
-            drafts.append(SplitDraft(part, receivable.id))
-            left -= part
+    drafts += _allocate_payment(unit, amount, receivables, grant_splits)
+
     if existing is None:
         new = SaveTransaction(
             paid_on=on,
@@ -241,10 +268,14 @@ def record_grant_payment(
             is_another=is_another,
         )
         return record_transaction(unit, new).id
-    if not own:
+
+    if not grant_splits:
         share = Transaction(id=existing.id, amount=amount, paid_on=on)
         check_not_duplicate_payment(unit, share, [receivables[0].id], is_another=is_another)
-    account_id = existing.account_id and (account_id or existing.account_id)
+
+    # A transaction without an account is not given one.
+    if not existing.account_id or not account_id:
+        account_id = existing.account_id
     if (amount, on, account_id) != (sum(split.amount for split in replaced), existing.booked_on, existing.account_id):
         check_changeable(unit, existing, is_shared=is_shared)
         existing.amount = amount
@@ -253,6 +284,22 @@ def record_grant_payment(
         existing.account_id = account_id
     replace_splits(unit, existing, drafts)
     return existing.id
+
+
+def _allocate_payment(
+    unit: WriteUnit, amount: Decimal, receivables: Sequence[GrantReceivable], replaced_splits: Sequence[Split]
+) -> list[SplitDraft]:
+    """Split an amount among receivables in order, as if the replaced splits had not paid them."""
+    drafts = []
+    left = amount
+    for receivable in receivables:
+        owed, paid = load_amount_and_paid(unit.session, receivable.id)
+        freed = sum(split.amount for split in replaced_splits if split.receivable_id == receivable.id)
+        part = min(left, owed - paid + freed)
+        if part > 0:
+            drafts.append(SplitDraft(part, receivable.id))
+            left -= part
+    return drafts
 
 
 def check_changeable(unit: WriteUnit, transaction: Transaction, *, is_shared: bool) -> None:

@@ -388,7 +388,7 @@ def needs_explicit_choice(proposals: Sequence[BankMatchProposal]) -> bool:
 def attribute_to_payer(share: BankLineShare, proposals: Sequence[BankMatchProposal]) -> BankLineShare:
     """Put an income under the person whom a line's proposals recognise as its payer, if there is exactly one."""
     topics = (ClueTopic.NAME, ClueTopic.PAYER)
-    names = {}
+    names: dict[int, str] = {}
     for proposal in proposals:
         if any(clue.about in topics and clue.verdict == "for" for clue in proposal.clues):
             names |= {part.party_id: part.name for part in proposal.shares if part.party_id}

@@ -1,4 +1,4 @@
-"""Read from the book what was granted, what was received and what an action cost."""
+"""Read from the ledger what was granted, what was received and what an action cost."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from itertools import accumulate, pairwise
+from typing import NamedTuple
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -45,17 +46,27 @@ from secretariat.features.tasks.models import Task
 _LATE_PAYMENT_MONTHS = 6  # a bill of the last year may be paid until the financial report is due
 
 
-def load_awards(session: Session) -> dict[int, tuple[Decimal, Decimal]]:
-    """Load (amount granted, part given up) by grant id. An automatic adjustment is a part given up."""
+class GrantAward(NamedTuple):
+    """Hold the amount granted, and the part of it that is no longer awaited."""
+
+    granted: Decimal = ZERO
+    given_up: Decimal = ZERO
+
+
+def load_awards(session: Session) -> dict[int, GrantAward]:
+    """Load the awards by grant id. An automatic adjustment is a part given up."""
     granted: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
-    given_up = granted.copy()
     for grant_id, amount in session.execute(select(GrantReceivable.grant_id, GrantReceivable.amount)):
         granted[grant_id or 0] += amount
-    for grant_id, change in session.execute(
-        select(GrantReceivable.grant_id, ReceivableAdjustment).join_from(ReceivableAdjustment, GrantReceivable)
-    ):
-        (given_up if change.is_automatic else granted)[grant_id or 0] += change.amount
-    return {grant_id: (amount, ZERO - given_up[grant_id]) for grant_id, amount in granted.items() if amount}
+
+    given_up: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+    changes = select(GrantReceivable.grant_id, ReceivableAdjustment).join_from(ReceivableAdjustment, GrantReceivable)
+    for grant_id, change in session.execute(changes):
+        if change.is_automatic:
+            given_up[grant_id or 0] -= change.amount
+        else:
+            granted[grant_id or 0] += change.amount
+    return {grant_id: GrantAward(amount, given_up[grant_id]) for grant_id, amount in granted.items() if amount}
 
 
 def load_grant_income(session: Session) -> list[GrantIncomeRow]:
@@ -69,6 +80,7 @@ def load_grant_income(session: Session) -> list[GrantIncomeRow]:
         Transaction.description,
         func.coalesce(Party.name, Transaction.payer).label("name"),
     )
+
     of_grants = select(GrantReceivable.id).correlate(None)
     query = (
         select_splits(*columns, func.sum(Split.amount, type_=Cents).label("amount"))
@@ -81,6 +93,7 @@ def load_grant_income(session: Session) -> list[GrantIncomeRow]:
         .group_by(*columns)
         .order_by(Transaction.booked_on, Transaction.id)
     )
+
     return [
         GrantIncomeRow(
             id=row.id,
@@ -100,8 +113,10 @@ def load_grant_payments(session: Session) -> dict[int | None, list[GrantIncomeRo
     """Load the payments that stand, less their refunds, by grant id; those tied to no grant are under None."""
     totals: dict[tuple[int | None, int], GrantIncomeRow] = {}
     for income in load_grant_income(session):
-        first = totals.get(key := (income.subsidy_id, income.payment_id or income.id))
+        key = (income.subsidy_id, income.payment_id or income.id)
+        first = totals.get(key)
         totals[key] = replace(first, amount=first.amount + income.amount) if first else income
+
     payments = defaultdict(list)
     for payment in totals.values():
         if payment.amount:
@@ -123,55 +138,86 @@ def load_year_expenses(session: Session, period: FinancialYear) -> Decimal:
 
 def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, ...], tuple[GrantExpenseRow, ...]]:
     """Load, oldest first, the expenses charged to a grant's action for its years, then those that could be."""
-    of_years = select(ExpenseShare.expense_id).where(ExpenseShare.year.between(row.year_from, row.year_to))
-    by_expense = defaultdict(list)
+    shares_by_expense: defaultdict[int, list[ExpenseShare]] = defaultdict(list)
+    action_names = {}
     for share, name in session.execute(select(ExpenseShare, Task.text).join(Task).order_by(ExpenseShare.id)):
-        by_expense[share.expense_id].append((share, name))
+        shares_by_expense[share.expense_id].append(share)
+        action_names[share.action_id] = name
+
     starts_on = row.financial_years.get(row.year_from).starts_on
-    expense_ids = set(session.scalars(select(FinanceCategory.id).filter_by(kind=CategoryKind.EXPENSE)))
-    empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, kept=ZERO)
+    category_ids = set(session.scalars(select(FinanceCategory.id).filter_by(kind=CategoryKind.EXPENSE)))
+    of_years = select(ExpenseShare.expense_id).where(ExpenseShare.year.between(row.year_from, row.year_to))
+    expenses = _load_expenses(session, starts_on, row.closed_on, set(session.scalars(of_years)))
+
     costs: list[GrantExpenseRow] = []
     other_costs: list[GrantExpenseRow] = []
-    for expense in _load_expenses(session, starts_on, row.closed_on, set(session.scalars(of_years))):
-        records = by_expense[expense.id]
-        paid = -expense.share
-        percents = [share.percent for share, _name in records]
-        shares = tuple(
-            ExpenseShareRow(action_id=share.action_id, action=name, percent=share.percent, kept=amount)
-            for (share, name), amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
-        )
-        own = next((share for share in shares if share.action_id == row.action_id), empty_share)
-        year = find_grant_year(row.financial_years, row.year_from, expense.booked_on)
-        year = records[0][0].year if records else min(year, row.year_to)
+    for expense in expenses:
+        records = shares_by_expense[expense.id]
+        booked_year = find_grant_year(row.financial_years, row.year_from, expense.booked_on)
+        year = records[0].year if records else min(booked_year, row.year_to)
         if not row.year_from <= year <= row.year_to:
             continue
-        parts: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
-        for split in expense.splits:
-            if split.category_id is not None and split.category_id in expense_ids:
-                parts[split.category_id] -= split.amount
-        (other_costs if own is empty_share else costs).append(
-            GrantExpenseRow(
-                id=expense.id,
-                version=expense.version,
-                number=len(costs) + 1,
-                label=expense.description or expense.destinations,
-                year=year,
-                on=None if expense.kind is TransactionKind.MEMO else expense.booked_on,
-                category=expense.destinations,
-                paid=paid,
-                parts=dict(parts),
-                shares=shares,
-                own=own,
-                twice=compute_overclaimed_amount(paid, percents, row.currency),
-            )
-        )
+
+        parts = _sum_by_category(expense, category_ids)
+        cost = _build_expense_row(row, expense, records, action_names, number=len(costs) + 1, year=year, parts=parts)
+        if any(record.action_id == row.action_id for record in records):
+            costs.append(cost)
+        else:
+            other_costs.append(cost)
     return tuple(costs), tuple(other_costs)
 
 
+def _sum_by_category(expense: TransactionRow, category_ids: set[int]) -> dict[int, Decimal]:
+    """Return what a transaction spends in each of these categories, as positive amounts."""
+    parts: dict[int, Decimal] = {}
+    for split in expense.splits:
+        if split.category_id is not None and split.category_id in category_ids:
+            parts[split.category_id] = parts.get(split.category_id, ZERO) - split.amount
+    return parts
+
+
+def _build_expense_row(
+    row: GrantRow,
+    expense: TransactionRow,
+    records: Sequence[ExpenseShare],
+    action_names: Mapping[int, str],
+    *,
+    number: int,
+    year: int,
+    parts: dict[int, Decimal],
+) -> GrantExpenseRow:
+    paid = -expense.share
+    percents = [record.percent for record in records]
+    shares = tuple(
+        ExpenseShareRow(
+            action_id=record.action_id, action=action_names[record.action_id], percent=record.percent, kept=amount
+        )
+        for record, amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
+    )
+    empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, kept=ZERO)
+
+    return GrantExpenseRow(
+        id=expense.id,
+        version=expense.version,
+        number=number,
+        label=expense.description or expense.destinations,
+        year=year,
+        on=None if expense.kind is TransactionKind.MEMO else expense.booked_on,
+        category=expense.destinations,
+        paid=paid,
+        parts=parts,
+        shares=shares,
+        own=next((share for share in shares if share.action_id == row.action_id), empty_share),
+        twice=compute_overclaimed_amount(paid, percents, row.currency),
+    )
+
+
 def _load_expenses(session: Session, first_on: date, closed_on: date, shared_ids: set[int]) -> list[TransactionRow]:
+    """Load, oldest first, the expenses paid during a grant or soon after, its memos, and those with these ids."""
     last_on = add_months(closed_on, _LATE_PAYMENT_MONTHS)
     chosen = TransactionFilter(category_kind=CategoryKind.EXPENSE)
     rows = load_transaction_rows(session, replace(chosen, first_on=first_on, last_on=last_on))
+
     memos = select(MemoTransaction.id).where(MemoTransaction.booked_on.between(first_on, closed_on))
     if ids := shared_ids.union(session.scalars(memos)).difference(row.id for row in rows):
         rows += load_transaction_rows(session, replace(chosen, ids=tuple(ids)))
@@ -186,12 +232,14 @@ def load_statement_lines(
     query = select(ActionBudget).where(ActionBudget.year.between(row.year_from, row.year_to))
     for budget in session.scalars(query.filter_by(action_id=row.action_id)):
         budgets[budget.category_id][budget.year] = budget.amount
+
     kept: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
     for cost in costs:
         running = accumulate(cost.parts.values(), initial=ZERO)  # rounding running totals loses no cent
         totals = (round_half_up(total * cost.own.kept / cost.paid, row.currency) for total in running)
         for category_id, (before, after) in zip(cost.parts, pairwise(totals), strict=True):
             kept[category_id] += after - before
+
     used = select(FinanceCategory).where(FinanceCategory.id.in_([*budgets, *kept]))
     return tuple(
         GrantStatementLine(
