@@ -1,4 +1,4 @@
-"""Each layout of file gives the members that it holds."""
+"""Test importing members from each file format and from the exports of other programs."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ USUAL: Rows = (
 )
 
 
-def _only(app: Application, name: str) -> MemberDetail:
+def _load_member(app: Application, name: str) -> MemberDetail:
     row = next(row for row in app.overview.rows() if row.name == name)
     return app.members.member(row.id)
 
@@ -50,14 +50,15 @@ def test_a_workbook_of_any_format_gives_its_members(
     suffix = {xlsx_file: ".xlsx", ods_file: ".ods", spreadsheetml_file: ".xls"}[write]
     report = create_association(app).imports.import_file(write(tmp_path / f"liste{suffix}", USUAL))
     assert counts(report) == {"new": 3}
-    detail = _only(app, "Menuiserie Océane")
+
+    detail = _load_member(app, "Menuiserie Océane")
     assert (detail.postcode, detail.phone, detail.headcounts[0].count) == ("17000", "+33546000001", 12)
     assert detail.membership is not None
     assert detail.membership.joined_on == date(2021, 2, 3)
 
 
 @pytest.mark.parametrize("write", [csv_file, xlsx_file])
-def test_a_year_where_a_day_is_wanted_is_not_a_day_of_this_year(
+def test_a_year_alone_in_a_date_column_becomes_the_first_or_last_day_of_that_year(
     app: Application, tmp_path: Path, write: Callable[[Path, Rows], Path]
 ) -> None:
     rows = [
@@ -65,19 +66,23 @@ def test_a_year_where_a_day_is_wanted_is_not_a_day_of_this_year(
         ("Les Genêts", "16000", "Angoulême", "2011", "", "1998", "12", "2025"),
         ("Les Ajoncs", "17000", "La Rochelle", "2004", "2019", "", "", ""),
     ]
+
     report = create_association(app).imports.import_file(
         write(tmp_path / f"liste{'.csv' if write is csv_file else '.xlsx'}", rows)
     )
     assert counts(report) == {"new": 2}
-    first = _only(app, "Les Genêts")
-    second = _only(app, "Les Ajoncs")
+
+    first = _load_member(app, "Les Genêts")
+    second = _load_member(app, "Les Ajoncs")
     assert first.membership is not None
     assert first.membership.joined_on == date(2011, 1, 1)
     assert first.founded_on is None
     assert "1998" in first.notes
     assert [(headcount.count, headcount.counted_on) for headcount in first.headcounts] == [(12, date(2025, 12, 31))]
+
     assert second.membership is not None
     assert (second.membership.joined_on, second.membership.left_on) == (date(2004, 1, 1), date(2019, 12, 31))
+
     notes = " ".join(report.notes)
     assert "01/01/2011" in notes
     assert "31/12/2019" in notes
@@ -113,10 +118,18 @@ def test_a_line_of_totals_or_a_title_is_not_a_member(app: Application, tmp_path:
 
 
 def test_a_company_called_total_is_a_member(app: Application, tmp_path: Path) -> None:
-    called = ("Total Énergies", "Somme Industrie", "TotalEnergies SE", "1001 Listes", "Nombre d'Or", "NB Conseil", "42")
-    rows = (*USUAL, ("Total", "92400", "Courbevoie", "", "40", "", ""), *((name, *[""] * 6) for name in called))
+    company_names = (
+        "Total Énergies",
+        "Somme Industrie",
+        "TotalEnergies SE",
+        "1001 Listes",
+        "Nombre d'Or",
+        "NB Conseil",
+        "42",
+    )
+    rows = (*USUAL, ("Total", "92400", "Courbevoie", "", "40", "", ""), *((name, *[""] * 6) for name in company_names))
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    assert counts(report) == {"new": 4 + len(called)}
+    assert counts(report) == {"new": 4 + len(company_names)}
 
 
 def test_lines_above_the_headers_and_empty_lines_below_are_passed_over(app: Application, tmp_path: Path) -> None:
@@ -128,15 +141,16 @@ def test_lines_above_the_headers_and_empty_lines_below_are_passed_over(app: Appl
     assert [line.line for line in report.lines] == [4, 5, 6]
 
 
-def test_a_file_without_headers_is_told_by_its_content(app: Application, tmp_path: Path) -> None:
+def test_a_file_without_headers_is_mapped_from_its_content(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Menuiserie Océane", "12 rue du Port", "17000", "La Rochelle", "contact@menuiserie.fr", "05 46 00 00 01"),
         ("Garage de l'Étoile", "3 place du Marché", "79000", "Niort", "garage@etoile.fr", "05 49 00 00 02"),
         ("Les Jardins d'Ana", "8 chemin Vert", "1000", "Bourg-en-Bresse", "ana@jardins.fr", "04 74 00 00 03"),
     )
+
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     assert counts(report) == {"new": 3}
-    detail = _only(app, "Les Jardins d'Ana")
+    detail = _load_member(app, "Les Jardins d'Ana")
     assert (detail.street, detail.postcode, detail.city) == ("8 chemin Vert", "01000", "Bourg-en-Bresse")
     assert (detail.email, detail.phone) == ("ana@jardins.fr", "+33474000003")
 
@@ -144,7 +158,7 @@ def test_a_file_without_headers_is_told_by_its_content(app: Application, tmp_pat
 def test_four_digit_postcodes_get_their_zero_back_silently_if_the_town_agrees(app: Application, tmp_path: Path) -> None:
     rows = (("Société", "CP", "Ville"), ("Les Jardins d'Ana", "1000", "Bourg-en-Bresse"))
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    assert _only(app, "Les Jardins d'Ana").postcode == "01000"
+    assert _load_member(app, "Les Jardins d'Ana").postcode == "01000"
     assert report.warnings == 0
 
 
@@ -152,24 +166,26 @@ def test_four_digit_postcodes_get_their_zero_back_silently_if_the_town_agrees(ap
 def test_a_completed_postcode_is_to_check_if_no_town_confirms_it(app: Application, tmp_path: Path, city: str) -> None:
     rows = (("Société", "CP", "Ville"), ("Les Jardins d'Ana", "1000", city))
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    assert _only(app, "Les Jardins d'Ana").postcode == "01000"
+    assert _load_member(app, "Les Jardins d'Ana").postcode == "01000"
     assert report.warnings == 1
     assert "01000" in report.lines[0].warnings[0]
 
 
-def test_galette_members_are_persons_or_the_contacts_of_their_society(app: Application, tmp_path: Path) -> None:
+def test_galette_members_are_persons_or_the_contacts_of_their_company(app: Application, tmp_path: Path) -> None:
     rows = (
         ("nom_adh", "prenom_adh", "adresse_adh", "cp_adh", "ville_adh", "tel_adh", "email_adh", "societe_adh"),
         ("Martin", "Paul", "1 rue Haute", "16000", "Angoulême", "0545000001", "paul@martin.fr", ""),
         ("Aubert", "Claire", "2 rue Basse", "16 100", "Cognac", "+33 5 45 00 00 02", "claire@tonnel.fr", "Tonnelier"),
     )
     assert counts(create_association(app).imports.import_file(csv_file(tmp_path / "galette.csv", rows))) == {"new": 2}
-    person = _only(app, "Paul Martin")
+
+    person = _load_member(app, "Paul Martin")
     assert person.kind is PartyKind.PERSON
     assert (person.first_name, person.last_name, person.postcode) == ("Paul", "Martin", "16000")
-    society = _only(app, "Tonnelier")
-    assert (society.kind, society.postcode) == (PartyKind.ORGANISATION, "16100")
-    assert [(contact.name, contact.roles) for contact in society.contacts] == [
+
+    company = _load_member(app, "Tonnelier")
+    assert (company.kind, company.postcode) == (PartyKind.ORGANISATION, "16100")
+    assert [(contact.name, contact.roles) for contact in company.contacts] == [
         ("Claire Aubert", (ContactRoleKind.REPRESENTATIVE,))
     ]
 
@@ -179,8 +195,9 @@ def test_paheko_members_keep_their_number(app: Application, tmp_path: Path) -> N
         ("numero", "nom", "adresse", "code_postal", "ville", "email", "telephone", "date_inscription"),
         ("12", "Les Roseaux", "1 rue Haute", "16000", "Angoulême", "roseaux@marais.fr", "0545000001", "2022-09-01"),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "paheko.csv", rows))
-    membership = _only(app, "Les Roseaux").membership
+    membership = _load_member(app, "Les Roseaux").membership
     assert membership is not None
     assert (membership.number, membership.joined_on) == ("12", date(2022, 9, 1))
     assert app.members.next_number() == "13"
@@ -252,9 +269,11 @@ def test_helloasso_subscriptions_name_the_member_not_the_payer(app: Application,
             "",
         ),
     )
+
     report = create_association(app).imports.import_file(csv_file(tmp_path / "helloasso.csv", rows))
     assert counts(report) == {"new": 1, "refused": 1}
-    member = _only(app, "Léa Petit")
+
+    member = _load_member(app, "Léa Petit")
     assert (member.street, member.city, member.country, member.extra) == (
         "4 rue du Four",
         "Niort",
@@ -304,9 +323,11 @@ def test_outlook_contacts_keep_both_columns_called_nom(app: Application, tmp_pat
             "claire@tonnelier.fr",
         ),
     )
+
     path = csv_file(tmp_path / "contacts.csv", rows, encoding="iso-8859-15", delimiter=",")
     create_association(app).imports.import_file(path)
-    contact = _only(app, "Tonnelier SA").contacts[0]
+
+    contact = _load_member(app, "Tonnelier SA").contacts[0]
     assert (contact.civility, contact.first_name, contact.last_name) == ("Mme", "Claire", "Aubert")
     assert contact.function == "Directrice"
 
@@ -340,13 +361,14 @@ def test_google_contacts_keep_the_first_of_several_values_and_note_the_others(ap
             "06 12 34 56 78",
         ),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "google.csv", rows, delimiter=","))
-    member = _only(app, "Ana Faure")
+    member = _load_member(app, "Ana Faure")
     assert member.email == "ana@faure.fr"
     assert member.extra["second_email"] == "ana@exemple.fr"
 
 
-def test_the_register_of_associations_gives_title_and_seat(app: Application, tmp_path: Path) -> None:
+def test_the_national_register_of_associations_gives_the_name_and_address(app: Application, tmp_path: Path) -> None:
     rows = (
         (
             "id",
@@ -385,13 +407,16 @@ def test_the_register_of_associations_gives_title_and_seat(app: Application, tmp
             "www.touvre.fr",
         ),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "rna.csv", rows))
-    member = _only(app, "LES AMIS DE LA TOUVRE")
+    member = _load_member(app, "LES AMIS DE LA TOUVRE")
     assert (member.street, member.postcode, member.short_name) == ("5 B RUE HAUTE", "16600", "LAT")
     assert (member.founded_on, member.website) == (None, "www.touvre.fr")
 
 
-def test_sirene_units_are_called_by_their_sign_and_their_size_is_no_headcount(app: Application, tmp_path: Path) -> None:
+def test_sirene_rows_are_named_by_their_trade_name_and_their_size_class_is_not_a_headcount(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         (
             "siren",
@@ -409,9 +434,11 @@ def test_sirene_units_are_called_by_their_sign_and_their_size_is_no_headcount(ap
         ("123456782", "00010", "12", "8", "RUE", "DU PORT", "17000", "LA ROCHELLE", "CHEZ ANA", "", "62.01Z"),
         ("404833048", "00022", "NN", "", "", "", "75009", "PARIS", "", "", ""),
     )
+
     report = create_association(app).imports.import_file(csv_file(tmp_path / "sirene.csv", rows))
     assert counts(report) == {"new": 2}
-    member = _only(app, "CHEZ ANA")
+
+    member = _load_member(app, "CHEZ ANA")
     assert (member.siret, member.street, member.ape) == ("12345678200010", "8 RUE DU PORT", "6201Z")
     assert not member.headcounts
     assert any("404" in name for name in names(app))
@@ -426,8 +453,9 @@ def test_contact_cards_of_one_organisation_become_its_contacts(app: Application,
         + "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Léa Petit\r\nN:Petit;Léa;;;\r\nEND:VCARD\r\n",
         encoding="utf-8",
     )
+
     assert counts(create_association(app).imports.import_file(path)) == {"new": 2}
-    assert [contact.name for contact in _only(app, "Tonnelier").contacts] == ["Ana Faure", "Max Roux"]
+    assert [contact.name for contact in _load_member(app, "Tonnelier").contacts] == ["Ana Faure", "Max Roux"]
 
 
 def test_a_column_of_contacts_gives_civility_name_and_function(app: Application, tmp_path: Path) -> None:
@@ -437,14 +465,14 @@ def test_a_column_of_contacts_gives_civility_name_and_function(app: Application,
         ("Bêta", "Mme Marie DUPONT, gérante", "Niort"),
     )
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    contacts = [_only(app, name).contacts[0] for name in ("Alpha", "Bêta")]
+    contacts = [_load_member(app, name).contacts[0] for name in ("Alpha", "Bêta")]
     assert [(contact.civility, contact.first_name, contact.last_name, contact.function) for contact in contacts] == [
         ("M.", "Paul", "Martin", ""),
         ("Mme", "Marie", "DUPONT", "gérante"),
     ]
 
 
-def test_two_columns_called_nom_make_a_society_and_its_contact(app: Application, tmp_path: Path) -> None:
+def test_two_columns_called_nom_make_a_company_and_its_contact(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Structure", "", "", "Contact", "", ""),
         ("Nom", "CP", "Ville", "Nom", "Prénom", "Email"),
@@ -452,24 +480,25 @@ def test_two_columns_called_nom_make_a_society_and_its_contact(app: Application,
         ("Beta", "17000", "La Rochelle", "Petit", "Paul", "p@a.fr"),
     )
     create_association(app).imports.import_file(xlsx_file(tmp_path / "liste.xlsx", rows))
-    member = _only(app, "Alpha")
+    member = _load_member(app, "Alpha")
     assert (member.kind, [contact.name for contact in member.contacts]) == (PartyKind.ORGANISATION, ["Marie Dupont"])
 
 
-def test_the_columns_that_are_not_imported_are_told(app: Application, tmp_path: Path) -> None:
+def test_the_report_names_the_columns_that_are_not_imported(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Société", "Langue", "Vide", "Photo", "CP", "Photo", "Cotisation 2026"),
         ("Alpha", "fr_FR", "", "a.png", "16000", "b.png", "300"),
     )
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    of_dues, note = report.notes
-    assert "ne sont pas importés" in of_dues
+
+    dues_note, note = report.notes
+    assert "ne sont pas importés" in dues_note
     assert "Langue" in note
     assert "Photo (" in note
     assert "4" in note
     assert "Vide" not in note
     assert "CP" not in note
-    assert _only(app, "Alpha").extra == {"Cotisation 2026": "300"}
+    assert _load_member(app, "Alpha").extra == {"Cotisation 2026": "300"}
 
 
 def test_states_of_former_members_end_their_membership(app: Application, tmp_path: Path) -> None:
@@ -479,6 +508,7 @@ def test_states_of_former_members_end_their_membership(app: Application, tmp_pat
         ("Les Saules", "", "01/01/2020", "31/12/2024"),
         ("Les Frênes", "Actif", "01/01/2020", ""),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     states = {row.name: row.state for row in app.overview.rows()}
     assert states == {"Les Roseaux": State.STRUCK_OFF, "Les Saules": State.RESIGNED, "Les Frênes": State.ACTIVE}
@@ -487,8 +517,10 @@ def test_states_of_former_members_end_their_membership(app: Application, tmp_pat
 def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_path: Path) -> None:
     rows = (("Numéro de membre", "Nom & prénom", "Adresse E-Mail"), ("12", "Aubert Claire", "claire@example.org"))
     assert counts(create_association(app).imports.import_file(csv_file(tmp_path / "paheko.csv", rows))) == {"new": 1}
+
     rows = (("Adhérent", "E-mail"), ("Mme Léa CARON", "lea@example.org"))
     assert counts(app.imports.import_file(csv_file(tmp_path / "liste.csv", rows))) == {"new": 1}
+
     people = [app.members.member(row.id) for row in app.overview.rows()]
     assert [(person.kind, person.civility, person.first_name, person.last_name) for person in people] == [
         (PartyKind.PERSON, "", "Claire", "Aubert"),
@@ -496,33 +528,36 @@ def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_
     ]
 
 
-def test_a_column_nom_et_prenom_beside_an_organisation_is_its_contact_s(app: Application, tmp_path: Path) -> None:
+def test_a_column_nom_et_prenom_beside_an_organisation_names_its_contact(app: Application, tmp_path: Path) -> None:
     rows = (("Société", "Nom et prénom"), ("Tonnelier", "Aubert Claire"))
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    assert [contact.name for contact in _only(app, "Tonnelier").contacts] == ["Claire Aubert"]
+    assert [contact.name for contact in _load_member(app, "Tonnelier").contacts] == ["Claire Aubert"]
 
 
-def test_nobody_is_born_in_the_future_and_nobody_joins_in_ten_years(app: Application, tmp_path: Path) -> None:
-    """A century left out is the past one; a day that cannot be is kept in the notes."""
+def test_two_digit_years_are_read_in_the_past_and_future_dates_go_to_the_notes(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         ("Nom", "Prénom", "Né le", "Adhésion"),
         ("Un", "A", "05/06/41", "01/09/98"),
         ("Deux", "B", "05/06/2041", "01/09/2037"),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "nés.csv", rows))
-    one = _only(app, "A Un")
-    two = _only(app, "B Deux")
-    assert one.born_on == date(1941, 6, 5)
-    assert one.membership is not None
-    assert one.membership.joined_on == date(1998, 9, 1)
-    assert two.born_on is None
-    assert "2041" in two.notes
-    assert two.membership is not None
-    assert two.membership.joined_on is None
-    assert "2037" in two.notes
+    two_digit_years = _load_member(app, "A Un")
+    future_dates = _load_member(app, "B Deux")
+    assert two_digit_years.born_on == date(1941, 6, 5)
+    assert two_digit_years.membership is not None
+    assert two_digit_years.membership.joined_on == date(1998, 9, 1)
+
+    assert future_dates.born_on is None
+    assert "2041" in future_dates.notes
+    assert future_dates.membership is not None
+    assert future_dates.membership.joined_on is None
+    assert "2037" in future_dates.notes
 
 
-def test_a_postcode_abroad_names_no_departement(app: Application, tmp_path: Path) -> None:
+def test_a_foreign_postcode_gives_no_departement(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Nom", "Code postal", "Ville", "Pays"),
         ("Acme Inc", "12345", "Albany", "United States of America"),
@@ -531,6 +566,7 @@ def test_a_postcode_abroad_names_no_departement(app: Application, tmp_path: Path
         ("Écume", "16000", "Angoulême", "France"),
         ("Marais", "16000", "Angoulême", ""),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "pays.csv", rows))
     locations = {row.name: (row.departement, row.country) for row in map(app.members.member, range(1, 6))}
     assert locations == {
@@ -540,46 +576,53 @@ def test_a_postcode_abroad_names_no_departement(app: Application, tmp_path: Path
         "Écume": ("16", "FR"),
         "Marais": ("16", "FR"),
     }
-    berlin = next(id_ for id_ in range(1, 6) if app.members.member(id_).country == "DE")
+
+    berlin = next(party_id for party_id in range(1, 6) if app.members.member(party_id).country == "DE")
     app.members.edit_member(EditMember(party_id=berlin, version=1, postcode="01067", city="Dresden"))
     assert app.members.member(berlin).departement == ""
 
 
-def test_a_card_keeps_its_fax_its_second_number_and_its_birthday(app: Application, tmp_path: Path) -> None:
+def test_a_vcard_gives_phones_and_birth_date_and_its_other_values_go_to_the_notes(
+    app: Application, tmp_path: Path
+) -> None:
     file = tmp_path / "claire.vcf"
     file.write_text(
         "BEGIN:VCARD\nVERSION:3.0\nN:Aubert;Claire;;;\nFN:Claire Aubert\nTEL;TYPE=CELL:06 12 34 56 78\n"
         "TEL;TYPE=WORK,FAX:05 45 12 34 57\nTEL;TYPE=WORK:05 45 12 34 56\nTEL;TYPE=HOME:05 45 00 00 01\n"
         "EMAIL:claire@example.org\nEMAIL:claire.perso@example.net\nBDAY:1975-04-12\nCATEGORIES:Bureau\nEND:VCARD\n"
     )
+
     create_association(app).imports.import_file(file)
-    claire = _only(app, "Claire Aubert")
+    claire = _load_member(app, "Claire Aubert")
     assert (claire.phone, claire.mobile, claire.born_on) == ("+33545123456", "+33612345678", date(1975, 4, 12))
-    for kept in ("05 45 12 34 57 (fax)", "05 45 00 00 01", "claire.perso@example.net", "Bureau"):
-        assert kept in claire.notes
+    for value in ("05 45 12 34 57 (fax)", "05 45 00 00 01", "claire.perso@example.net", "Bureau"):
+        assert value in claire.notes
 
 
-def test_the_telephone_of_a_contact_without_a_name_is_checked(app: Application, tmp_path: Path) -> None:
+def test_the_phone_of_an_unnamed_contact_is_validated_and_goes_to_the_organisation(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         ("Nom", "contact_email", "contact_phone"),
         ("Mairie de Cognac", "mairie@example.org", "05 45 36 55 36"),
         ("Mairie de Jarnac", "", "à demander"),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "mairies.csv", rows))
-    assert _only(app, "Mairie de Cognac").phone == "+33545365536"
-    jarnac = _only(app, "Mairie de Jarnac")
+    assert _load_member(app, "Mairie de Cognac").phone == "+33545365536"
+    jarnac = _load_member(app, "Mairie de Jarnac")
     assert jarnac.phone == ""
     assert "à demander" in jarnac.notes
 
 
-def test_a_cedex_beside_the_postcode_stands_behind_the_town(app: Application, tmp_path: Path) -> None:
+def test_a_cedex_in_the_postcode_cell_moves_after_the_town(app: Application, tmp_path: Path) -> None:
     rows = (("Raison sociale", "Adresse", "Code postal", "Ville"), ("Alpha", "12 rue X", "79027 CEDEX 9", "Niort"))
     create_association(app).imports.import_file(csv_file(tmp_path / "cedex.csv", rows))
-    alpha = _only(app, "Alpha")
+    alpha = _load_member(app, "Alpha")
     assert (alpha.postcode, alpha.city, alpha.departement) == ("79027", "Niort CEDEX 9", "79")
 
 
-def test_towns_are_written_as_their_communes_do(app: Application, tmp_path: Path) -> None:
+def test_town_names_take_the_official_spelling_of_their_commune(app: Application, tmp_path: Path) -> None:
     rows = (
         ("Société", "CP", "Ville"),
         ("Un", "79000", "NIORT"),
@@ -587,6 +630,7 @@ def test_towns_are_written_as_their_communes_do(app: Application, tmp_path: Path
         ("Trois", "79000", "NIORT CEDEX"),
         ("Quatre", "79000", "Souché"),
     )
+
     create_association(app).imports.import_file(csv_file(tmp_path / "villes.csv", rows))
     towns = {row.name: row.city for row in app.overview.rows()}
     assert towns == {"Un": "Niort", "Deux": "Saint-Benoît", "Trois": "NIORT CEDEX", "Quatre": "Souché"}
@@ -595,7 +639,7 @@ def test_towns_are_written_as_their_communes_do(app: Application, tmp_path: Path
 def test_a_whole_address_beside_its_town_gives_the_postcode(app: Application, tmp_path: Path) -> None:
     rows = (("Nom", "Adresse", "Ville"), ("Tannerie du Port", "12 rue des Tanneurs 16000 Angoulême", "Angoulême"))
     create_association(app).imports.import_file(csv_file(tmp_path / "adresse.csv", rows))
-    tannery = _only(app, "Tannerie du Port")
+    tannery = _load_member(app, "Tannerie du Port")
     assert (tannery.street, tannery.postcode, tannery.city) == ("12 rue des Tanneurs", "16000", "Angoulême")
 
 
@@ -610,12 +654,12 @@ def test_a_whole_address_beside_its_town_gives_the_postcode(app: Application, tm
     ],
 )
 @pytest.mark.parametrize("header", ["Tél.", "Téléphone du contact"])
-def test_words_and_numbers_beside_a_telephone_do_not_cost_it(
+def test_a_phone_number_is_extracted_from_a_cell_with_other_text(
     app: Application, tmp_path: Path, header: str, cell: str, phone: str, mobile: str, noted: str
 ) -> None:
     rows = (("Société", "Contact", header), ("Les Pins", "Anne Simon", cell))
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    pines = _only(app, "Les Pins")
+    pines = _load_member(app, "Les Pins")
     reached = pines if header == "Tél." else pines.contacts[0]
     assert (reached.phone, pines.contacts[0].mobile, pines.mobile) == (phone, mobile, "")
     assert noted in pines.notes

@@ -98,7 +98,9 @@ def test_member_on_two_lines_keeps_her_written_answer(
     assert list_readers(app) == readers
 
 
-def test_later_list_of_ticks_reports_the_recorded_answers_that_it_leaves(app: Application, tmp_path: Path) -> None:
+def test_a_later_list_of_ticks_warns_of_the_recorded_answers_that_it_does_not_change(
+    app: Application, tmp_path: Path
+) -> None:
     header = "Nom;Prénom;E-mail;Newsletter"
     import_lines(app, tmp_path, header, "Aubert;Alice;a@example.org;x", "Barré;Bruno;b@example.org;")
     alice = app.overview.rows()[0].id

@@ -1,4 +1,4 @@
-"""Read a list's columns as the member's own only when they are, and put each number where its label says."""
+"""Test that a column is mapped to the member only if it describes the member, and phones by their label."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_columns_that_share_an_unknown_word_are_somebody_elses(whose: str, kind:
 
 
 @pytest.mark.parametrize("header", ["E-mail du conseiller principal", "Mail suivi", "E-mail"])
-def test_address_on_every_line_is_nobodys_own(header: str) -> None:
+def test_an_email_repeated_on_every_line_is_not_the_members(header: str) -> None:
     lines = [f"Atelier {letter};conseil@example.org" for letter in "ABCDEFGH"]
     assert _detect(f"Raison sociale;{header}", *lines).keys == ("name", "extra")
 
@@ -90,7 +90,7 @@ def test_english_columns_of_a_person_do_not_go_to_the_notes() -> None:
 
 
 @pytest.mark.parametrize("header", ["Nom du Garage / Raison Sociale", "Nom du garage", "Nom de la brasserie"])
-def test_name_of_an_unknown_thing_beside_its_manager_is_the_organisation(header: str) -> None:
+def test_a_name_column_beside_a_managers_name_is_the_organisation(header: str) -> None:
     mapping = _detect(
         f"{header};Nom du Dirigeant;Prénom du Dirigeant;Dirigeant Complet;Email de Contact;Site Web / Formulaire",
         "Néotech;MARTIN;Camille;Camille Martin;contact@neotech.example;www.neotech.example",
@@ -127,7 +127,7 @@ def test_contact_of_a_child_is_the_guardian() -> None:
     assert mapping.roles == {3: ColumnRole.GUARDIAN, 4: ColumnRole.GUARDIAN_PHONE}
 
 
-def test_town_of_something_else_is_not_where_a_person_lives() -> None:
+def test_the_town_of_an_agency_is_not_the_members_town() -> None:
     assert _detect("Nom;Prénom;Ville de l'agence", "Aubert;Alice;Niort", "Caron;Paul;Coulon").keys[2] == "extra"
 
 
@@ -141,7 +141,9 @@ def test_town_of_something_else_is_not_where_a_person_lives() -> None:
         ("Accepte la convocation par e-mail", "Oui", "Non", "extra"),
     ],
 )
-def test_deciding_column_is_found_in_other_words(header: str, first: str, second: str, key: str) -> None:
+def test_state_and_newsletter_columns_are_recognised_under_other_headers(
+    header: str, first: str, second: str, key: str
+) -> None:
     assert _detect(f"Nom;Prénom;{header}", f"Aubert;Alice;{first}", f"Caron;Paul;{second}").keys[2] == key
 
 

@@ -1,4 +1,4 @@
-"""What lists of unknown programs taught: whose a cell is, where somebody lives, what says nothing of a member."""
+"""Test importing lists from unknown programs: whom a cell describes, addresses, and lines that are no member."""
 
 from __future__ import annotations
 
@@ -18,55 +18,57 @@ from tests.helpers.services.import_files import counts, create_association, csv_
 pytestmark = pytest.mark.release  # imports of whole files
 
 
-def _imported(app: Application, folder: Path, *rows: tuple[str, ...], name: str = "liste.csv") -> ImportReport:
+def _import_rows(app: Application, folder: Path, *rows: tuple[str, ...], name: str = "liste.csv") -> ImportReport:
     return create_association(app).imports.import_file(csv_file(folder / name, rows))
 
 
-def _member(app: Application, name: str) -> MemberDetail:
+def _load_member(app: Application, name: str) -> MemberDetail:
     return app.members.member(next(row.id for row in app.overview.rows() if row.name == name))
 
 
 @pytest.mark.parametrize("header", ["Billet", "N° de billet", "Type de billet", "Ticket number", "Attendee status"])
-def test_whatever_a_ticket_s_column_is_called_its_buyers_are_no_members(
+def test_a_list_with_a_ticket_column_is_refused_but_raffle_tickets_are_accepted(
     app: Application, tmp_path: Path, header: str
 ) -> None:
     with pytest.raises(NotMemberListError, match=header):
-        _imported(app, tmp_path, ("Nom", "Prénom", header), ("Petit", "Léa", "77"))
+        _import_rows(app, tmp_path, ("Nom", "Prénom", header), ("Petit", "Léa", "77"))
+
     report = app.imports.import_file(
         csv_file(tmp_path / "b.csv", (("Nom", "Prénom", "Billets de tombola"), ("Petit", "Léa", "5")))
     )
     assert report.new == 1
 
 
-def test_what_stands_beside_a_code_or_a_state_does_not_hide_it(app: Application, tmp_path: Path) -> None:
-    _imported(
+def test_an_ape_code_and_a_state_are_read_despite_surrounding_words(app: Application, tmp_path: Path) -> None:
+    _import_rows(
         app,
         tmp_path,
         ("Raison sociale", "Statut", "Code APE"),
         ("Alpha", "Membre actif", "70.10Z – Activités des sièges sociaux"),
         ("Beta", "Membre radié", ""),
     )
-    assert _member(app, "Alpha").ape == "7010Z"
+    assert _load_member(app, "Alpha").ape == "7010Z"
     assert {row.name: row.state for row in app.overview.rows()} == {"Alpha": State.ACTIVE, "Beta": State.STRUCK_OFF}
 
 
-def test_a_state_that_says_which_member_is_a_category(app: Application, tmp_path: Path) -> None:
+def test_a_status_column_that_lists_kinds_of_member_is_the_category(app: Application, tmp_path: Path) -> None:
     rows = (("Alpha", "Membre actif"), ("Beta", "Membre actif"), ("Gamma", "Membre bienfaiteur"))
-    _imported(app, tmp_path, ("Raison sociale", "Statut"), *rows)
+    _import_rows(app, tmp_path, ("Raison sociale", "Statut"), *rows)
     assert {row.name: row.category for row in app.overview.rows()} == dict(rows)
 
 
-def test_a_file_that_tells_where_nobody_is_found_is_doubted(app: Application, tmp_path: Path) -> None:
-    report = _imported(app, tmp_path, ("2", "bleu"), ("3", "rouge"), ("5", "vert"), ("8", "jaune"))
+def test_a_file_without_any_contact_details_gives_a_note(app: Application, tmp_path: Path) -> None:
+    report = _import_rows(app, tmp_path, ("2", "bleu"), ("3", "rouge"), ("5", "vert"), ("8", "jaune"))
     assert "vos adhérents" in " ".join(report.notes)
+
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", (("2", "Ana", "a@b.fr"), ("3", "Léo", "l@b.fr"))))
     assert "vos adhérents" not in " ".join(report.notes)
 
 
-def test_a_name_like_that_of_a_member_whom_the_list_holds_too_is_doubtful(app: Application, tmp_path: Path) -> None:
+def test_a_name_similar_to_a_member_who_is_also_in_the_list_is_doubtful(app: Application, tmp_path: Path) -> None:
     headers = ("Nom", "CP", "Ville")
     existing_row = ("Menuiserie Béranger", "16000", "Angoulême")
-    _imported(app, tmp_path, headers, existing_row)
+    _import_rows(app, tmp_path, headers, existing_row)
     rows = (headers, existing_row, ("Menuiserie Beranjer", "16000", "Angoulême"))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows), dry_run=True)
     assert counts(report) == {"unchanged": 1, "doubtful": 1}
@@ -80,11 +82,13 @@ def test_a_category_that_only_the_list_knows_is_announced(app: Application, tmp_
     assert "honneur" not in note
 
 
-def test_a_national_number_is_of_the_country_where_the_member_is(app: Application, tmp_path: Path) -> None:
+def test_a_phone_without_a_country_code_is_read_in_the_members_country_if_valid_there(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (("Berliner GmbH", "Allemagne", "030 1234567"), ("Jean", "Allemagne", "06 12 34 56 78"))
-    _imported(app, tmp_path, ("Nom", "Pays", "Téléphone"), *rows)
-    assert _member(app, "Berliner GmbH").phone == "+49301234567"
-    assert _member(app, "Jean").phone == "+33612345678"
+    _import_rows(app, tmp_path, ("Nom", "Pays", "Téléphone"), *rows)
+    assert _load_member(app, "Berliner GmbH").phone == "+49301234567"
+    assert _load_member(app, "Jean").phone == "+33612345678"
 
 
 @pytest.mark.parametrize(
@@ -96,59 +100,64 @@ def test_a_national_number_is_of_the_country_where_the_member_is(app: Applicatio
         ("Résidence 12345", ("Résidence 12345", "", "")),
     ],
 )
-def test_an_address_in_one_cell_is_parted_whatever_its_order(
+def test_an_address_in_one_cell_is_split_whatever_its_order(
     app: Application, tmp_path: Path, address: str, expected: tuple[str, str, str]
 ) -> None:
-    _imported(app, tmp_path, ("Nom", "Adresse"), ("Alpha SARL", address))
-    alpha = _member(app, "Alpha SARL")
+    _import_rows(app, tmp_path, ("Nom", "Adresse"), ("Alpha SARL", address))
+    alpha = _load_member(app, "Alpha SARL")
     assert (alpha.street, alpha.postcode, alpha.city) == expected
 
 
 def test_a_swiss_postcode_gets_no_zero(app: Application, tmp_path: Path) -> None:
     rows = (("Aubert", "Claire", "1205", "Genève", "+41 22 345 67 10"), ("Caron", "Bruno", "1000", "Bourg", ""))
-    _imported(app, tmp_path, ("Nom", "Prénom", "CP", "Ville", "Tél."), *rows)
-    claire = _member(app, "Claire Aubert")
+    _import_rows(app, tmp_path, ("Nom", "Prénom", "CP", "Ville", "Tél."), *rows)
+    claire = _load_member(app, "Claire Aubert")
     assert (claire.postcode, claire.country, claire.departement) == ("1205", "CH", "")
-    assert _member(app, "Bruno Caron").postcode == "01000"
+    assert _load_member(app, "Bruno Caron").postcode == "01000"
 
 
-def test_the_parent_of_a_person_is_kept_under_the_titles_of_the_list(app: Application, tmp_path: Path) -> None:
-    _imported(
+def test_a_persons_contact_columns_are_kept_as_custom_fields(app: Application, tmp_path: Path) -> None:
+    _import_rows(
         app,
         tmp_path,
         ("Nom", "Prénom", "Date de naissance", "Nom du contact 1", "Email du contact 1"),
         ("Petit", "Léa", "05/06/2015", "Jeanne Petit", "jeanne@example.org"),
     )
-    lea = _member(app, "Léa Petit")
+    lea = _load_member(app, "Léa Petit")
     assert (lea.kind, lea.born_on) == (PartyKind.PERSON, date(2015, 6, 5))
     assert lea.extra == {"Nom du contact 1": "Jeanne Petit", "Email du contact 1": "jeanne@example.org"}
     assert lea.email == ""
 
 
-def test_the_club_that_stands_on_every_line_employs_nobody(app: Application, tmp_path: Path) -> None:
-    people = [("Association des Rives", f"Nom{at}", "Claire") for at in range(12)]
-    _imported(app, tmp_path, ("Nom structure", "Nom", "Prénom"), *people)
+def test_an_organisation_repeated_on_every_line_is_a_custom_field_and_not_the_member(
+    app: Application, tmp_path: Path
+) -> None:
+    people = [("Association des Rives", f"Nom{index}", "Claire") for index in range(12)]
+    _import_rows(app, tmp_path, ("Nom structure", "Nom", "Prénom"), *people)
     assert len(names(app)) == 12
-    assert _member(app, "Claire Nom3").extra == {"Nom structure": "Association des Rives"}
+    assert _load_member(app, "Claire Nom3").extra == {"Nom structure": "Association des Rives"}
 
 
-def test_what_somebody_typed_since_is_not_taken_back_by_a_list_that_is_older(app: Application, tmp_path: Path) -> None:
+def test_a_manual_edit_is_kept_against_a_list_unless_the_line_is_merged(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "Ville", "Téléphone", "E-mail", "Contact", "Mail du contact")
     old = ("Alpha", "Cognac", "0545123401", "alpha@example.org", "Claire Aubert", "claire@example.org")
-    _imported(app, tmp_path, headers, old)
-    alpha = _member(app, "Alpha")
+    _import_rows(app, tmp_path, headers, old)
+    alpha = _load_member(app, "Alpha")
     app.members.edit_member(EditMember(party_id=alpha.id, version=None, city="Jarnac", phone="0545123499"))
+
     rows = (headers, old, ("Beta", "Niort", "", "", "", ""))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1, "new": 1}
     assert any("Jarnac" in warning and "Cognac" in warning for warning in report.lines[0].warnings)
+
     rows = (headers, ("Alpha", "Saintes", *old[2:]))
     source = app.imports.read_source(csv_file(tmp_path / "c.csv", rows))
     (line,) = app.imports.preview(source).lines
-    assert (line.status, line.is_held) == (LineStatus.UNCHANGED, True), "nor by one that may be newer, unless she says"
+    assert (line.status, line.is_held) == (LineStatus.UNCHANGED, True), "even a new value waits for the user's choice"
+
     command = ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE})
     assert counts(app.imports.run(command)) == {"changed": 1}
-    alpha = _member(app, "Alpha")
+    alpha = _load_member(app, "Alpha")
     assert (alpha.city, alpha.phone) == ("Saintes", "+33545123499")
 
 
@@ -166,22 +175,23 @@ def test_titles_and_remarks_between_and_below_the_lines_are_no_members(
         ("TOTAL : 3 adhérents", "", ""),
         ("Les chèques sont chez la trésorière", "", ""),
     )
-    assert counts(_imported(app, tmp_path, (header, first, "E-mail"), *rows)) == {"new": 3, "refused": 4}
+
+    assert counts(_import_rows(app, tmp_path, (header, first, "E-mail"), *rows)) == {"new": 3, "refused": 4}
 
 
-def test_a_line_that_is_merged_though_its_name_only_resembles_leaves_the_name(app: Application, tmp_path: Path) -> None:
+def test_merging_a_line_with_a_similar_name_keeps_the_stored_name(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "CP", "Ville", "Téléphone")
-    _imported(app, tmp_path, headers, ("Ancre Réseaux", "79300", "Bressuire", ""))
+    _import_rows(app, tmp_path, headers, ("Ancre Réseaux", "79300", "Bressuire", ""))
     source = app.imports.read_source(
         csv_file(tmp_path / "b.csv", (headers, ("Ancre Réseauxe", "79300", "Bressuire", "0549123456")))
     )
     app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))
-    assert _member(app, "Ancre Réseaux").phone == "+33549123456"
+    assert _load_member(app, "Ancre Réseaux").phone == "+33549123456"
 
 
 def test_companies_with_a_description_a_date_and_an_amount_are_members(app: Application, tmp_path: Path) -> None:
     headers = ("Entreprise", "Description", "Date de création", "Montant versé", "Ville")
-    assert _imported(app, tmp_path, headers, ("Fibralis", "Réseaux", "15/01/2019", "300", "Roanne")).new == 1
+    assert _import_rows(app, tmp_path, headers, ("Fibralis", "Réseaux", "15/01/2019", "300", "Roanne")).new == 1
 
 
 def test_list_that_looks_like_tickets_can_be_imported_anyway(app: Application, tmp_path: Path) -> None:

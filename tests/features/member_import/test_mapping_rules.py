@@ -1,4 +1,4 @@
-"""Which field each column of a file is taken for."""
+"""Test mapping each column of a file to a field."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from secretariat.formats.table_reader import ParsedTable, read_table
 pytestmark = pytest.mark.quick
 
 
-def _table(*lines: str, has_header: bool | None = None) -> ParsedTable:
+def _parse_table(*lines: str, has_header: bool | None = None) -> ParsedTable:
     return read_table("\n".join(lines).encode(), has_header=has_header)
 
 
-def _keys(*lines: str) -> dict[str, str]:
-    table = _table(*lines)
+def _detect_keys(*lines: str) -> dict[str, str]:
+    table = _parse_table(*lines)
     return dict(zip(table.headers, detect_column_mapping(table).keys, strict=True))
 
 
@@ -71,7 +71,7 @@ def _keys(*lines: str) -> dict[str, str]:
 )
 def test_usual_french_headers_are_known(header: str, key: str) -> None:
     cell = {"headcount": "12", "contact.1.email": "claire@example.org"}.get(key, "Texte")
-    assert _keys(f"Sigle;{header}", f"ABC;{cell}")[header] == key
+    assert _detect_keys(f"Sigle;{header}", f"ABC;{cell}")[header] == key
 
 
 def test_the_titles_of_our_exports_are_known() -> None:
@@ -80,17 +80,19 @@ def test_the_titles_of_our_exports_are_known() -> None:
         assert resolve_field_key(field.title.format(number=field.number)) == field.key, field.title
 
 
-def test_no_header_means_two_fields() -> None:
-    seen: dict[str, str] = {}
+def test_no_header_belongs_to_two_fields() -> None:
+    keys_by_header: dict[str, str] = {}
     for field in FIELDS:
         for header in field.headers:
             name = header.replace(" ", "")
-            assert seen.setdefault(name, field.key) == field.key, f"{header}: {seen[name]} and {field.key}"
+            assert keys_by_header.setdefault(name, field.key) == field.key, (
+                f"{header}: {keys_by_header[name]} and {field.key}"
+            )
 
 
 def test_nom_is_the_organisation_alone_and_the_family_name_beside_a_first_name() -> None:
-    assert _keys("Nom;CP", "Les Roseaux;16000")["Nom"] == "name"
-    assert _keys("Nom;Prénom;CP", "Martin;Paul;16000")["Nom"] == "last_name"
+    assert _detect_keys("Nom;CP", "Les Roseaux;16000")["Nom"] == "name"
+    assert _detect_keys("Nom;Prénom;CP", "Martin;Paul;16000")["Nom"] == "last_name"
 
 
 @pytest.mark.parametrize(
@@ -103,10 +105,10 @@ def test_nom_is_the_organisation_alone_and_the_family_name_beside_a_first_name()
         ("Nom;CP;Nom", ("name", "postcode", "")),
     ],
 )
-def test_of_two_columns_called_nom_the_one_beside_the_first_name_is_the_contact_s(
+def test_of_two_columns_called_nom_the_one_beside_the_first_name_is_the_last_name(
     headers: str, keys: tuple[str, ...]
 ) -> None:
-    assert detect_column_mapping(_table(headers, ";".join(["Texte"] * len(keys)))).keys == keys
+    assert detect_column_mapping(_parse_table(headers, ";".join(["Texte"] * len(keys)))).keys == keys
 
 
 @pytest.mark.parametrize(
@@ -119,28 +121,31 @@ def test_of_two_columns_called_nom_the_one_beside_the_first_name_is_the_contact_
         ("N°;Rue;Société", "12;rue Haute;Alpha", "7;rue Basse;Bêta", "street"),
     ],
 )
-def test_a_column_called_number_alone_holds_the_member_s_unless_it_counts_lines_or_houses(
+def test_a_number_column_is_the_member_number_unless_it_counts_lines_or_houses(
     header: str, first: str, second: str, key: str
 ) -> None:
-    assert detect_column_mapping(_table(header, first, second)).keys[0] == key
+    assert detect_column_mapping(_parse_table(header, first, second)).keys[0] == key
 
 
 def test_a_title_is_a_civility_or_a_function_according_to_what_it_holds() -> None:
-    assert _keys("Titre;Nom;Prénom", "Mme;Aubert;Claire")["Titre"] == "civility"
-    assert _keys("Titre;Nom;Prénom", "Gérante;Aubert;Claire")["Titre"] == "function"
+    assert _detect_keys("Titre;Nom;Prénom", "Mme;Aubert;Claire")["Titre"] == "civility"
+    assert _detect_keys("Titre;Nom;Prénom", "Gérante;Aubert;Claire")["Titre"] == "function"
 
 
 def test_an_answer_by_yes_or_no_is_not_a_name() -> None:
-    keys = _keys("company;company_name;email", "yes;Acme;a@b.fr", "no;;c@d.fr")
+    keys = _detect_keys("company;company_name;email", "yes;Acme;a@b.fr", "no;;c@d.fr")
     assert (keys["company"], keys["company_name"]) == ("", "name")
 
 
 def test_the_size_class_of_sirene_is_not_a_headcount() -> None:
-    assert _keys("siret;trancheEffectifsEtablissement", "12345678200010;12")["trancheEffectifsEtablissement"] == "extra"
+    assert (
+        _detect_keys("siret;trancheEffectifsEtablissement", "12345678200010;12")["trancheEffectifsEtablissement"]
+        == "extra"
+    )
 
 
-def test_a_headerless_file_is_told_by_what_its_columns_hold() -> None:
-    table = _table(
+def test_a_file_without_headers_is_mapped_from_its_cells() -> None:
+    table = _parse_table(
         "Martin;Paul;paul@martin.fr;16000;Angoulême;06 12 34 56 78",
         "Durand;Léa;lea@durand.fr;79000;Niort;06 12 34 56 79",
         has_header=False,
@@ -148,7 +153,7 @@ def test_a_headerless_file_is_told_by_what_its_columns_hold() -> None:
     assert detect_column_mapping(table).keys == ("last_name", "first_name", "email", "postcode", "city", "phone")
 
 
-def test_a_field_for_one_column_moves_when_it_is_chosen_elsewhere() -> None:
+def test_choosing_a_single_column_field_for_another_column_clears_the_first() -> None:
     mapping = MemberColumnMapping(keys=("siret", "", "street")).with_column(1, "siret")
     assert mapping.keys == ("", "siret", "street")
     assert mapping.with_column(0, "street").keys == ("street", "siret", "street")
@@ -164,11 +169,11 @@ def test_a_field_is_named_by_its_key_its_title_or_a_header() -> None:
 
 
 @pytest.mark.parametrize(("header", "key"), [("Nom & prénom", "listed_name"), ("Prénom et nom", "full_name")])
-def test_a_column_with_both_names_is_a_person_s(header: str, key: str) -> None:
+def test_a_column_with_both_names_is_mapped_in_the_order_of_its_header(header: str, key: str) -> None:
     """« Nom & prénom » is the title on the screens of Paheko."""
-    assert _keys(f"{header};Ville", "Aubert Claire;Cognac")[header] == key
+    assert _detect_keys(f"{header};Ville", "Aubert Claire;Cognac")[header] == key
 
 
 def test_a_column_of_people_with_their_civility_is_no_column_of_organisations() -> None:
-    assert _keys("Adhérent;Ville", "Mme Claire AUBERT;Cognac", "M. Paul CARON;Niort")["Adhérent"] == "full_name"
-    assert _keys("Adhérent;Ville", "Atelier Aubert;Cognac", "M. Paul CARON;Niort")["Adhérent"] == "name"
+    assert _detect_keys("Adhérent;Ville", "Mme Claire AUBERT;Cognac", "M. Paul CARON;Niort")["Adhérent"] == "full_name"
+    assert _detect_keys("Adhérent;Ville", "Atelier Aubert;Cognac", "M. Paul CARON;Niort")["Adhérent"] == "name"
