@@ -48,7 +48,7 @@ def list_numbers(app: Application) -> list[str]:
 def register(
     app: Application, firm_id: int, kind: EventKind = EventKind.TRAINING, *, is_invoiced: bool = True
 ) -> RegistrationRow:
-    """Give the only place, at 300, of an event of 10 June to somebody of a firm."""
+    """Register somebody of a firm for an event of 10 June, whose only place costs 300."""
     day = date(2027, 6, 10)
     hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(17)}
     prices = {"member_price": Decimal(300), "guest_price": Decimal(300)}
@@ -63,13 +63,15 @@ def register(
     return app.events.registrations(event_id)[0]
 
 
-def listen(app: Application) -> list[Changes]:
+def collect_changes(app: Application) -> list[Changes]:
     seen: list[Changes] = []
     app.store.changes.subscribe(seen.append)
     return seen
 
 
-def test_the_highlighted_answer_keeps_the_invoice_and_the_place(app: Application, members: dict[str, int]) -> None:
+def test_declining_the_credit_note_keeps_the_invoice_and_the_registration(
+    app: Application, members: dict[str, int]
+) -> None:
     place = register(app, members["Écume"])
 
     with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
@@ -80,7 +82,9 @@ def test_the_highlighted_answer_keeps_the_invoice_and_the_place(app: Application
     assert list_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
 
 
-def test_a_batch_asks_once_and_names_each_invoice_with_its_sum(app: Application, members: dict[str, int]) -> None:
+def test_cancelling_several_invoiced_dues_asks_once_and_names_each_invoice_with_its_total(
+    app: Application, members: dict[str, int]
+) -> None:
     issue(app, members["Écume"], members["Awa"])
     invoices = app.service(InvoicesService).invoices().rows
     dues = [due_of(app, members[name]) for name in ("Écume", "Awa")]
@@ -125,7 +129,7 @@ def test_excusing_leaves_a_training_or_an_invoiced_place_owed(
     app: Application, members: dict[str, int], kind: EventKind, is_invoiced: bool, owed: int
 ) -> None:
     place = register(app, members["Écume"], kind, is_invoiced=is_invoiced)
-    seen = listen(app)
+    seen = collect_changes(app)
 
     app.events.mark_registration(place.id, RegistrationState.EXCUSED)
 
@@ -178,7 +182,7 @@ def test_the_reminder_for_dues_invoiced_late_quotes_the_invoice_and_its_due_date
 
 def test_a_departure_names_the_unpaid_invoice_of_a_place(app: Application, members: dict[str, int]) -> None:
     register(app, members["Écume"])
-    seen = listen(app)
+    seen = collect_changes(app)
 
     app.members.change_state(ChangeState(party_id=members["Écume"], state=State.DISSOLVED, since=app.today))
 
@@ -198,7 +202,7 @@ def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, memb
     issue(app, members["Écume"])
     issue(app, members["Horizon"])
     app.merge.merge(MergeRecords(kept_id=members["Écume"], absorbed_id=members["Horizon"]))
-    seen = listen(app)
+    seen = collect_changes(app)
 
     app.undo()
 
@@ -206,7 +210,7 @@ def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, memb
 
 
 @pytest.mark.parametrize(("tax", "net"), [("vat-10", "545.45"), ("vat-5.5", "568.72")])
-def test_an_invoice_takes_a_reduced_rate(app: Application, members: dict[str, int], tax: str, net: str) -> None:
+def test_an_invoice_can_use_a_reduced_vat_rate(app: Application, members: dict[str, int], tax: str, net: str) -> None:
     settle(app, siret=SIRET)
 
     issue(app, members["Écume"], taxation=Taxation(tax))
@@ -227,7 +231,7 @@ def test_the_accounts_warn_of_dues_without_invoice_where_dues_are_taxed(
     assert (f"{count} cotisations sans facture" in flat(" ".join(warnings))) is taxation.is_vat
 
 
-def test_correcting_an_invoiced_due_leaves_the_year_of_its_invoice_as_invoiced(
+def test_correcting_an_invoiced_due_a_year_later_does_not_change_the_income_of_its_year(
     app: Application, members: dict[str, int], clock: FixedClock
 ) -> None:
     (invoice_id,) = issue(app, members["Écume"])

@@ -1,4 +1,4 @@
-"""Invoices of dues: numbered without a gap, stating what the law asks, and the same whenever they are printed."""
+"""Test that invoices are numbered without a gap, state what the law requires, and never change."""
 
 from __future__ import annotations
 
@@ -67,21 +67,26 @@ def members(app: Application) -> dict[str, int]:
     return create_debtors(app)
 
 
-def numbers(app: Application) -> list[str]:
+def list_invoice_numbers(app: Application) -> list[str]:
     return [row.number for row in app.service(InvoicesService).invoices().rows]
 
 
-def send(app: Application, letters: Correspondence, party_id: int) -> int:
+def queue_email(app: Application, letters: Correspondence, party_id: int) -> int:
     keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
     return queue_mailing(app, letters, {party_id: (Channel.EMAIL,)}, enclosures=keys, sender=USER, held_s=0)
 
 
-def accept(app: Application) -> tuple[bytes, ...]:
+def accept_next_email(app: Application) -> tuple[bytes, ...]:
     """Mark the next e-mail as accepted and return its attachments."""
     due = app.outbox.claim_next_email(USER)
     assert due is not None
     app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
     return tuple(file.content for file in due.content.files)
+
+
+def sum_vat(app: Application) -> Decimal:
+    with app.store.read() as unit:
+        return -sum(entry.sum_postings(TargetKind.VAT) for entry in load_entries(unit.session, AccountingBasis.ACCRUAL))
 
 
 @pytest.mark.parametrize(
@@ -106,27 +111,32 @@ def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxati
     )
 
 
-def test_an_invoice_needs_a_confirmation_after_working_anyway(app: Application, members: dict[str, int]) -> None:
+def test_an_invoice_needs_a_confirmation_when_the_file_was_taken_over_from_another_user(
+    app: Application, members: dict[str, int]
+) -> None:
     settle(app, siret=SIRET)
     forced = open_association(app.store.target, Settings(actor="Paul"), clock=app.clock, takes_over=True)
+
     with answering(lambda question: "deux fois" in question.title):
         pay(forced, members["Écume"], "200")
         with pytest.raises(OperationCancelledError):
             issue(forced, members["Écume"])
-    assert numbers(app) == []
+    assert list_invoice_numbers(app) == []
+
     with answering(lambda _question: False):
         issue(forced, members["Écume"])
     forced.close_without_backup()
-    assert numbers(app) == ["FAC-2027-0001"]
+    assert list_invoice_numbers(app) == ["FAC-2027-0001"]
 
 
 def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:
-    """COT-6."""
     settle(app, siret=SIRET)
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
     pay(app, members["Écume"], "200")
+
     ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
+
     for text in read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), members["Écume"]):
         for phrase in (
             "Facture FAC-2027-0001 du 1er juin 2027",
@@ -149,20 +159,22 @@ def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict
 
 
 @pytest.mark.parametrize("code", ["EUR", "XPF"])
-def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Application, code: str) -> None:
+def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_and_its_credit_note(
+    app: Application, code: str
+) -> None:
     members = create_debtors(app, currency=code)
     if code == "XPF":
         settle(app, Territory.CALEDONIE, postcode="98800", city="Nouméa", phone="")
     pay(app, members["Awa"], "120")
+
     ids = issue(app, *members.values(), taxation=Taxation.OUTSIDE if code == "EUR" else Taxation.NO_TGC)
-    assert numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
-    letters = app.service(InvoicesService).prepare_invoices(ids)
-    notes = app.service(InvoicesService).prepare_invoices(
-        [
-            app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="essai"))
-            for invoice_id in ids
-        ]
-    )
+    assert list_invoice_numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
+
+    service = app.service(InvoicesService)
+    letters = service.prepare_invoices(ids)
+    note_ids = [service.credit_invoice(CreditInvoice(id=invoice_id, reason="essai")) for invoice_id in ids]
+    notes = service.prepare_invoices(note_ids)
+
     for name, party_id in members.items():
         for text in read_letter_texts(letters, party_id):
             assert ("acquittée" in text, "Comment payer" in text) == (name == "Awa", name != "Awa")
@@ -173,26 +185,30 @@ def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Appli
             assert "Comment payer" not in text
 
 
-def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, members: dict[str, int]) -> None:
+def test_an_invoices_content_does_not_change_with_a_new_address_or_a_payment(
+    app: Application, members: dict[str, int]
+) -> None:
     party_id = members["Horizon"]
     ids = issue(app, party_id)
     before = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
+
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, name="Autre nom", street="1 rue Neuve"))
     printed, email = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
     assert (printed.partition("Voici")[2], email) == (before[0].partition("Voici")[2], before[1])
-    assert "1 RUE NEUVE" in printed, "the envelope goes where he is today"
+    assert "1 RUE NEUVE" in printed, "the envelope uses the current address"
+
     pay(app, party_id, "1200")
-    for earlier, text in zip(
-        before, read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id), strict=True
-    ):
+    later = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
+    for earlier, text in zip(before, later, strict=True):
         assert ("acquittée" in text, "Comment payer" in text) == (True, False)
         assert earlier[earlier.index("Émetteur") : earlier.index("Comment payer")] in text
+
     assert issue(app, party_id) == ids
-    assert numbers(app) == ["FAC-2027-0001"]
+    assert list_invoice_numbers(app) == ["FAC-2027-0001"]
 
 
-def test_no_text_leaves_out_what_an_invoice_states(app: Application, members: dict[str, int]) -> None:
+def test_a_custom_letter_text_keeps_the_invoices_required_details(app: Application, members: dict[str, int]) -> None:
     letters = app.service(InvoicesService).prepare_invoices(issue(app, members["Écume"])).with_body("Bonjour.")
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Émetteur" in text
@@ -200,20 +216,22 @@ def test_no_text_leaves_out_what_an_invoice_states(app: Application, members: di
 
 
 def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, members: dict[str, int]) -> None:
-    """COT-7."""
     (invoice,) = issue(app, members["Écume"])
     due = due_of(app, members["Écume"])
     lower = AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="effectif")
+
     for change in (
         lambda: app.dues.adjust_due(lower),
         lambda: app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20))),
     ):
         with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
             change()
+
     note = app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
     for document_id in (invoice, note):
         with pytest.raises(InvoiceImmutableError):
             app.service(InvoicesService).credit_invoice(CreditInvoice(id=document_id, reason="encore"))
+
     app.dues.adjust_due(lower)
     issue(app, members["Écume"])
     assert [(row.number, row.total, row.is_active) for row in app.service(InvoicesService).invoices().rows] == [
@@ -221,6 +239,7 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
         ("AV-2027-0001", 600, False),
         ("FAC-2027-0002", 300, True),
     ]
+
     for text in read_letter_texts(app.service(InvoicesService).prepare_invoices([invoice]), members["Écume"]):
         assert ("Annulée par l’avoir AV-2027-0001" in text, "régler" in text) == (True, False)
 
@@ -229,28 +248,36 @@ def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, membe
     issue(app, members["Écume"], members["Awa"])
     with answering(lambda question: "2 avoirs" in flat(question.proposed)), pytest.raises(NothingToUndoError):
         app.undo_log.undo()
-    assert numbers(app) == ["FAC-2027-0001", "FAC-2027-0002"]
+    assert list_invoice_numbers(app) == ["FAC-2027-0001", "FAC-2027-0002"]
+
     app.undo_log.undo()
-    assert numbers(app) == ["FAC-2027-0001", "FAC-2027-0002", "AV-2027-0001", "AV-2027-0002"]
+    assert list_invoice_numbers(app) == ["FAC-2027-0001", "FAC-2027-0002", "AV-2027-0001", "AV-2027-0002"]
+
     with pytest.raises(NothingToUndoError):
         app.undo_log.redo()
 
 
-def test_what_is_missing_issues_nothing_and_leaves_no_gap(app: Application, members: dict[str, int]) -> None:
+def test_a_refused_invoice_issues_nothing_and_leaves_no_gap_in_the_numbers(
+    app: Application, members: dict[str, int]
+) -> None:
     with pytest.raises(CannotInvoiceError, match="SIRET"):
         issue(app, members["Écume"], taxation=Taxation.VAT)
     with pytest.raises(ValidationError):
         issue(app, members["Écume"], taxation=Taxation.TGC)
+
     version = app.members.member(members["Nuage"]).version
     app.members.edit_member(EditMember(party_id=members["Nuage"], version=version, street="", postcode="", city=""))
     with pytest.raises(CannotInvoiceError, match="Nuage IA"):
         issue(app, *members.values())
+
     due = due_of(app, members["Yann"])
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="erreur")])
     with pytest.raises(CannotInvoiceError, match="Yann"):
         issue(app, members["Yann"])
+
     issue(app, members["Écume"])
-    assert numbers(app) == ["FAC-2027-0001"]
+    assert list_invoice_numbers(app) == ["FAC-2027-0001"]
+
     settle(app, street="")
     with pytest.raises(CannotInvoiceError, match="siège"):
         issue(app, members["Awa"])
@@ -263,9 +290,11 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, amounts=fee, vat_rate=Decimal(20)))
     with pytest.raises(ValidationError):
         issue(app, members["Écume"])
+
     issue(app, members["Écume"], taxation=Taxation.VAT)
     (row,) = app.service(InvoicesService).invoices().rows
     assert ([amount for _text, amount in row.lines], row.tax) == ([600, 50], 130)
+
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
@@ -273,26 +302,27 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
     assert [(row.net, row.tax) for row in app.service(InvoicesService).invoices().rows][-1] == (300, 60)
 
 
-def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Application, members: dict[str, int]) -> None:
+def test_a_queued_invoice_is_not_sent_once_it_is_credited(app: Application, members: dict[str, int]) -> None:
     ids = issue(app, members["Écume"])
-    mailing = send(app, app.service(InvoicesService).prepare_invoices(ids), members["Écume"])
+    mailing = queue_email(app, app.service(InvoicesService).prepare_invoices(ids), members["Écume"])
+
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
     assert app.outbox.claim_next_email(USER) is None
     assert [row.reply for row in app.outbox.messages(mailing)] == [StaleReason.OWED]
 
 
-def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
-    app: Application, members: dict[str, int]
-) -> None:
+def test_crediting_an_invoice_that_waits_to_be_posted_gives_a_notice(app: Application, members: dict[str, int]) -> None:
     ids = issue(app, members["Écume"])
     mailing = queue_mailing(
         app, app.service(InvoicesService).prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
     )
     assert not app.outbox.find_stale_letters(mailing)
+
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
     assert "à poster pour une facture annulée (FAC-2027-0001)." in flat(commits[0].notices[0])
+
     app.outbox.withdraw_letters(app.outbox.find_stale_letters(mailing))
     assert [row.state for row in app.outbox.messages(mailing)] == [MessageState.WITHDRAWN]
 
@@ -306,7 +336,7 @@ def test_an_invoice_printed_months_later_reads_the_same(
     assert read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), members["Horizon"]) == before
 
 
-def printed(app: Application, invoice_id: int, file: Path, *, is_updated: bool = False) -> str:
+def print_invoice(app: Application, invoice_id: int, file: Path, *, is_updated: bool = False) -> str:
     app.service(InvoicesService).write_invoice(invoice_id, file, Progress(), is_updated=is_updated)
     return flat(extract_pdf_text(file.read_bytes()))
 
@@ -316,10 +346,14 @@ def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_paym
 ) -> None:
     (invoice_id,) = issue(app, members["Horizon"])
     file = tmp_path / "facture.pdf"
-    before = printed(app, invoice_id, file)
+    before = print_invoice(app, invoice_id, file)
+
     pay(app, members["Horizon"], "1200")
-    assert printed(app, invoice_id, file) == before
-    assert ("acquittée" in before, "acquittée" in printed(app, invoice_id, file, is_updated=True)) == (False, True)
+    assert print_invoice(app, invoice_id, file) == before
+    assert ("acquittée" in before, "acquittée" in print_invoice(app, invoice_id, file, is_updated=True)) == (
+        False,
+        True,
+    )
 
 
 def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_cancelled(
@@ -328,59 +362,68 @@ def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_can
     party_id = members["Écume"]
     file = tmp_path / "facture.pdf"
     (invoice_id,) = issue(app, party_id)
-    send(app, app.service(InvoicesService).prepare_invoices((invoice_id,)), party_id)
-    (sent,) = accept(app)
+    queue_email(app, app.service(InvoicesService).prepare_invoices((invoice_id,)), party_id)
+    (sent,) = accept_next_email(app)
+
     settle(app, street="2 rue Neuve")
-    printed(app, invoice_id, file)
+    print_invoice(app, invoice_id, file)
     assert file.read_bytes() == sent
+
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="erreur"))
-    assert "AV-2027-0001" in printed(app, invoice_id, file)
+    assert "AV-2027-0001" in print_invoice(app, invoice_id, file)
 
 
-def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
+def test_a_reminder_attaches_the_invoice_that_was_sent_until_it_is_credited(
     app: Application, members: dict[str, int], clock: FixedClock
 ) -> None:
     party_id = members["Écume"]
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
+
     ids = issue(app, party_id)
-    send(app, app.service(InvoicesService).prepare_invoices(ids), party_id)
-    (invoice,) = accept(app)
+    queue_email(app, app.service(InvoicesService).prepare_invoices(ids), party_id)
+    (invoice,) = accept_next_email(app)
+
     letters = app.dues_letters.prepare_reminders()
     assert [file.content for file in letters.build_attachments(addressee(letters, party_id), ["sent"])] == [invoice]
     assert letters.build_attachments(addressee(letters, members["Awa"]), ["sent"]) == ()
     assert letters.filter_printed_keys(["letter", "sent", "bank"]) == set()
-    assert addressee(app.service(InvoicesService).prepare_invoices(ids), party_id).exclusion_reason is not None, (
-        "he has it"
-    )
+    invoice_letters = app.service(InvoicesService).prepare_invoices(ids)
+    assert addressee(invoice_letters, party_id).exclusion_reason is not None, "the invoice was already sent"
+
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
     issue(app, party_id)
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
+
     app.outbox.send_copy(app.outbox.party_messages(party_id)[0].id, USER)
     clock.instant += timedelta(minutes=1)
-    assert app.outbox.claim_next_email(USER) is None, "nor does a copy of it leave"
+    assert app.outbox.claim_next_email(USER) is None, "a copy of the credited invoice is not sent"
 
 
-def test_a_reminder_takes_no_other_file_for_the_invoice(app: Application, members: dict[str, int]) -> None:
+def test_a_reminder_does_not_mistake_another_attachment_for_the_invoice(
+    app: Application, members: dict[str, int]
+) -> None:
     letters = app.service(InvoicesService).prepare_invoices(issue(app, members["Écume"]))
     queue_mailing(app, letters, {members["Écume"]: (Channel.EMAIL,)}, enclosures=["bank"], sender=USER, held_s=0)
-    accept(app)
+    accept_next_email(app)
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
 
 
 def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Application, members: dict[str, int]) -> None:
     party_id = members["Horizon"]
     for year in (2027, 2026):
-        send(app, app.dues_letters.prepare_calls(year), party_id)
-    later = accept(app)
-    earlier = accept(app)
+        queue_email(app, app.dues_letters.prepare_calls(year), party_id)
+    later = accept_next_email(app)
+    earlier = accept_next_email(app)
+
     letters = app.dues_letters.prepare_reminders()
-    send(app, letters, party_id)
-    assert accept(app)[1:] == (*earlier, *later)
+    queue_email(app, letters, party_id)
+    assert accept_next_email(app)[1:] == (*earlier, *later)
+
     (details,) = letters.build_attachments(addressee(letters, party_id), ["bank"])
     assert "Titulaire du compte ARVENNE NUM ASSOC IBAN FR76 9999" in flat(extract_pdf_text(details.content))
 
 
-def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, members: dict[str, int]) -> None:
+def test_each_recipient_of_a_letter_gets_her_own_membership_card(app: Application, members: dict[str, int]) -> None:
     letters = app.member_letters.build_letters(list(members.values()))
     assert [(enclosure.label, enclosure.is_selected) for enclosure in letters.enclosures][1:] == [
         ("Carte d’adhérent 2027", False),
@@ -404,8 +447,9 @@ def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, mem
     due = due_of(app, members["Écume"])
     seen = list[Changes]()
     app.store.changes.subscribe(seen.append)
+
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Démission")])
-    assert numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
+    assert list_invoice_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
     assert ("AV-2027-0001" in " ".join(seen[0].notices), seen[0].is_undoable) == (True, False)
 
 
@@ -419,11 +463,10 @@ def test_a_credit_note_ends_the_debt_and_its_vat_unless_it_is_still_owed(
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
     pay(app, members["Écume"], "200")
     (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+
     note = service.credit_invoice(CreditInvoice(id=invoice, reason="Erreur", is_still_owed=is_still_owed))
-    with app.store.read() as unit:
-        collected = -sum(
-            entry.sum_postings(TargetKind.VAT) for entry in load_entries(unit.session, AccountingBasis.ACCRUAL)
-        )
+
+    collected = sum_vat(app)
     assert (service.debts([due.id])[0].balance, collected) == (owed, vat)
     for text in read_letter_texts(service.prepare_invoices([note]), members["Écume"]):
         assert ("520,00 € reste due" in text) is is_still_owed
@@ -444,25 +487,32 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
     settle(app, siret=SIRET)
     service = app.service(InvoicesService)
     place = register_for_training(app, organisation_id=members["Écume"])
+
     letters = service.prepare_invoices(
         service.issue_invoices(IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.VAT))
     )
+
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Formation IA – Luc Roy, 10 juin 2027" in text
         assert "375,00 €" in text
         assert "cotisation" not in text.lower()
     assert b"20270610" in letters.build_factur_x(letters.addressees[0])
+
     cheaper = EditRegistration(
         registration_id=place.id, version=place.version, name=place.name, organisation_name="Écume", price=Decimal(5)
     )
     with pytest.raises(InvoiceImmutableError):
         app.tickets.edit_registration(cheaper)
+
     app.events.cancel_registration(place.id)
-    assert (numbers(app), service.debts([place.receivable_id])[0].balance) == (["FAC-2027-0001", "AV-2027-0001"], 0)
+    assert (list_invoice_numbers(app), service.debts([place.receivable_id])[0].balance) == (
+        ["FAC-2027-0001", "AV-2027-0001"],
+        0,
+    )
 
 
 @pytest.mark.parametrize(("agrees", "owed", "paper_count"), [(False, 300, 1), (True, 280, 2)])
-def test_an_invoiced_place_takes_a_new_price_only_on_a_yes(
+def test_an_invoiced_ticket_takes_a_new_price_only_if_confirmed(
     app: Application, members: dict[str, int], agrees: bool, owed: int, paper_count: int
 ) -> None:
     place = register_for_training(app, organisation_id=members["Écume"])
@@ -474,17 +524,21 @@ def test_an_invoiced_place_takes_a_new_price_only_on_a_yes(
     prices |= {"member_price": Decimal(280), "guest_price": Decimal(280)}
     with answering(lambda question: agrees and not question.needs_consent):
         app.events.edit_event(edited(app, place.event_id, **prices))
-    assert (app.events.registrations(place.event_id)[0].left, len(numbers(app))) == (owed, paper_count)
+    assert (app.events.registrations(place.event_id)[0].left, len(list_invoice_numbers(app))) == (owed, paper_count)
 
 
-def test_a_credited_place_stays_free_when_it_is_then_withdrawn(app: Application, members: dict[str, int]) -> None:
+def test_a_credited_ticket_still_owes_nothing_once_its_registration_is_cancelled(
+    app: Application, members: dict[str, int]
+) -> None:
     service = app.service(InvoicesService)
     place = register_for_training(app, organisation_id=members["Écume"])
     (invoice,) = service.issue_invoices(
         IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.EXEMPT_TRAINING)
     )
+
     service.credit_invoice(CreditInvoice(id=invoice, reason="Offert", is_still_owed=False))
     assert app.events.registrations(place.event_id)[0].left == 0
+
     app.events.cancel_registration(place.id)
     assert app.events.registrations(place.event_id)[0].left == 0
 
@@ -504,6 +558,7 @@ def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
         called_on=app.today, amount=Decimal(800), category_id=category.id, description="Bannière", counterparty="ecume"
     )
     service = app.service(InvoicesService)
+
     ids = service.issue_invoices(IssueInvoices(due_ids=(app.ledger.save_receivable(sale),), taxation=Taxation.OUTSIDE))
     for text in read_letter_texts(service.prepare_invoices(ids), members["Écume"]):
         assert ("Bannière" in text, "800,00 €" in text) == (True, True)
@@ -511,7 +566,7 @@ def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
 
 @pytest.mark.parametrize("kind", PartyKind)
 @pytest.mark.usefixtures("members")
-def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the_due_date(
+def test_a_non_member_is_invoiced_at_the_typed_address_and_is_not_late_before_the_invoices_due_date(
     app: Application, kind: PartyKind
 ) -> None:
     category = next(row for row in app.ledger.categories() if row.key is CategoryKey.SPONSORING)
@@ -525,14 +580,17 @@ def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the
         counterparty="Sylva",
     )
     id_ = app.ledger.save_receivable(sale)
+
     debtor = SaveDebtor(kind=kind, street="2 rue du Port", postcode="79000", city="Niort")
     ids = service.issue_invoices(IssueInvoices(due_ids=(id_,), taxation=Taxation.OUTSIDE, debtor=debtor))
+
     (debt,) = service.debts([id_])
     assert debt.non_member.street == "2 rue du Port"
     for text in read_letter_texts(service.prepare_invoices(ids), debt.party_id):
         assert "Sylva, 2 rue du Port, 79000 Niort" in text
     with app.store.read() as unit:
         assert [(row.due_on, row.overdue) for row in load_other_debts(unit.session, app.today)] == [(app.today, 0)]
+
     service.credit_invoice(CreditInvoice(id=ids[0], reason="Erreur"))
     assert app.ledger.receivables(ReceivableFilter(ids=(id_,)))[0].due_on == called_on
 
@@ -547,13 +605,16 @@ def test_an_invoice_names_the_activities_and_the_discount_in_its_amount(app: App
             record.street = "1 rue Haute"
             record.postcode = "63000"
             record.city = "Clermont-Ferrand"
+
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(36)))
     with answering(lambda _question: True):
         app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(app.dues.activities()[0].activity_id,)))
     app.dues.enrol([anne], 2027)
+
     due_ids = tuple(due.id for due in app.dues.member_dues(anne) if due.year == year)
     service = app.service(InvoicesService)
     service.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
+
     ((text, amount),) = service.invoices().rows[0].lines
     assert text.endswith(f"(COT-{year}-0001) – avec Piano – après réduction")
     assert amount == 171
@@ -575,11 +636,6 @@ def invoice_place(app: Application, place: RegistrationRow, debtor: SaveDebtor |
     return service.invoices().rows[-1]
 
 
-def sum_vat(app: Application) -> Decimal:
-    with app.store.read() as unit:
-        return -sum(entry.sum_postings(TargetKind.VAT) for entry in load_entries(unit.session, AccountingBasis.ACCRUAL))
-
-
 def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
     app: Application, members: dict[str, int]
 ) -> None:
@@ -589,21 +645,25 @@ def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
     ana, luc, _zoe = register_for_two_days(
         app, *({"organisation_id": members[name]} for name in ("Écume", "Écume", "Nuage"))
     )
+
     invoice = invoice_place(app, luc)
     assert invoice.receivable_ids == (ana.receivable_id, luc.receivable_id)
     assert (invoice.total, invoice.tax, sum_vat(app)) == (200, Decimal("33.33"), Decimal("33.33"))
     assert flat(invoice.lines[1][0]).startswith("Stage – Luc Roy, du 1er juin 2027 au 2 juin 2027")
     assert invoice_place(app, ana) == invoice
+
     cheaper = EditRegistration(
         registration_id=luc.id, version=luc.version, name=luc.name, organisation_name="Écume", price=Decimal(5)
     )
     with pytest.raises(InvoiceImmutableError):
         app.tickets.edit_registration(cheaper)
+
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.events.cancel_registration(ana.id)
     assert "1 autre place y figurait" in flat(" ".join(commits[0].notices))
     assert [(row.signed_total, row.debt.balance) for row in service.listed_invoices()] == [(-200, 100), (200, 100)]
+
     assert (invoice_place(app, luc).total, sum_vat(app)) == (100, Decimal("16.67"))
 
 
@@ -612,10 +672,12 @@ def test_guests_of_one_firm_share_an_invoice_whose_credit_note_ends_both_debts(a
     settle(app, siret=SIRET)
     service = app.service(InvoicesService)
     ana, _luc = register_for_two_days(app, {"organisation_name": "Sylva"}, {"organisation_name": "SYLVA"})
+
     invoice = invoice_place(app, ana, SaveDebtor(street="2 rue du Port", postcode="79000", city="Niort"))
     for text in read_letter_texts(service.prepare_invoices([invoice.id]), invoice.party_id):
         assert "200,00 €" in text
         assert "adhérent" not in text.lower()
+
     service.credit_invoice(CreditInvoice(id=invoice.id, reason="Offert", is_still_owed=False))
     assert [place.left for place in app.events.registrations(ana.event_id)] == [0, 0]
     assert sum_vat(app) == 0
@@ -627,8 +689,8 @@ def test_a_club_sends_an_invoice_to_somebody_who_owes_no_dues(app: Application) 
     add_invoicing_details(app)
     debtor = SaveDebtor(street="2 rue du Port", postcode="79000", city="Niort", email="luc@example.org")
     invoice = invoice_place(app, register_for_training(app), debtor)
-    send(app, app.service(InvoicesService).prepare_invoices([invoice.id]), invoice.party_id)
-    assert accept(app)
+    queue_email(app, app.service(InvoicesService).prepare_invoices([invoice.id]), invoice.party_id)
+    assert accept_next_email(app)
 
 
 def test_no_invoice_or_receipt_asks_for_what_held_cheques_cover(
@@ -645,17 +707,17 @@ def test_no_invoice_or_receipt_asks_for_what_held_cheques_cover(
         assert "Il reste 70,00 € à régler" in text
 
     pay(app, party_id, "70", method="cheque", deposit_from=later)
-    assert "le reste, soit 70,00 €" in printed(app, ids[0], tmp_path / "as issued.pdf")
+    assert "le reste, soit 70,00 €" in print_invoice(app, ids[0], tmp_path / "as issued.pdf")
     for text in read_letter_texts(service.prepare_invoices(ids), party_id):
         assert "Elle sera acquittée à l’encaissement" in text
         assert "Comment payer" not in text
 
 
-def test_full_export_holds_the_invoices_once_they_are_off(
+def test_full_export_holds_the_invoices_when_their_feature_is_off(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
     (invoice_id,) = issue(app, members["Horizon"])
-    invoice = printed(app, invoice_id, tmp_path / "invoice.pdf")
+    invoice = print_invoice(app, invoice_id, tmp_path / "invoice.pdf")
     app.association.set_feature_enabled("invoices", False)
 
     app.service(FullExportService).write_archive(tmp_path / "export.zip")

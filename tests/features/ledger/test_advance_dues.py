@@ -1,4 +1,4 @@
-"""Dues paid before their season are received in advance, and are income from its first day."""
+"""Test that dues paid before their season are received in advance, and are income from its first day."""
 
 from __future__ import annotations
 
@@ -55,24 +55,28 @@ def test_an_advance_is_income_of_its_season_in_both_reports_and_the_journal(
     app: Application, basis: AccountingBasis, called_on: date, unpaid: int, income: int
 ) -> None:
     pay_in_advance(app, basis, called_on)
+
     before = app.ledger.report(2026)
     after = app.ledger.report(2027)
     assert (before.income, before.credits, before.deferred, after.income) == (0, 0, unpaid, income)
+
     for report, advances, deferred in ((before, [0, 300], 300 + unpaid), (after, [300, 0], 0)):
         (line,) = build_balance_tables(report)[1].lines
         assert (line.label, [cell.amount for cell in line.cells]) == ("Cotisations reçues d’avance", advances)
         assert [sum(row.share for row in app.ledger.transactions(cell.filter)) for cell in line.cells] == advances
         assert "seulement au début de cette période" in describe_basis(report)
+
         with app.store.read() as unit:
             assert sum(load_category_totals(unit.session, report.period).values()) == report.income
+
         accounts = app.closing.accounts(report.period)
         owed_before, called, received, ahead, owed = (total.amount for total in accounts.totals)
         assert owed_before + called - received + ahead == owed == report.owed
-        entries = accounts.entries
-        lines = [line for entry in entries for line in entry.lines]
+
+        lines = [line for entry in accounts.entries for line in entry.lines]
         assert -sum(line.amount for line in lines if line.account == "487000") == deferred
         assert -sum(line.amount for line in lines if line.account.startswith("7")) == report.income
-        assert all(len({line.account for line in entry.lines}) > 1 for entry in entries)
+        assert all(len({line.account for line in entry.lines}) > 1 for entry in accounts.entries)
 
 
 @pytest.mark.parametrize("basis", AccountingBasis)
@@ -84,6 +88,7 @@ def test_an_advance_is_held_without_its_vat(app: Application, basis: AccountingB
                 receivable_id=due_id, kind=AdjustmentKind.VAT, amount=Decimal(120), noted_on=date(2026, 12, 22)
             )
         )
+
     assert (app.ledger.report(2026).income, app.ledger.report(2026).advance_dues) == (0, 250)
     assert (app.ledger.report(2027, CASH).income, app.ledger.report(2027).advance_dues) == (250, 0)
 
@@ -92,10 +97,12 @@ def test_an_advance_is_held_without_its_vat(app: Application, basis: AccountingB
 def test_a_bounced_advance_is_income_of_neither_year(app: Application, day: date, advance: int) -> None:
     pay_in_advance(app, CASH)
     (payment,) = app.dues.payments()
+
     with on_day(app, day):
         app.dues.cancel_payment(
             CancelPayment(id=payment.id, version=payment.version, reason="Impayé", ending=PaymentReversal.BOUNCED)
         )
+
     reports = [app.ledger.report(year) for year in (2026, 2027)]
     assert [(report.income, report.advance_dues) for report in reports] == [(0, advance), (0, 0)]
 
@@ -111,7 +118,7 @@ def test_the_list_of_transactions_holds_an_advance_until_its_season_has_started(
 
 
 @pytest.mark.parametrize(("is_locked", "incomes", "note_count"), [(True, [300, 0], 0), (False, [0, 300], 1)])
-def test_upgrading_leaves_a_locked_advance_alone_and_announces_another(
+def test_upgrading_keeps_a_locked_advance_as_income_and_moves_an_unlocked_one_with_a_note(
     app: Application,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -122,11 +129,13 @@ def test_upgrading_leaves_a_locked_advance_alone_and_announces_another(
     pay_in_advance(app, CASH)
     if is_locked:
         app.closing.lock(date(2026, 12, 31))
+
     old_file = tmp_path / "old.secretariat"
     with monkeypatch.context() as patch:
         create_at_revision("0041", old_file, tmp_path, patch)
     copy_rows(app, old_file)
     upgraded = Application(Store.open(old_file, clock=app.clock))
+
     assert [upgraded.ledger.report(year).income for year in (2026, 2027)] == incomes
     assert ["300,00" in note for note in upgraded.ledger.conversion_notes()] == [True] * note_count
     upgraded.close_without_backup()

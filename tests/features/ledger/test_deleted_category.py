@@ -1,4 +1,4 @@
-"""A form may stay open while the category that it offers disappears."""
+"""Test saving a form whose category disappeared while the form was open."""
 
 from decimal import Decimal
 

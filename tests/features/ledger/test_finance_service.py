@@ -1,4 +1,4 @@
-"""Accounts, categories, transactions and receivables refuse bad input, and two users cannot settle one debt twice."""
+"""Test that the ledger refuses invalid input, and that two users cannot settle one debt twice."""
 
 from __future__ import annotations
 
@@ -78,10 +78,12 @@ def test_an_opening_balance_is_absent_from_the_report_of_an_earlier_year(book: A
 def test_a_transfer_moves_both_accounts_and_undo_restores_them(book: Application) -> None:
     savings_id = book.ledger.save_account(SaveAccount(name="Livret A", kind=AccountKind.SAVINGS))
     before = dump_tables(book.store)
+
     split = SplitDraft(Decimal(-400), account_id=savings_id)
     book.ledger.save_transaction(SaveTransaction(paid_on=book.today, splits=(split,)))
     assert read_balances(book) == {"Banque": -400, "Livret A": 400}
     assert [row.share for row in book.ledger.transactions(TransactionFilter(account_id=savings_id))] == [400]
+
     book.undo()
     assert dump_tables(book.store) == before
 
@@ -108,7 +110,7 @@ def test_a_bill_cannot_be_paid_beyond_what_is_left(book: Application) -> None:
     assert [row.balance for row in book.ledger.receivables(ReceivableFilter())] == [-200]
 
 
-def test_the_only_cash_box_and_a_given_category_cannot_be_deleted(book: Application) -> None:
+def test_the_only_cash_box_and_a_built_in_category_cannot_be_deleted(book: Application) -> None:
     with pytest.raises(ValidationError):
         book.ledger.delete_account(next(row.id for row in book.ledger.accounts() if row.kind is AccountKind.CASH))
     with pytest.raises(UserError, match="Masquez-la"):
@@ -135,19 +137,22 @@ def test_the_second_user_who_pays_a_bill_waits_and_is_refused(
     assert read_balances(book) == {"Banque": -600}
 
 
-def test_the_commands_record_a_year_under_the_users_own_names(run, tmp_path: Path) -> None:
+def test_finance_commands_record_a_year_with_custom_accounts_and_categories(run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     year = read_system_date().year - 1
     run("new", file, "--name", "Club")
     finance = ("--db", file, "finance")
     on = ("--on", f"{year}-03-12")
+
     run(*finance, "account", "add", "CIC", "--kind", "bank", "--opening", "1200", "--on", f"{year}-01-01")
     run(*finance, "account", "add", "Livret A", "--kind", "savings", "--opening", "3000", "--on", f"{year}-01-01")
     run(*finance, "category", "add", "Buvette", "--kind", "income")
     run(*finance, "category", "add", "Assurance", "--kind", "expense")
+
     run(*finance, "income", "310", "--account", "cic", "--category", "Buvette", *on)
     run(*finance, "expense", "112.40", "--account", "CIC", "--category", "Assurance", *on, "--label", "MAIF")
     run(*finance, "transfer", "400", "--from", "CIC", "--to", "Livret A", *on)
+
     printed = json.loads(run(*finance, "report", "--year", year, "--json").out)
     assert [printed[key] for key in ("income", "expenses", "result")] == ["310.00", "112.40", "197.60"]
     assert printed["accounts"] == [

@@ -1,4 +1,4 @@
-"""The financial report gives the figures worked out by hand, and each figure equals its list."""
+"""Test that the financial report gives figures worked out by hand, and that each equals its list."""
 
 from __future__ import annotations
 
@@ -34,6 +34,10 @@ from tests.helpers.proofreading import extract_pdf_text
 CASH = AccountingBasis.CASH
 ACCRUAL = AccountingBasis.ACCRUAL
 
+# Positions among the printed tables.
+EXPENSES_TABLE = 1
+ACCOUNTS_TABLE = 3
+
 
 @pytest.fixture
 def club(app: Application) -> Application:
@@ -43,6 +47,7 @@ def club(app: Application) -> Application:
 
 @pytest.fixture
 def cluster(app: Application) -> Application:
+    """Create an association of organisations, whose reports use the accrual basis by default."""
     InitialSetup(CreateAssociation(name="Pôle Mer")).perform(app)
     return app
 
@@ -58,15 +63,18 @@ def add_vat(app: Application, receivable_id: int, amount: str, on: date) -> None
 
 
 def assert_figures_equal_their_lists(app: Application, report: FinancialReport) -> None:
+    """Check that each amount of the report is the total of the list that a click on it opens."""
     for index, table in enumerate(build_printed_tables(report)):
         for line in table.lines:
-            for cell in line.cells[-1:] if index == 3 else line.cells:  # an account's list leads to its closing balance
+            # An account's list adds up to its closing balance only.
+            cells = line.cells[-1:] if index == ACCOUNTS_TABLE else line.cells
+            for cell in cells:
                 if isinstance(cell.filter, ReceivableFilter):
                     total = sum(row.balance for row in app.ledger.receivables(cell.filter))
                     assert (-total if cell.filter.side is CategoryKind.EXPENSE else total) == cell.amount, line.label
                 elif cell.filter is not None:
                     total = sum(row.share for row in app.ledger.transactions(cell.filter))
-                    assert (-total if index == 1 else total) == (cell.amount or 0), line.label
+                    assert (-total if index == EXPENSES_TABLE else total) == (cell.amount or 0), line.label
 
 
 @pytest.mark.both_databases
@@ -83,6 +91,7 @@ def test_a_club_year_gives_the_figures_worked_out_by_hand(
         "Livret A": (3000, 3472),
     }
     assert_figures_equal_their_lists(club, report)
+
     following = club.ledger.report(2026, basis)
     assert [row.previous for row in following.categories] == [row.amount for row in report.categories]
     assert [row.opening for row in following.accounts] == [row.closing for row in report.accounts]
@@ -98,9 +107,10 @@ def test_a_credit_is_held_and_is_no_income(club: Application, basis: AccountingB
     assert_figures_equal_their_lists(club, report)
 
 
-def test_an_accrued_due_is_named_by_its_year_and_says_what_is_paid(club: Application) -> None:
+def test_an_accrued_due_is_labelled_with_its_year_and_its_payment_state(club: Application) -> None:
     partly_paid = next(row for row in club.ledger.receivables(ReceivableFilter()) if "Fanny" in row.name)
     settle_debt(club, partly_paid.id, "15", LATER_DAY)
+
     chosen = TransactionFilter(category_id=find_category(club, CategoryKey.DUES), basis=ACCRUAL)
     labels = {" ".join(row.description.split()) for row in club.ledger.transactions(chosen)}
     assert labels >= {
@@ -115,11 +125,13 @@ def test_vat_is_held_pro_rata_on_the_cash_basis_and_is_exact_once_all_is_paid(cl
     add_vat(cluster, sale, "20", date(2026, 11, 2))
     for day in (date(2026, 12, 1), date(2027, 1, 5), date(2027, 2, 5)):
         settle_debt(cluster, sale, "40", day)
+
     reports = [cluster.ledger.report(year, CASH) for year in (2026, 2027)]
     assert [(report.income, report.vat, report.owed) for report in reports] == [
         (Decimal("33.33"), Decimal("6.67"), 80),
         (Decimal("66.67"), 20, 0),
     ]
+
     accrued = cluster.ledger.report(2026)
     assert (accrued.basis, accrued.income, accrued.vat) == (ACCRUAL, 100, 20)
     for report in (*reports, accrued):
@@ -133,9 +145,11 @@ def test_vat_added_later_changes_no_earlier_entry(cluster: Application, basis: A
     settle_debt(cluster, sale, "60", date(2026, 12, 1))
     with cluster.store.read() as unit:
         before = load_entries(unit.session, basis, year_end)
+
     add_vat(cluster, sale, "20", date(2027, 1, 10))
     with cluster.store.read() as unit:
         assert load_entries(unit.session, basis, year_end) == before
+
     report = cluster.ledger.report(2027, basis)
     assert (report.income, report.vat) == ((-10, 10) if basis is CASH else (0, 20))
     assert_figures_equal_their_lists(cluster, report)
@@ -146,6 +160,7 @@ def test_a_debt_given_up_in_a_later_year_is_an_expense(cluster: Application) -> 
     settle_debt(cluster, partly_paid, "70", date(2026, 12, 1))
     for sale in (old, partly_paid, add_debt(cluster, "500", CategoryKey.SERVICES, date(2027, 2, 1))):
         cluster.ledger.cancel_receivable(sale, cluster.today)
+
     assert read_amounts(cluster.ledger.report(2026)) == {CategoryKey.SERVICES: 200}
     report = cluster.ledger.report(2027)
     assert read_amounts(report) == {CategoryKey.BAD_DEBTS: 130}
@@ -185,6 +200,7 @@ def test_francs_have_no_decimals_in_the_vat_held_or_in_a_budget(app: Application
     sale = add_debt(app, "10000", CategoryKey.SERVICES, date(2027, 1, 4))
     add_vat(app, sale, "1100", date(2027, 1, 4))
     settle_debt(app, sale, "5000", date(2027, 2, 1))
+
     report = app.ledger.report(2027, CASH)
     assert (report.income, report.vat) == (4505, 495)
     with pytest.raises(UserError, match="décimales"):
@@ -196,6 +212,7 @@ def test_a_budget_is_saved_replaced_removed_and_never_negative(cluster: Applicat
     for amount in (Decimal(600), Decimal(650), None):
         cluster.ledger.set_budget(rent, 2028, amount)
         assert next(row for row in cluster.ledger.report(2027).categories if row.id == rent).next_budget == amount
+
     with pytest.raises(UserError, match="signe moins"):
         cluster.ledger.set_budget(rent, 2028, Decimal(-1))
 
@@ -204,6 +221,7 @@ def test_the_pdf_has_one_page_even_with_every_category(club: Application) -> Non
     for row in club.ledger.categories():
         club.ledger.set_budget(row.id, 2026, Decimal(100))
     report = replace(club.ledger.report(2025), to_pay=Decimal(1), credits=Decimal(1), vat=Decimal(1))
+
     pdf = BytesIO()
     assert club.ledger.write_report_pdf(report, pdf) == 1
     text = extract_pdf_text(pdf.getvalue())
@@ -214,6 +232,7 @@ def test_the_pdf_has_one_page_even_with_every_category(club: Application) -> Non
 def test_the_activity_report_quotes_the_financial_report_until_it_is_frozen(club: Application) -> None:
     keys = ("income", "expenses", "result")
     assert [club.reports.report(2025).value(key) for key in keys] == [116400, 82170, 34230]
+
     club.reports.freeze(2025)
     record(club, "-10", CategoryKey.RENT)
     detail = club.reports.detail(2025)
@@ -228,6 +247,7 @@ def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Pa
     day = date(read_system_date().year - 1, 3, 2)
     run(*finance, "account", "add", "Banque", "--opening", "100", "--on", f"01/01/{day.year}")
     run(*finance, "expense", "12,50", "--account", "Banque", "--category", "Assurance", "--on", f"{day:%d/%m/%Y}")
+
     printed = json.loads(run(*finance, "report", "--year", day.year, "--json", "--xlsx", workbook).out)
     assert [printed[key] for key in ("income", "expenses", "result", "owed")] == ["0.00", "12.50", "-12.50", "0.00"]
     assert printed["categories"] == [{"name": "Assurance", "kind": "expense", "amount": "12.50"}]

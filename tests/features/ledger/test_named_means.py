@@ -1,4 +1,4 @@
-"""A means of payment that the association names waits in its own account until it is reimbursed."""
+"""Test that a named means of payment waits in its own account until it is reimbursed."""
 
 from datetime import date
 from decimal import Decimal
@@ -22,6 +22,7 @@ def test_a_reimbursement_empties_the_account_and_leaves_the_income(app: Applicat
     member_id = prepare_with_dues(app)["Caillou"]
     with pytest.raises(ValidationError):
         pay(app, member_id, 50, method=PaymentMethod.VOUCHER)
+
     means_id = app.ledger.save_account(SaveAccount(name="Chèques vacances", kind=AccountKind.VOUCHERS))
     pay(app, member_id, 50, date(2027, 5, 1), method=PaymentMethod.VOUCHER, account_id=means_id)
     letters = app.dues_letters.prepare_certificates(2027)
@@ -48,9 +49,11 @@ def test_a_reimbursed_voucher_is_refunded_from_the_bank_and_a_waiting_one_is_han
     first_id = give(app, "50", method=PaymentMethod.VOUCHER, account_id=means_id)
     split = SplitDraft(Decimal(50), account_id=means_id)
     app.ledger.save_transaction(SaveTransaction(paid_on=app.today, splits=(split,)))
+
     refund = RecordRefund(transaction_id=first_id, amount=Decimal(50), refunded_on=app.today, account_id=means_id)
     with pytest.raises(ValidationError):
         app.ledger.record_refund(refund)
+
     second_id = give(app, "60", method=PaymentMethod.VOUCHER, account_id=means_id)
     for id_, balances in ((first_id, [60, 0]), (second_id, [0, 0])):
         version = next(row.version for row in app.dues.payments() if row.id == id_)

@@ -1,4 +1,4 @@
-"""Money received follows the same rules, whichever feature receives it."""
+"""Test that money received follows the same rules, whichever feature receives it."""
 
 from collections.abc import Callable
 from datetime import date
@@ -16,15 +16,15 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, Pa
 pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 AMOUNT = Decimal(50)
-USUAL: dict[str, Any] = {"payer": "Anne Roux", "paid_on": date(2027, 5, 3), "method": PaymentMethod.CHEQUE}
+DEFAULT_FIELDS: dict[str, Any] = {"payer": "Anne Roux", "paid_on": date(2027, 5, 3), "method": PaymentMethod.CHEQUE}
 
 
 def pay(app: Application, **values: Any) -> None:
-    app.dues.record_payment(RecordPayment(amount=AMOUNT, **USUAL | values))
+    app.dues.record_payment(RecordPayment(amount=AMOUNT, **DEFAULT_FIELDS | values))
 
 
 def pay_in_bulk(app: Application, **values: Any) -> None:
-    app.dues.record_payments([RecordPayment(amount=AMOUNT, **USUAL | values)])
+    app.dues.record_payments([RecordPayment(amount=AMOUNT, **DEFAULT_FIELDS | values)])
 
 
 def give(app: Application, **values: Any) -> None:
@@ -34,10 +34,10 @@ def give(app: Application, **values: Any) -> None:
 def sell(app: Application, **values: Any) -> None:
     category_id = next(row.id for row in app.ledger.categories() if row.key is CategoryKey.SERVICES)
     splits = (SplitDraft(AMOUNT, category_id=category_id),)
-    app.ledger.save_transaction(SaveTransaction(splits=splits, **USUAL | values))
+    app.ledger.save_transaction(SaveTransaction(splits=splits, **DEFAULT_FIELDS | values))
 
 
-def balances(app: Application) -> dict[AccountKind, Decimal]:
+def get_balances_by_kind(app: Application) -> dict[AccountKind, Decimal]:
     return {row.kind: row.balance for row in app.ledger.accounts() if row.balance}
 
 
@@ -49,7 +49,7 @@ def test_a_cheque_is_received_once(app: Application, first: Callable[..., None])
             second(app, cheque_number="07000001", bank="banque du val", payer="M. Roux")
     with pytest.raises(DuplicatePaymentError):
         sell(app, cheque_number="7000001", payer="")
-    assert balances(app) == {AccountKind.CHEQUES: 50}
+    assert get_balances_by_kind(app) == {AccountKind.CHEQUES: 50}
 
 
 def test_a_similar_payment_is_received_once_confirmed(app: Application) -> None:
@@ -58,14 +58,14 @@ def test_a_similar_payment_is_received_once_confirmed(app: Application) -> None:
         with pytest.raises(DuplicatePaymentError, match="Anne Roux"):
             receive(app, method=PaymentMethod.CASH)
         receive(app, method=PaymentMethod.CASH, is_another=True)
-    assert balances(app) == {AccountKind.CASH: 200}
+    assert get_balances_by_kind(app) == {AccountKind.CASH: 200}
 
 
 def test_a_card_payment_typed_by_hand_goes_to_the_bank(app: Application) -> None:
     app.ledger.save_account(SaveAccount(name="HelloAsso", kind=AccountKind.ONLINE))
     for receive in (pay, give, sell):
         receive(app, method=PaymentMethod.CARD, payer=receive.__name__)
-    assert balances(app) == {AccountKind.BANK: 150}
+    assert get_balances_by_kind(app) == {AccountKind.BANK: 150}
 
 
 def test_money_paid_online_opens_one_online_account(app: Application) -> None:

@@ -1,4 +1,4 @@
-"""Test what is asked or said when a transaction is repeated, dated too early or deleted."""
+"""Test the questions and notices when a transaction is repeated, dated too early or deleted."""
 
 from dataclasses import replace
 from datetime import date
@@ -24,7 +24,7 @@ def club(app: Application) -> RenewingClub:
     return RenewingClub(app)
 
 
-def take_blue_button(question: ActionQuestion) -> bool:
+def choose_highlighted_answer(question: ActionQuestion) -> bool:
     return question.highlights_alternative
 
 
@@ -58,7 +58,7 @@ def count_transactions(app: Application) -> int:
 @pytest.mark.parametrize("kind", ["expense", "income"])
 def test_a_repeated_transaction_is_questioned_and_saved_if_nobody_can_answer(app: Application, kind: str) -> None:
     record(app, kind)
-    with answering(take_blue_button), pytest.raises(UserError):
+    with answering(choose_highlighted_answer), pytest.raises(UserError):
         record(app, kind)
     assert count_transactions(app) == 1
 
@@ -68,7 +68,7 @@ def test_a_repeated_transaction_is_questioned_and_saved_if_nobody_can_answer(app
 
 def test_expenses_that_differ_are_not_questioned(app: Application) -> None:
     rent = build_expense(app)
-    with answering(take_blue_button):
+    with answering(choose_highlighted_answer):
         app.ledger.save_transaction(rent)
         app.ledger.save_transaction(replace(rent, description="Gymnase"))
         app.ledger.save_transaction(replace(rent, method=PaymentMethod.CASH))
@@ -79,7 +79,7 @@ def test_expenses_that_differ_are_not_questioned(app: Application) -> None:
 @pytest.mark.parametrize("kind", ["expense", "income", "named income"])
 def test_bank_money_before_the_opening_balance_is_questioned(app: Application, kind: str) -> None:
     app.ledger.save_account(SaveAccount(name="Banque", opening_balance=Decimal(100), opened_on=date(2027, 3, 1)))
-    with answering(take_blue_button), pytest.raises(ValidationError) as refusal:
+    with answering(choose_highlighted_answer), pytest.raises(ValidationError) as refusal:
         record(app, kind)
     assert (list(refusal.value.errors), count_transactions(app)) == (["paid_on"], 0)
 

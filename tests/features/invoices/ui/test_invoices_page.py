@@ -1,4 +1,4 @@
-"""The « Factures » sub-tab, and the menus of dues with and without invoices."""
+"""Test the sub-tab « Factures », and the menus of dues with and without invoices."""
 
 from __future__ import annotations
 
@@ -33,14 +33,17 @@ def test_an_invoice_is_paid_and_cancelled_from_its_list(demo_window: MainWindow)
     app = get_app(demo_window)
     due = next(row for row in app.dues.campaign_detail().rows if row.balance > 1 and not row.is_cancelled)
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+
     demo_window.go_to(InvoicesRoute())
     settle(demo_window)
     page = demo_window.current_page()
     assert isinstance(page, InvoicesPage)
+
     next(call for text, call, _is_possible in page.list_actions(page.rows[0]) if "un paiement" in text)()
     save_payment(demo_window, "1")
     (row,) = page.rows
     assert row.debt.paid == due.paid + 1
+
     next(call for text, call, _is_possible in page.list_actions(row) if "avoir" in text)()
     panel = page.pane.form()
     assert panel is not None
@@ -61,6 +64,7 @@ def test_dues_mention_invoices_only_while_they_are_on(demo_window: MainWindow, i
     settle(demo_window)
     view = demo_window.current_page().season  # type: ignore[attr-defined]
     due = next(row for row in view.list.model.rows if row.asked and not row.is_cancelled)
+
     for texts in (
         [action.text() for action in list_entries(view.build_row_menu((due,)))],
         [action.text() for action in list_entries(view.build_more_menu())],
@@ -77,19 +81,21 @@ def test_the_empty_list_leads_to_the_dues(demo_window: MainWindow) -> None:
     assert demo_window.page_key == "dues"
 
 
-def test_a_place_is_invoiced_from_the_route_of_its_menu(demo_window: MainWindow) -> None:
+def test_invoicing_a_ticket_includes_its_firms_other_tickets_and_opens_the_invoice(demo_window: MainWindow) -> None:
     app = get_app(demo_window)
     debt = next(row for row in app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id)
     app.events.register(RegisterParticipant(event_id=debt.event_id, organisation_id=debt.party_id, name="Luc Roy"))
     debts = app.service(InvoicesService).debts_to_invoice([debt.id])
     places = [row for row in debts if (row.party_id, row.event_id) == (debt.party_id, debt.event_id)]
     assert len(places) > 1
+
     demo_window.go_to(InvoiceReceivablesRoute((debt.id,)))
     settle(demo_window)
     panel = demo_window.current_page().pane.form()
     panel.form.set_values({"taxation": Taxation.EXEMPT_TRAINING})
     panel.submit()
     settle(demo_window)
+
     (invoice,) = app.service(InvoicesService).invoices().rows
     assert set(invoice.receivable_ids) == {place.id for place in places}
     assert invoice.total == sum(place.amount for place in places)
@@ -102,6 +108,7 @@ def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(demo_window: M
     sale = SaveReceivable(
         called_on=app.today, amount=Decimal(800), category_id=category.id, description="Logo", counterparty="Sylva"
     )
+
     demo_window.go_to(InvoiceReceivablesRoute((app.ledger.save_receivable(sale),)))
     settle(demo_window)
     panel = demo_window.current_page().pane.form()
