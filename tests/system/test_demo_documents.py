@@ -107,8 +107,7 @@ def test_the_code_of_a_card_decodes_and_verifies(app: Application, cards: bytes)
 
     positions = [code.position for code in barcodes]
     widths = [
-        (position.top_right.x - position.top_left.x) / (render_grey_page(cards).width / 210)
-        for position in positions
+        (position.top_right.x - position.top_left.x) / (render_grey_page(cards).width / 210) for position in positions
     ]
     assert min(widths) >= 15
 

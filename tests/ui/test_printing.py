@@ -108,7 +108,7 @@ def test_printing_remembers_the_printer_and_proposes_it_again(
 ) -> None:
     results: list[int] = []
     preview.finished.connect(results.append)
-    preview.print_pages()
+    preview.print_button.click()
     settle(window)
 
     assert count_pages(printer_output) == 3
@@ -119,7 +119,7 @@ def test_printing_remembers_the_printer_and_proposes_it_again(
     monkeypatch.setattr(QPrinterInfo, "availablePrinterNames", lambda: ["Bureau", "Accueil"])
     second_preview = show_pdf(window.context, window, "Liste", "Liste.pdf", build_three_page_pdf())
     settle(window)
-    second_preview.print_pages()
+    second_preview.print_button.click()
     settle(window)
     assert FakePrinter.requested_name == "Bureau"
 
@@ -129,7 +129,7 @@ def test_a_printer_that_is_gone_is_not_proposed(
 ) -> None:
     window.settings.last_printer = "Ancienne"
     monkeypatch.setattr(QPrinterInfo, "availablePrinterNames", lambda: ["Bureau"])
-    preview.print_pages()
+    preview.print_button.click()
     settle(window)
     assert FakePrinter.requested_name == ""
 
@@ -138,7 +138,7 @@ def test_cancelled_print_dialog_prints_nothing_and_keeps_the_preview(
     window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(FakePrintDialog, "answer", QPrintDialog.DialogCode.Rejected)
-    preview.print_pages()
+    preview.print_button.click()
     settle(window)
     assert not printer_output.exists()
     assert preview.isVisible()
@@ -150,7 +150,7 @@ def test_only_the_range_chosen_is_printed(
     window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(FakePrintDialog, "pages", (2, 3))
-    preview.print_pages()
+    preview.print_button.click()
     settle(window)
     assert count_pages(printer_output) == 2
 
@@ -276,7 +276,7 @@ def test_save_as_proposes_a_portable_file_name(window: MainWindow, preview: Prin
         return tmp_path / "kept.pdf"
 
     window.context.ask_save = ask_save
-    preview.save_as()
+    preview.save_button.click()
     settle(window)
 
     assert names == ["Liste du 1-6.pdf"]

@@ -1,12 +1,10 @@
-"""The settings: every section on a real association, what it records and what it refuses."""
+"""Test what each section of the settings saves and refuses, on a real association."""
 
 from __future__ import annotations
 
 import sqlite3
 from collections.abc import Iterator
-from dataclasses import MISSING, fields
 from datetime import timedelta
-from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
@@ -20,8 +18,6 @@ from pytestqt.qtbot import QtBot
 from secretariat.db.errors import UndoConflictError
 from secretariat.features.association.rules import (
     MeetingKind,
-    ParameterType,
-    StatuteParameterSpec,
 )
 from secretariat.features.association.ui.identity_settings import IdentitySection
 from secretariat.features.association.ui.signatory_settings import SignatoriesSection
@@ -50,19 +46,21 @@ def settings(demo_window: MainWindow) -> Iterator[SettingsDialog]:
     dialog = demo_window.show_settings("seat")
     settle(demo_window)
     yield dialog
-    for left in demo_window.findChildren(SettingsDialog):
-        left.close()
+    for open_dialog in demo_window.findChildren(SettingsDialog):
+        open_dialog.close()
     QCoreApplication.processEvents()
 
 
-def _section(settings: SettingsDialog, window: MainWindow, key: str) -> Any:
+def _open_section(settings: SettingsDialog, window: MainWindow, key: str) -> Any:
     settings.choose(key)
     settle(window)
     return settings.section(key)
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
-def test_every_section_is_whole_and_named(either_demonstration: MainWindow, size: tuple[int, int]) -> None:
+def test_every_section_fits_the_window_and_is_accessible(
+    either_demonstration: MainWindow, size: tuple[int, int]
+) -> None:
     window = either_demonstration
     window.resize(*size)
     cut_texts = []
@@ -96,26 +94,30 @@ def test_five_sections_are_listed_until_the_others_are_asked_for(settings: Setti
 
     essentials = ["Cet ordinateur", "Association", "Logo et signatures", "Compte d’envoi", "Sauvegardes"]
     assert list_titles() == [*essentials, "Autres réglages"]
+
     settings.more_button.click()
     assert list_titles()[:6] == [*essentials, "Fonctionnalités"]
 
 
-def test_without_an_association_only_the_seat_is_set(window: MainWindow) -> None:
+def test_without_an_association_only_the_workstation_section_is_shown(window: MainWindow) -> None:
     dialog = window.show_settings("statutes")
     assert isinstance(dialog.section("seat"), WorkstationSection)
     dialog.close()
 
 
-def test_the_open_settings_change_their_section(demo_window: MainWindow, settings: SettingsDialog) -> None:
+def test_showing_the_settings_again_changes_the_section_of_the_open_dialog(
+    demo_window: MainWindow, settings: SettingsDialog
+) -> None:
     assert demo_window.show_settings("history") is settings
     settle(demo_window)
     assert isinstance(settings.stack.currentWidget(), HistorySection)
 
 
-def test_a_new_name_signs_the_next_action(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: WorkstationSection = _section(settings, demo_window, "seat")
+def test_new_user_name_is_recorded_with_the_next_action(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: WorkstationSection = _open_section(settings, demo_window, "seat")
     section.actor.setText("Léa Ursin")
     section.actor.editingFinished.emit()
+
     app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau"))
@@ -124,18 +126,19 @@ def test_a_new_name_signs_the_next_action(demo_window: MainWindow, settings: Set
 
 
 def test_the_identity_is_recorded(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: IdentitySection = _section(settings, demo_window, "association")
+    section: IdentitySection = _open_section(settings, demo_window, "association")
     section.form.restore_draft({"short_name": "ARN", "email": "bonjour@arvenne.fr", "iban": ""})
     section.save()
     settle(demo_window)
+
     app = demo_window.context.app
     assert app is not None
     detail = app.association.detail()
     assert (detail.short_name, detail.email) == ("ARN", "bonjour@arvenne.fr")
 
 
-def test_a_wrong_identifier_is_said_beside_its_field(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: IdentitySection = _section(settings, demo_window, "association")
+def test_invalid_siret_is_reported_beside_its_field(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: IdentitySection = _open_section(settings, demo_window, "association")
     section.form.restore_draft({"siret": "812 345 678 00011"})
     section.save()
     settle(demo_window)
@@ -144,25 +147,28 @@ def test_a_wrong_identifier_is_said_beside_its_field(demo_window: MainWindow, se
 
 
 def test_the_currency_cannot_change_once_amounts_exist(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: IdentitySection = _section(settings, demo_window, "association")
+    section: IdentitySection = _open_section(settings, demo_window, "association")
     section.form.restore_draft({"currency": "XPF"})
     section.save()
     settle(demo_window)
     assert section.strip.isVisible()
+
     app = demo_window.context.app
     assert app is not None
     assert app.association.detail().currency == "EUR"
 
 
 def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: StatutesSection = _section(settings, demo_window, "statutes")
+    section: StatutesSection = _open_section(settings, demo_window, "statutes")
     app = demo_window.context.opened
     before = app.association.statute_rows()
+
     section.kind.set_value(MeetingKind.MIXED)
     assert section.form is not None
     section.form.restore_draft({"quorum": "2/3", "quorum:article": "99", "max_proxies": "none", "casting_vote": False})
     section.save()
     settle(demo_window)
+
     changed = {rule.name: (rule.value, rule.article) for rule in app.association.statute_rows() if rule not in before}
     assert {name: value for name, (value, _article) in changed.items()} == {
         "quorum": "2/3",
@@ -171,6 +177,7 @@ def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow,
     }
     assert changed["quorum"][1] == "99"
     assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is None
+
     app.undo()
     assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is not None
     settle(demo_window)
@@ -180,30 +187,35 @@ def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow,
 def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
     dialog = demo_window.show_settings("statutes")
     settle(demo_window)
-    section: StatutesSection = _section(dialog, demo_window, "statutes")
+    section: StatutesSection = _open_section(dialog, demo_window, "statutes")
     assert demo_window.context.drafts.names() == ()
-    _type(section, "documents_days:article", "9 bis")
-    _type(section, "documents_days", "0")
+
+    _append_text(section, "documents_days:article", "9 bis")
+    _append_text(section, "documents_days", "0")
+
     if way == "kind":
         section.kind.set_value(MeetingKind.EXTRAORDINARY)
-        assert not _article(section).endswith(" bis")
+        assert not _read_article(section).endswith(" bis")
         section.kind.set_value(MeetingKind.ORDINARY)
     elif way == "section":
-        _section(dialog, demo_window, "history")
+        _open_section(dialog, demo_window, "history")
     else:
         dialog.close()
         dialog = demo_window.show_settings("statutes")
-    section = _section(dialog, demo_window, "statutes")
+
+    section = _open_section(dialog, demo_window, "statutes")
     form = section.form
     assert form is not None
-    assert _article(section).endswith(" bis")
+    assert _read_article(section).endswith(" bis")
     assert form.value("effective_on") is None
+
     form.restore_draft({"effective_on": f"{demo_window.context.today():%d/%m/%Y}"})
     days = form.value("documents_days")
     since = form.value("effective_on")
     assert days == 150
     section.save()
     settle(demo_window)
+
     app = demo_window.context.app
     assert app is not None
     assert app.association.statutes(MeetingKind.ORDINARY, since).documents_days == days
@@ -212,13 +224,13 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, wa
     dialog.close()
 
 
-def _article(section: StatutesSection) -> str:
+def _read_article(section: StatutesSection) -> str:
     assert section.form is not None
     return str(section.form.value("documents_days:article"))
 
 
 def test_a_number_out_of_bounds_is_refused_in_its_field(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: StatutesSection = _section(settings, demo_window, "statutes")
+    section: StatutesSection = _open_section(settings, demo_window, "statutes")
     form = section.form
     assert form is not None
     form.restore_draft({"documents_days": "999"})
@@ -226,12 +238,13 @@ def test_a_number_out_of_bounds_is_refused_in_its_field(demo_window: MainWindow,
     assert form.invalid_keys() == ("documents_days",)
 
 
-def test_a_category_is_added_and_a_used_one_cannot_go(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: CategoriesSection = _section(settings, demo_window, "categories")
+def test_category_is_added_beside_those_in_use(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: CategoriesSection = _open_section(settings, demo_window, "categories")
     section.add_category.click()
     section.categories.cards[-1].form.set_values({"name": "Bienfaiteurs"})
     section.categories.cards[-1].save()
     settle(demo_window)
+
     app = demo_window.context.app
     assert app is not None
     rows = {category.name: category for category in app.members.categories()}
@@ -239,60 +252,71 @@ def test_a_category_is_added_and_a_used_one_cannot_go(demo_window: MainWindow, s
     assert any(category.used_count for category in rows.values())
 
 
-def test_a_signatory_and_a_logo_are_kept(demo_window: MainWindow, settings: SettingsDialog, home: Path) -> None:
+def test_small_logo_is_saved_with_a_warning(demo_window: MainWindow, settings: SettingsDialog, home: Path) -> None:
     image = QImage(40, 20, QImage.Format.Format_RGB32)
     image.fill(QColor("white"))
     image.save(str(home / "logo.png"))
-    section: SignatoriesSection = _section(settings, demo_window, "signatories")
+
+    section: SignatoriesSection = _open_section(settings, demo_window, "signatories")
     section.logo.chosen.emit((home / "logo.png").read_bytes())
     settle(demo_window)
+
     app = demo_window.context.app
     assert app is not None
     assert app.association.logo() is not None
     assert section.too_small.isVisibleTo(section)
     assert "40 × 20 pixels" in section.too_small.text()
+
+
+def test_new_signatory_is_saved_and_does_not_become_a_second_default(
+    demo_window: MainWindow, settings: SettingsDialog
+) -> None:
+    section: SignatoriesSection = _open_section(settings, demo_window, "signatories")
+    app = demo_window.context.opened
     before = len(app.association.signatories())
+
     section.add_button.click()
     section.list.cards[-1].form.set_values({"name": "Paul Roux", "title": "Le trésorier"})
     section.list.cards[-1].save()
     settle(demo_window)
+
     assert len(app.association.signatories()) == before + 1
-    assert sum(signatory.is_default for signatory in app.association.signatories()) == 1, (
-        "who signed goes on signing alone"
-    )
+    assert sum(signatory.is_default for signatory in app.association.signatories()) == 1
 
 
-def test_recording_a_signatory_leaves_alone_what_is_typed_in_another(
-    demo_window: MainWindow, settings: SettingsDialog
-) -> None:
-    section: SignatoriesSection = _section(settings, demo_window, "signatories")
+def test_saving_a_signatory_keeps_what_is_typed_in_another(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: SignatoriesSection = _open_section(settings, demo_window, "signatories")
     for name in ("Paul Roux", "Lise Bay"):
         section.add_button.click()
         section.list.cards[-1].form.set_values({"name": name, "title": "Le trésorier"})
+
     *_others, first, second = section.list.cards
-    _type(second, "name", " typed")
+    _append_text(second, "name", " typed")
     first.save()
     settle(demo_window)
     assert second in section.list.cards
     assert second.form.value("name") == "Lise Bay typed"
+
     second.save()
     settle(demo_window)
     assert demo_window.context.drafts.names() == ()
     *_others, first, second = section.list.cards
     assert [card.form.value("name") for card in (first, second)] == ["Paul Roux", "Lise Bay typed"]
-    _type(second, "title", " adjoint")
-    _type(first, "title", "s")
+
+    _append_text(second, "title", " adjoint")
+    _append_text(first, "title", "s")
     second.save()
     settle(demo_window)
     assert first in section.list.cards
     assert first.form.value("title") == "Le trésoriers"
+
     app = demo_window.context.app
     assert app is not None
     titles = [signatory.title for signatory in app.association.signatories()]
     assert titles[-2:] == ["Le trésorier", "Le trésorier adjoint"]
 
 
-def _type(card: RecordEditCard | StatutesSection, key: str, text: str) -> None:
+def _append_text(card: RecordEditCard | StatutesSection, key: str, text: str) -> None:
     assert card.form is not None
     control = card.form.fields[key].control
     assert isinstance(control, QLineEdit)
@@ -300,22 +324,23 @@ def _type(card: RecordEditCard | StatutesSection, key: str, text: str) -> None:
     QTest.keyClicks(control, text)
 
 
-def test_the_tab_key_keeps_its_way_through_cards_that_were_recorded(
-    demo_window: MainWindow, settings: SettingsDialog
-) -> None:
-    section: CategoriesSection = _section(settings, demo_window, "categories")
+def test_tab_order_is_kept_after_a_card_is_saved(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: CategoriesSection = _open_section(settings, demo_window, "categories")
     first, second, *_others = section.categories.cards
-    _type(first, "name", " A")
+
+    _append_text(first, "name", " A")
     first.save()
     settle(demo_window)
     assert section.categories.cards[0] is not first
     assert section.categories.cards[1] is second
-    at: QWidget | None = section.categories.cards[0].form.fields["name"].control
+
+    widget: QWidget | None = section.categories.cards[0].form.fields["name"].control
     visited = []
-    while at is not None and at is not second.form.fields["name"].control:
-        visited.append(at)
-        at = at.nextInFocusChain()
-        assert at is not visited[0]
+    while widget is not None and widget is not second.form.fields["name"].control:
+        visited.append(widget)
+        widget = widget.nextInFocusChain()
+        assert widget is not visited[0]
+
     assert section.categories.cards[0].form.fields["votes"].control in visited
     assert settings.close_button not in visited
 
@@ -324,35 +349,41 @@ def test_the_tab_key_keeps_its_way_through_cards_that_were_recorded(
 def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
     dialog = demo_window.show_settings("categories")
     settle(demo_window)
-    section: CategoriesSection = _section(dialog, demo_window, "categories")
-    _type(section.categories.cards[0], "name", " bis")
+    section: CategoriesSection = _open_section(dialog, demo_window, "categories")
+    _append_text(section.categories.cards[0], "name", " bis")
     section.colleges.cards[0].form.fields["weight"].control.setFocus()
-    _type(section.colleges.cards[0], "weight", "1/2")
+    _append_text(section.colleges.cards[0], "weight", "1/2")
     section.add_category.click()
-    _type(section.categories.cards[-1], "name", "Bienfaiteurs")
+    _append_text(section.categories.cards[-1], "name", "Bienfaiteurs")
     added = section.categories.cards[-1]
     assert isinstance(added, MemberCategoryCard)
     added.is_honorary.click()
-    section = _section(dialog, demo_window, "signatories")
+
+    section = _open_section(dialog, demo_window, "signatories")
     section.add_button.click()
-    _type(section.list.cards[-1], "name", "Paul Roux")
+    _append_text(section.list.cards[-1], "name", "Paul Roux")
     section.list.cards[-1].default.click()
+
     if way == "close":
         dialog.close()
         dialog = demo_window.show_settings("signatories")
-    section = _section(dialog, demo_window, "signatories")
+
+    section = _open_section(dialog, demo_window, "signatories")
     card = section.list.cards[-1]
     assert (card.form.value("name"), card.default.isChecked()) == ("Paul Roux", True)
     assert not card.draft.isHidden()
-    section = _section(dialog, demo_window, "categories")
+
+    section = _open_section(dialog, demo_window, "categories")
     assert section.categories.cards[0].form.value("name").endswith(" bis")
     assert section.colleges.cards[0].form.value("weight").endswith("1/2")
     added = section.categories.cards[-1]
     assert isinstance(added, MemberCategoryCard)
     assert (added.form.value("name"), added.is_honorary.isChecked()) == ("Bienfaiteurs", True)
+
     for edited_card in (added, section.categories.cards[0]):
         edited_card.save()
         settle(demo_window)
+
     app = demo_window.context.app
     assert app is not None
     names = [category.name for category in app.members.categories()]
@@ -362,55 +393,60 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, 
     dialog.close()
 
 
-def test_a_new_card_that_is_given_up_leaves_no_draft(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: SignatoriesSection = _section(settings, demo_window, "signatories")
+def test_removed_new_card_leaves_no_draft(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: SignatoriesSection = _open_section(settings, demo_window, "signatories")
     count = len(section.list.cards)
+
     section.add_button.click()
-    _type(section.list.cards[-1], "name", "Paul Roux")
+    _append_text(section.list.cards[-1], "name", "Paul Roux")
     section.list.cards[-1].remove()
     settle(demo_window)
+
     assert len(section.list.cards) == count
     assert demo_window.context.drafts.names() == ()
 
 
 def test_a_card_typed_back_as_it_was_leaves_no_draft(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: CategoriesSection = _section(settings, demo_window, "categories")
+    section: CategoriesSection = _open_section(settings, demo_window, "categories")
     card = section.categories.cards[0]
-    _type(card, "name", "x")
+    _append_text(card, "name", "x")
     assert len(demo_window.context.drafts.names()) == 1
     assert not card.draft.isHidden()
+
     QTest.keyClick(card.form.fields["name"].control, Qt.Key.Key_Backspace)
     assert demo_window.context.drafts.names() == ()
     assert card.draft.isHidden()
 
 
-def test_a_text_is_no_image(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: SignatoriesSection = _section(settings, demo_window, "signatories")
+def test_logo_that_is_not_an_image_is_refused(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: SignatoriesSection = _open_section(settings, demo_window, "signatories")
     section.logo.chosen.emit(b"hello")
     settle(demo_window)
     assert section.strip.isVisible()
 
 
-def test_an_image_cut_short_is_refused_in_the_settings(
+def test_truncated_logo_is_refused_and_the_complete_one_is_saved(
     demo_window: MainWindow, settings: SettingsDialog, home: Path
 ) -> None:
     image = QImage(700, 300, QImage.Format.Format_RGB32)
     image.fill(QColor("white"))
     image.save(str(home / "logo.png"))
-    whole = (home / "logo.png").read_bytes()
-    section: SignatoriesSection = _section(settings, demo_window, "signatories")
-    section.logo.chosen.emit(whole[: len(whole) // 2])
+    content = (home / "logo.png").read_bytes()
+
+    section: SignatoriesSection = _open_section(settings, demo_window, "signatories")
+    section.logo.chosen.emit(content[: len(content) // 2])
     settle(demo_window)
     assert section.strip.isVisible()
     assert demo_window.context.app is not None
     assert demo_window.context.app.association.logo() is None
-    section.logo.chosen.emit(whole)
+
+    section.logo.chosen.emit(content)
     settle(demo_window)
     assert QImage.fromData(demo_window.context.app.association.logo() or b"") == image
     assert not section.too_small.isVisibleTo(section)
 
 
-def test_the_example_of_a_letter_has_every_field_that_is_offered() -> None:
+def test_sample_convocation_has_a_value_for_every_merge_field() -> None:
     assert set(build_sample_convocation_values()) == set(MERGE_FIELDS)
 
 
@@ -418,16 +454,18 @@ def test_an_action_is_undone_from_the_history(demo_window: MainWindow, settings:
     app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau"))
-    section: HistorySection = _section(settings, demo_window, "history")
+    section: HistorySection = _open_section(settings, demo_window, "history")
+
     entry = app.history(limit=1)[0]
     assert section.view.select_id(entry.id)
     assert section.undo.isEnabled()
+
     section.undo.click()
     settle(demo_window)
     assert "Nouveau" not in [college.name for college in app.members.colleges()]
 
 
-def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
+def test_history_shows_old_and_new_values_and_a_conflicting_undo_names_the_later_action(
     demo_window: MainWindow, settings: SettingsDialog
 ) -> None:
     app = demo_window.context.app
@@ -436,9 +474,11 @@ def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
     for town in ("Clairvent", "Belmarais"):
         version = app.members.member(member.id).version
         app.members.edit_member(EditMember(party_id=member.id, version=version, city=town))
-    section: HistorySection = _section(settings, demo_window, "history")
+
+    section: HistorySection = _open_section(settings, demo_window, "history")
     latest, earlier = section.view.shown_rows()[:2]
     assert "Clairvent → Belmarais" in latest.changes
+
     with pytest.raises(UndoConflictError, match=latest.label):
         app.undo(earlier.id)
 
@@ -446,17 +486,19 @@ def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
 def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
     demo_window: MainWindow, settings: SettingsDialog, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    section: BackupsSection = _section(settings, demo_window, "backups")
+    section: BackupsSection = _open_section(settings, demo_window, "backups")
     section.backup_now()
     settle(demo_window)
     backup = section.selected_backup()
     assert backup is not None
     assert backup.member_count == 40
+
     demo_window.context.ask_save = lambda *_arguments, **_more: home / "copie.secretariat"
     section.copy_elsewhere()
     settle(demo_window)
     assert (home / "copie.secretariat").is_file()
     assert not demo_window.settings.ui.get("copies"), "the same disk is not elsewhere"
+
     monkeypatch.setattr("secretariat.core.unsafe_locations.is_on_same_disk", lambda *_files: False)
     section.copy_elsewhere()
     settle(demo_window)
@@ -464,10 +506,11 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
 
 
 def test_the_backup_just_made_is_selected(demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
-    section: BackupsSection = _section(settings, demo_window, "backups")
+    section: BackupsSection = _open_section(settings, demo_window, "backups")
     section.backup_now()
     settle(demo_window)
     older = {line.backup.path for line in section.view.shown_rows()}
+
     qtbot.wait(1100)  # a backup is named after its second
     section.backup_now()
     settle(demo_window)
@@ -475,46 +518,49 @@ def test_the_backup_just_made_is_selected(demo_window: MainWindow, settings: Set
     assert section.selected_backup() == new
 
 
-def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
-    demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot
-) -> None:
-    section: BackupsSection = _section(settings, demo_window, "backups")
+def test_backup_opens_in_a_read_only_viewer(demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
+    section: BackupsSection = _open_section(settings, demo_window, "backups")
     section.backup_now()
     settle(demo_window)
+
     section.view_backup()
     settle(demo_window)
-    (look,) = demo_window.backup_viewers
-    settle(look)
-    assert look.context.app is not None
-    assert look.context.app.store.is_read_only
-    assert look.context.app.overview.counts().members == 40
-    look.close()
+    (viewer,) = demo_window.backup_viewers
+    settle(viewer)
+    assert viewer.context.app is not None
+    assert viewer.context.app.store.is_read_only
+    assert viewer.context.app.overview.counts().members == 40
+
+    viewer.close()
     qtbot.waitUntil(lambda: not demo_window.backup_viewers)
 
 
-def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
+def test_restore_confirmation_says_what_is_lost_and_the_replaced_file_is_kept(
     demo_window: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
 ) -> None:
-    section: BackupsSection = _section(settings, demo_window, "backups")
+    section: BackupsSection = _open_section(settings, demo_window, "backups")
     section.backup_now()
     settle(demo_window)
+
     app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Après la sauvegarde"))
     settle(demo_window)
-    asked: list[tuple[str, str]] = []
+    questions: list[tuple[str, str]] = []
 
-    def ask(_parent: object, title: str, text: str = "", **more: Any) -> bool:
-        asked.append((title, text))
-        assert more["is_final"]
+    def ask(_parent: object, title: str, text: str = "", **options: Any) -> bool:
+        questions.append((title, text))
+        assert options["is_final"]
         return True
 
     demo_window.context.ask = ask
     section.restore()
     until(demo_window, lambda: demo_window.context.app is not None and demo_window.context.app is not app, qtbot)
-    assert "40 adhérents" in asked[0][1]
-    assert "Après la sauvegarde" in asked[0][1]
-    assert "sauvegarde du" in asked[0][0]
+    title, text = questions[0]
+    assert "40 adhérents" in text
+    assert "Après la sauvegarde" in text
+    assert "sauvegarde du" in title
+
     restored = demo_window.context.app
     assert restored is not None
     assert "Après la sauvegarde" not in [college.name for college in restored.members.colleges()]
@@ -522,9 +568,10 @@ def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
 
 
 def test_refusing_to_restore_changes_nothing(demo_window: MainWindow, settings: SettingsDialog) -> None:
-    section: BackupsSection = _section(settings, demo_window, "backups")
+    section: BackupsSection = _open_section(settings, demo_window, "backups")
     section.backup_now()
     settle(demo_window)
+
     demo_window.context.ask = lambda *_arguments, **_more: False
     app = demo_window.context.app
     section.restore()
@@ -532,7 +579,7 @@ def test_refusing_to_restore_changes_nothing(demo_window: MainWindow, settings: 
     assert demo_window.context.app is app
 
 
-def test_what_was_typed_and_not_recorded_is_offered_again(demo_window: MainWindow) -> None:
+def test_unsaved_identity_comes_back_as_a_draft(demo_window: MainWindow) -> None:
     dialog = demo_window.show_settings("association")
     settle(demo_window)
     section = dialog.section("association")
@@ -540,92 +587,75 @@ def test_what_was_typed_and_not_recorded_is_offered_again(demo_window: MainWindo
     section.form.fields["tagline"].control.setText("Une ligne")  # type: ignore[attr-defined]
     section.form.changed.emit("tagline")
     dialog.close()
-    again = demo_window.show_settings("association")
+
+    reopened = demo_window.show_settings("association")
     settle(demo_window)
-    section = again.section("association")
+    section = reopened.section("association")
     assert isinstance(section, IdentitySection)
     assert section.form.value("tagline") == "Une ligne"
     assert section.strip.isVisible()
+
     section.save()
     settle(demo_window)
     app = demo_window.context.app
     assert app is not None
     assert app.association.detail().tagline == "Une ligne"
     assert demo_window.context.drafts.names() == ()
+
     for text in ("Une autre", "Une ligne"):  # typed back as it was
         section.form.fields["tagline"].control.setText(text)  # type: ignore[attr-defined]
         section.form.changed.emit("tagline")
     section.load()
     settle(demo_window)
     assert not section.strip.isVisible()
-    again.close()
+    reopened.close()
 
 
-def test_the_example_is_deleted_with_its_backups_after_one_question(
+def test_demonstration_is_deleted_with_its_backups_after_confirmation(
     demo_window: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
 ) -> None:
     file = home / "demo.secretariat"
     app = demo_window.context.app
     assert app is not None
     app.backup_now()
-    section: IdentitySection = _section(settings, demo_window, "association")
+    section: IdentitySection = _open_section(settings, demo_window, "association")
     assert section.delete_example.isVisible()
+
     demo_window.context.ask = lambda *_arguments, **_more: False
     section.delete_example.click()
     settle(demo_window)
     assert file.exists()
-    asked: list[tuple[str, str]] = []
 
-    def ask(_parent: object, title: str, text: str = "", **more: Any) -> bool:
-        asked.append((title, str(more["verb"])))
+    questions: list[tuple[str, str]] = []
+
+    def ask(_parent: object, title: str, text: str = "", **options: Any) -> bool:
+        questions.append((title, str(options["verb"])))
         return True
 
     demo_window.context.ask = ask
     section.delete_example.click()
     until(demo_window, lambda: not file.exists(), qtbot)
-    assert asked == [("Supprimer les données d’exemple\u202f?", "Supprimer les données d’exemple")]
+    assert questions == [("Supprimer les données d’exemple\u202f?", "Supprimer les données d’exemple")]
     assert isinstance(demo_window.current_page(), WelcomePage)
     assert not list(home.rglob("*.secretariat*"))
     assert demo_window.settings.last_file == ""
     assert str(file) not in demo_window.settings.recent_files
 
 
-def test_a_real_association_is_never_deleted_as_an_example(demo_window: MainWindow, home: Path, qtbot: QtBot) -> None:
+def test_real_association_is_never_deleted_as_a_demonstration(
+    demo_window: MainWindow, home: Path, qtbot: QtBot
+) -> None:
     demo_window.context.ask = lambda *_arguments, **_more: True
     with sqlite3.connect(home / "demo.secretariat") as connection:
         connection.execute("UPDATE association SET is_demonstration = 0")
+
     delete_demonstration(demo_window, demo_window.context)
     until(demo_window, demo_window.overlay.notice.isVisible, qtbot)
     assert demo_window.context.app is not None
     assert (home / "demo.secretariat").exists()
 
 
-def _values_of(parameter: StatuteParameterSpec) -> list[Any]:
-    if parameter.type is ParameterType.YES_NO:
-        return [True, False]
-    if parameter.type is ParameterType.WORD:
-        return list(parameter.words)
-    if parameter.type is ParameterType.FRACTION:
-        return [None, Fraction(1, 3)]
-    return [0, 1, 3] if parameter.type is ParameterType.COUNT else [None, 1, 3]
-
-
-def _make_empty_value(annotation: str) -> object:
-    if "tuple" in annotation:
-        return ()
-    return {} if "Mapping" in annotation else 0
-
-
-def _zeros(kind: type) -> dict[str, object]:
-    given = {"members", "jobs_represented", "up_to_date", "late"}
-    return {
-        field.name: _make_empty_value(str(field.type))
-        for field in fields(kind)
-        if field.name not in given and field.default is MISSING and field.default_factory is MISSING
-    }
-
-
-def test_the_colleges_say_whether_their_weights_make_the_whole(
+def test_colleges_say_whether_their_weights_add_up_to_100_percent(
     demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot
 ) -> None:
     app = demo_window.context.app
@@ -634,9 +664,11 @@ def test_the_colleges_say_whether_their_weights_make_the_whole(
     for college in (first, *others):
         weight = "1/2" if college is first else f"1/{4 * len(others)}"
         app.members.save_college(SaveCollege(id=college.id, name=college.name, weight=weight))
-    section: CategoriesSection = _section(settings, demo_window, "categories")
+
+    section: CategoriesSection = _open_section(settings, demo_window, "categories")
     until(demo_window, lambda: "1/4" in section.weights.text(), qtbot)
     assert section.weights.text() == "Les parts des collèges dans le vote ne totalisent pas 100 %. Il manque 1/4."
+
     card = section.colleges.cards[0]
     card.form.set_values({"weight": "75 %"})
     card.save()

@@ -1,4 +1,4 @@
-"""The window shares an association through a folder, says who is working, and follows the other volunteer."""
+"""Test sharing an association through a folder: who may write, and how the other's work arrives."""
 
 from __future__ import annotations
 
@@ -51,13 +51,13 @@ def paul(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> Ite
 
 
 @pytest.fixture
-def here(home: Path, monkeypatch: pytest.MonkeyPatch) -> Volunteer:
+def this_computer(home: Path, monkeypatch: pytest.MonkeyPatch) -> Volunteer:
     """Return the window's computer, to switch back to it."""
     return Volunteer("seat", home, monkeypatch)
 
 
-def _join(window: MainWindow, here: Volunteer, home: Path) -> None:
-    here.activate()
+def _join(window: MainWindow, this_computer: Volunteer, home: Path) -> None:
+    this_computer.activate()
     window.open_target(str(home / "Dossier" / "Club.secretariat"))
     settle(window)
 
@@ -66,8 +66,8 @@ def _get_banner(window: MainWindow) -> ReadOnlyBanner:
     return window.findChildren(ReadOnlyBanner)[0]
 
 
-def _refresh(window: MainWindow, here: Volunteer) -> ReadOnlyBanner:
-    here.activate()
+def _refresh(window: MainWindow, this_computer: Volunteer) -> ReadOnlyBanner:
+    this_computer.activate()
     _get_banner(window).refresh()
     settle(window)
     return _get_banner(window)
@@ -79,10 +79,12 @@ def test_the_file_menu_shares_through_a_folder_and_says_what_the_others_open(
 ) -> None:
     window.open_target(str(create_club(home / "Club.secretariat", window.settings)))
     settle(window)
+
     (home / "Dossier").mkdir()
     monkeypatch.setattr(file_chooser, "ask_folder", lambda *_args: home / "Dossier")
     window.menus.actions["show_sharing"].trigger()
     settle(window)
+
     assert "Club.secretariat" in dialogs[-1]
     assert str(home / "Dossier") in dialogs[-1]
     assert (home / "Dossier" / "Club.secretariat").exists()
@@ -90,27 +92,32 @@ def test_the_file_menu_shares_through_a_folder_and_says_what_the_others_open(
     pay(window.context.opened, 1)
 
 
-def test_the_second_volunteer_looks_then_starts_when_the_first_has_finished(
-    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+def test_second_volunteer_is_read_only_until_the_first_has_finished(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
 ) -> None:
     window.settings.actor = ""
     pay(paul.open(), 1)
-    _join(window, here, home)
+
+    _join(window, this_computer, home)
     banner = _get_banner(window)
     assert banner.text.text().startswith("Paul travaille dans ce fichier depuis")
     assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (True, False)
+
     composer = NoteComposer(window.context)
     composer.set_party(1)
     assert composer.text.placeholderText() == "Pour l’instant, vous pouvez seulement consulter."
     composer.deleteLater()
+
     paul.app.shared_folder.publish()
-    _refresh(window, here).update_button.click()
+    _refresh(window, this_computer).update_button.click()
     settle(window)
     assert list_amounts(window.context.opened) == [1]
+
     pay(paul.app, 2)
     paul.close()
-    banner = _refresh(window, here)
+    banner = _refresh(window, this_computer)
     assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (False, True)
+
     banner.work_button.click()
     settle(window)
     pay(window.context.opened, 3)
@@ -118,9 +125,11 @@ def test_the_second_volunteer_looks_then_starts_when_the_first_has_finished(
     assert "Inès travaille" in str(paul.open().store.read_only_error)
 
 
-def test_taking_over_needs_a_confirmation(window: MainWindow, paul: Volunteer, here: Volunteer, home: Path) -> None:
+def test_taking_over_needs_a_confirmation(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
+) -> None:
     paul.open()
-    _join(window, here, home)
+    _join(window, this_computer, home)
     for answer in (False, True):
         window.context.ask = lambda *_args, answer=answer, **_options: answer
         _get_banner(window).take_over_button.click()
@@ -128,36 +137,38 @@ def test_taking_over_needs_a_confirmation(window: MainWindow, paul: Volunteer, h
         assert window.context.opened.store.is_read_only is not answer
 
 
-def test_a_writer_whose_version_lost_gets_the_other_one_at_once(
-    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+def test_writer_whose_file_was_taken_over_gets_the_other_version_and_her_missing_actions(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
 ) -> None:
-    _join(window, here, home)
+    _join(window, this_computer, home)
     pay(window.context.opened, 111)
     pay(paul.open(takes_over=True), 222)
     paul.close()
-    _refresh(window, here)
+
+    _refresh(window, this_computer)
     assert list_amounts(window.context.opened) == [222]
     dialog = window.findChild(MissingActionsDialog)
     assert "111,00" in dialog.reader.toPlainText()
     dialog.reject()
 
 
-def test_opening_the_shared_copy_again_keeps_her_the_writer(
-    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+def test_opening_the_shared_copy_again_keeps_the_right_to_write(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
 ) -> None:
-    _join(window, here, home)
-    _join(window, here, home)
+    _join(window, this_computer, home)
+    _join(window, this_computer, home)
     pay(window.context.opened, 1)
     assert "Camille Morel travaille" in str(paul.open().store.read_only_error)
 
 
 def test_closing_without_the_folder_says_that_the_work_is_not_shared(
-    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
 ) -> None:
-    _join(window, here, home)
+    _join(window, this_computer, home)
     (home / "Dossier").rename(home / "débranché")
     pay(window.context.opened, 1)
-    assert "introuvable" in _refresh(window, here).text.text()
+    assert "introuvable" in _refresh(window, this_computer).text.text()
+
     titles: list[str] = []
     window.context.ask = lambda _parent, title, *_args, **_options: titles.append(title) or True
     window.close_association()
@@ -179,17 +190,22 @@ def test_a_name_is_required_unless_this_computer_has_one(demo_window: MainWindow
 
 
 def test_a_name_given_on_joining_is_not_asked_for_again(
-    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
 ) -> None:
     window.settings.actor = ""
-    _join(window, here, home)
+    _join(window, this_computer, home)
     assert window.settings.actor == "Inès"
     assert not window.overlay.notice.isVisible()
 
 
 @pytest.mark.parametrize("typed", ["Inès", ""])
 def test_escape_on_joining_keeps_the_typed_name_or_still_asks_for_one(
-    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path, monkeypatch: pytest.MonkeyPatch, typed: str
+    window: MainWindow,
+    paul: Volunteer,
+    this_computer: Volunteer,
+    home: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    typed: str,
 ) -> None:
     def escape(dialog: SharingDialog) -> int:
         dialog.name.setText(typed)
@@ -198,7 +214,8 @@ def test_escape_on_joining_keeps_the_typed_name_or_still_asks_for_one(
 
     monkeypatch.setattr(SharingDialog, "exec", escape)
     window.settings.actor = ""
-    _join(window, here, home)
+    _join(window, this_computer, home)
+
     assert window.context.opened.store.person == typed
     notice = window.overlay.notice
     assert (notice.isVisible() and "nom" in notice.text.text()) == (not typed)

@@ -1,4 +1,4 @@
-"""The hands that other tests use, and what only shows at the speed of people."""
+"""Test the simulated user that other tests rely on, and behaviour that appears only at human speed."""
 
 from __future__ import annotations
 
@@ -13,50 +13,52 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def test_the_search_answers_after_each_letter(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """The answers to what stands in the field, after each letter."""
+def test_global_search_shows_results_after_each_letter(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.app
     assert app is not None
     name = app.overview.rows()[0].name
+
     user.press("Ctrl+K")
     for letter in name[:6]:
         user.type(letter)
         assert demo_window.search_palette is not None
-        lines = demo_window.search_palette.results_view
-        assert lines.isVisible()
-        assert lines.hits
-        assert lines.height() >= 40 * min(10, len(lines.hits))
+        results = demo_window.search_palette.results_view
+        assert results.isVisible()
+        assert results.hits
+        assert results.height() >= 40 * min(10, len(results.hits))
+
     user.press("Backspace")
-    assert lines.height() >= 40 * min(10, len(lines.hits))
+    assert results.height() >= 40 * min(10, len(results.hits))
 
 
-def test_accents_and_capitals_arrive(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_simulated_typing_keeps_accents_and_capitals(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.find_everywhere()
     assert demo_window.search_palette is not None
     user.type("École d’été", into=demo_window.search_palette.field)
     assert demo_window.search_palette.field.text() == "École d’été"
 
 
-def test_clocks_ring_in_their_order_without_waiting(demo_window: MainWindow, user: SimulatedUser) -> None:
-    rung: list[str] = []
+def test_simulated_wait_fires_timers_in_order(demo_window: MainWindow, user: SimulatedUser) -> None:
+    fired: list[str] = []
     late = QTimer(demo_window)
     soon = QTimer(demo_window)
     often = QTimer(demo_window)
     for timer, name, ms in ((late, "late", 60_000), (soon, "soon", 20_000), (often, "often", 25_000)):
-        timer.timeout.connect(lambda name=name: rung.append(name))
+        timer.timeout.connect(lambda name=name: fired.append(name))
         timer.setSingleShot(timer is not often)
         timer.start(ms)
+
     user.wait(10_000)
-    assert rung == []
+    assert fired == []
+
     user.wait(51_000)
-    assert rung == ["soon", "often", "often", "late"]
+    assert fired == ["soon", "often", "often", "late"]
+
     user.wait(60_000)
-    assert rung.count("soon") == rung.count("late") == 1
+    assert fired.count("soon") == fired.count("late") == 1
 
 
-def test_a_clock_that_qt_rounds_up_rings_after_the_time_it_was_given(
-    demo_window: MainWindow, user: SimulatedUser
-) -> None:
+def test_simulated_wait_fires_a_rounded_up_timer_at_its_interval(demo_window: MainWindow, user: SimulatedUser) -> None:
     class Rounded(QTimer):
         def remainingTime(self) -> int:
             return self.interval() + 499
@@ -74,11 +76,12 @@ def test_a_double_click_arrives_as_two_clicks(demo_window: MainWindow, user: Sim
     allow_rapid_clicks(button)
     button.move(600, 300)
     button.show()
+
     user.double_click(button)
     assert len(pressed) == 2
 
 
-def test_on_a_slow_computer_the_answer_comes_later(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_simulated_slow_computer_delays_query_results(demo_window: MainWindow, user: SimulatedUser) -> None:
     with user.slow_computer():
         user.press("Ctrl+2")
         table = demo_window.page("members").view  # type: ignore[attr-defined]

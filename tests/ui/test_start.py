@@ -1,4 +1,4 @@
-"""The start: the name of what is opened is painted first, everything else follows."""
+"""Test the start of the program: a loading page is painted first, and the rest follows."""
 
 from __future__ import annotations
 
@@ -26,16 +26,16 @@ from tests.helpers.ui.windows import settle
 
 
 @pytest.fixture
-def started(home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[MainWindow]]:
+def windows_created(home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[MainWindow]]:
     """Make ``run_window`` return immediately, and collect the windows it creates."""
     windows: list[MainWindow] = []
 
-    class Kept(MainWindow):
+    class RecordedWindow(MainWindow):
         def __init__(self, *arguments: object, **options: object) -> None:
             super().__init__(*arguments, **options)  # type: ignore[arg-type]
             windows.append(self)
 
-    monkeypatch.setattr(start, "MainWindow", Kept)
+    monkeypatch.setattr(start, "MainWindow", RecordedWindow)
     monkeypatch.setattr(start, "_install_bug_reporter", lambda _window: None)
     monkeypatch.setattr(QApplication, "exec", lambda *_arguments: 0)
     yield windows
@@ -45,7 +45,7 @@ def started(home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterat
         window.deleteLater()
 
 
-def _run(
+def _run_window(
     target: str | None, settings: Settings | None = None, fill: Callable[[Application, Progress], None] | None = None
 ) -> None:
     start.run_window(
@@ -57,16 +57,18 @@ def _run(
     )
 
 
-def test_the_name_is_shown_first_then_the_association(
-    started: list[MainWindow], demonstration: Path, home: Path, qtbot: QtBot
+def test_loading_page_shows_the_file_name_before_the_association_opens(
+    windows_created: list[MainWindow], demonstration: Path, home: Path, qtbot: QtBot
 ) -> None:
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
-    _run(str(file))
-    window = started[0]
-    waiting = window.centralWidget()
-    assert isinstance(waiting, LoadingPage)
-    assert "demo" in waiting.accessibleName()
+
+    _run_window(str(file))
+    window = windows_created[0]
+    loading_page = window.centralWidget()
+    assert isinstance(loading_page, LoadingPage)
+    assert "demo" in loading_page.accessibleName()
+
     qtbot.waitUntil(lambda: hasattr(window, "opening"))
     settle(window)
     assert window.context.app is not None
@@ -74,9 +76,9 @@ def test_the_name_is_shown_first_then_the_association(
 
 
 def test_the_demo_command_shows_the_window_and_its_progress_before_the_demonstration_exists(
-    started: list[MainWindow], home: Path, qtbot: QtBot
+    windows_created: list[MainWindow], home: Path, qtbot: QtBot
 ) -> None:
-    """It was built in the console first. Stopping it leaves no file."""
+    """Stopping the build leaves no file."""
     file = home / "demo.secretariat"
     outcome = run(
         ["demo", str(file)],
@@ -85,53 +87,60 @@ def test_the_demo_command_shows_the_window_and_its_progress_before_the_demonstra
         new_association=bootstrap.new_association,
         has_screen=lambda: True,
     )
-    _run(outcome.open_target, fill=outcome.fill_target)
-    window = started[0]
+
+    _run_window(outcome.open_target, fill=outcome.fill_target)
+    window = windows_created[0]
     assert window.isVisible()
     assert not file.exists()
+
     qtbot.waitUntil(lambda: hasattr(window, "opening") and window.overlay.jobs.isVisible(), timeout=30_000)
     assert window.context.app is None
+
     assert window.overlay.jobs.stop()
     settle(window)
     assert isinstance(window.current_page(), WelcomePage)
     assert not file.exists()
 
 
-def test_a_file_filled_at_the_start_is_opened(started: list[MainWindow], home: Path, qtbot: QtBot) -> None:
+def test_a_file_filled_at_the_start_is_opened(windows_created: list[MainWindow], home: Path, qtbot: QtBot) -> None:
     def fill(app: Application, _progress: Progress) -> None:
         app.association.create_association(CreateAssociation(name="Chorale"))
 
-    _run(str(home / "new.secretariat"), fill=fill)
-    window = started[0]
+    _run_window(str(home / "new.secretariat"), fill=fill)
+    window = windows_created[0]
     qtbot.waitUntil(lambda: hasattr(window, "opening"))
     settle(window)
     assert window.windowTitle().startswith("Chorale")
 
 
 def test_a_file_that_cannot_be_opened_leads_to_the_welcome_page(
-    started: list[MainWindow], home: Path, qtbot: QtBot
+    windows_created: list[MainWindow], home: Path, qtbot: QtBot
 ) -> None:
     file = home / "notes.secretariat"
     file.write_text("hello")
-    _run(str(file))
-    window = started[0]
+
+    _run_window(str(file))
+    window = windows_created[0]
     qtbot.waitUntil(lambda: hasattr(window, "opening"))
     settle(window)
+
     assert isinstance(window.current_page(), WelcomePage)
     assert window.overlay.notice.isVisible()
     notice = window.overlay.notice
     assert window.stack.childAt(notice.geometry().center()) is not window.current_page(), "the notice is covered"
 
 
-def test_without_a_file_the_welcome_page_comes_first(started: list[MainWindow], home: Path) -> None:
-    _run(None, Settings(theme="light", last_file=str(home / "gone.secretariat")))
-    assert isinstance(started[0].current_page(), WelcomePage)
-    assert "gone.secretariat" in started[0].overlay.notice.text.text(), "its absence is no reason to begin again"
+def test_missing_last_file_leads_to_the_welcome_page_with_a_notice(
+    windows_created: list[MainWindow], home: Path
+) -> None:
+    _run_window(None, Settings(theme="light", last_file=str(home / "gone.secretariat")))
+    assert isinstance(windows_created[0].current_page(), WelcomePage)
+    assert "gone.secretariat" in windows_created[0].overlay.notice.text.text(), "the missing file must be reported"
 
 
-def test_a_window_closed_before_it_is_built_closes(started: list[MainWindow], home: Path) -> None:
-    _run(str(home / "gone.secretariat"))
-    window = started[0]
+def test_a_window_closed_before_it_is_built_closes(windows_created: list[MainWindow], home: Path) -> None:
+    _run_window(str(home / "gone.secretariat"))
+    window = windows_created[0]
     assert window.close()
     assert not window.isVisible()
 
@@ -140,7 +149,7 @@ def test_a_password_in_an_address_is_not_shown() -> None:
     assert start._format_target_name("postgresql://camille:secret@host/amis?sslmode=require") == "amis"
 
 
-_DROPPED = """
+_GARBAGE_SCRIPT = """
 import threading
 from PySide6.QtCore import QTimer
 from secretariat.startup.ui.app import make_application
@@ -165,7 +174,7 @@ runner.close()
 """
 
 
-def test_what_the_window_drops_is_freed_between_events_and_never_by_a_job(home: Path) -> None:
-    """Widgets freed in another thread, or while Qt walks them all, end the program."""
-    done = subprocess.run([sys.executable, "-c", _DROPPED], capture_output=True, text=True, timeout=60)
-    assert (done.stdout, done.returncode) == ("after the work\nfreed in MainThread\n", 0), done.stderr
+def test_garbage_is_collected_in_the_gui_thread_between_events(home: Path) -> None:
+    """Freeing widgets in another thread, or while Qt iterates over them, crashes the program."""
+    process = subprocess.run([sys.executable, "-c", _GARBAGE_SCRIPT], capture_output=True, text=True, timeout=60)
+    assert (process.stdout, process.returncode) == ("after the work\nfreed in MainThread\n", 0), process.stderr

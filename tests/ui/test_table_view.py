@@ -1,4 +1,4 @@
-"""The table: search, sort, groups, selection kept over a change of rows, copies, columns, and its speed."""
+"""Test the table view: search, sorting, groups, selection, copying, columns and speed."""
 
 from __future__ import annotations
 
@@ -32,42 +32,44 @@ class Line:
     search_key: str
 
 
-def line(at: int, name: str, town: str = "Clairvent", owed: Decimal | None = None) -> Line:
-    return Line(id=at, name=name, town=town, owed=owed, search_key=normalize(f"{name} {town}"))
+def build_line(index: int, name: str, town: str = "Clairvent", owed: Decimal | None = None) -> Line:
+    return Line(id=index, name=name, town=town, owed=owed, search_key=normalize(f"{name} {town}"))
 
 
 COLUMNS = (
     checkbox_column(),
-    TableColumn(key="name", title=lambda: "Organisation", text=lambda r: r.name, kind="strong", width=200, stretch=1),
-    TableColumn(key="town", title=lambda: "Ville", text=lambda r: r.town, kind="muted"),
+    TableColumn(
+        key="name", title=lambda: "Organisation", text=lambda row: row.name, kind="strong", width=200, stretch=1
+    ),
+    TableColumn(key="town", title=lambda: "Ville", text=lambda row: row.town, kind="muted"),
     TableColumn(
         key="owed",
         title=lambda: "Reste",
-        text=lambda r: "" if r.owed is None else str(r.owed),
-        sort=lambda r: r.owed,
+        text=lambda row: "" if row.owed is None else str(row.owed),
+        sort=lambda row: row.owed,
         kind="amount",
         width=90,
     ),
     TableColumn(
         key="state",
         title=lambda: "État",
-        text=lambda r: "À jour",
+        text=lambda row: "À jour",
         kind="pill",
-        tone=lambda r: "ok",
-        sign=lambda r: "done",
+        tone=lambda row: "ok",
+        sign=lambda row: "done",
         is_hidden=True,
     ),
 )
 
 ROWS = (
-    line(1, "Épure", "Issaudre", Decimal("90.00")),
-    line(2, "Cœur d’Auvergne", "Vaudoré", Decimal("9.00")),
-    line(3, "atelier Brume", "Bellecombe"),
-    line(4, "Zénith", "Vaudoré", Decimal("600.00")),
+    build_line(1, "Épure", "Issaudre", Decimal("90.00")),
+    build_line(2, "Cœur d’Auvergne", "Vaudoré", Decimal("9.00")),
+    build_line(3, "atelier Brume", "Bellecombe"),
+    build_line(4, "Zénith", "Vaudoré", Decimal("600.00")),
 )
 
 
-def names(model: RowTableModel) -> list[str]:
+def list_names(model: RowTableModel) -> list[str]:
     return [row.name for row in model.shown_rows()]
 
 
@@ -88,37 +90,43 @@ def test_a_search_ignores_accents_case_ligatures_and_the_order_of_words(app_them
     model.replace(ROWS)
     for text in ("COEUR", "vaudore coeur", "cœur", "auvergne"):
         model.set_search(text)
-        assert names(model) == ["Cœur d’Auvergne"], text
+        assert list_names(model) == ["Cœur d’Auvergne"], text
     model.set_search("")
-    assert len(names(model)) == 4
+    assert len(list_names(model)) == 4
 
 
-def test_amounts_sort_as_amounts_names_as_french_and_nothing_comes_last(app_theme: Theme) -> None:
+def test_names_sort_in_french_order_and_amounts_by_value_with_empty_ones_last(app_theme: Theme) -> None:
     model = RowTableModel(COLUMNS)
     model.replace(ROWS)
     model.sort_by("name")
-    assert names(model) == ["atelier Brume", "Cœur d’Auvergne", "Épure", "Zénith"]
+    assert list_names(model) == ["atelier Brume", "Cœur d’Auvergne", "Épure", "Zénith"]
+
     model.sort_by("owed")
     assert [row.owed for row in model.shown_rows()] == [Decimal("9.00"), Decimal("90.00"), Decimal("600.00"), None]
+
     model.sort_by("owed", True)
     assert [row.owed for row in model.shown_rows()] == [Decimal("600.00"), Decimal("90.00"), Decimal("9.00"), None]
+
     model.sort_by(None)
     assert model.shown_rows() == ROWS
 
 
 def test_narrowing_a_search_gives_what_a_fresh_search_gives(app_theme: Theme) -> None:
     rng = random.Random(4)
-    rows = [line(at, "".join(rng.choices("abcd", k=6)), "".join(rng.choices("ab", k=3))) for at in range(6000)]
-    grown = RowTableModel(COLUMNS)
+    rows = [
+        build_line(index, "".join(rng.choices("abcd", k=6)), "".join(rng.choices("ab", k=3))) for index in range(6000)
+    ]
+    narrowed = RowTableModel(COLUMNS)
     fresh = RowTableModel(COLUMNS)
-    grown.replace(rows)
+    narrowed.replace(rows)
     fresh.replace(rows)
+
     for text in ("a", "ab", "ab b", "ab ba", "abc ba", "abc", "d", ""):
-        grown.set_search(text)
+        narrowed.set_search(text)
         fresh.set_search("")
         fresh.set_search(text)
         expected = [row for row in rows if all(word in row.search_key for word in normalize(text).split())]
-        assert list(grown.shown_rows()) == list(fresh.shown_rows()) == expected
+        assert list(narrowed.shown_rows()) == list(fresh.shown_rows()) == expected
 
 
 def test_counts_of_chips_follow_the_other_filters(app_theme: Theme) -> None:
@@ -126,9 +134,10 @@ def test_counts_of_chips_follow_the_other_filters(app_theme: Theme) -> None:
     model.replace(ROWS)
     model.set_filter("town", lambda row: row.town == "Vaudoré")
     model.set_filter("state", lambda row: row.owed is not None and row.owed > 100)
-    assert names(model) == ["Zénith"]
+    assert list_names(model) == ["Zénith"]
     assert [row.owed is not None for row in model.matching_rows(ignoring="state")].count(True) == 2
     assert len(model.matching_rows()) == 1
+
     model.set_filter("state", None)
     assert model.shown_count() == 2
 
@@ -137,7 +146,7 @@ def test_headings_group_rows_and_fold(view: RowTableView, qtbot: QtBot) -> None:
     model = view.rows_model()
     model.set_group(lambda row: (row.town, row.town))
     assert model.heading_at(0) == "Bellecombe"
-    assert [model.row_at(at).name for at in range(model.rowCount()) if model.row_at(at)] == [
+    assert [model.row_at(index).name for index in range(model.rowCount()) if model.row_at(index)] == [
         "atelier Brume",
         "Épure",
         "Cœur d’Auvergne",
@@ -145,10 +154,12 @@ def test_headings_group_rows_and_fold(view: RowTableView, qtbot: QtBot) -> None:
     ]
     assert view.rowHeight(0) == 30
     assert view.rowHeight(1) == 36
+
     view.setCurrentIndex(model.index(0, 0))
     qtbot.keyClick(view, Qt.Key.Key_Left)
     assert model.rowCount() == 6
     assert model.heading_at(1) == "Issaudre"
+
     qtbot.keyClick(view, Qt.Key.Key_Right)
     assert model.rowCount() == 7
 
@@ -158,11 +169,14 @@ def test_selection_and_current_row_follow_their_ids(view: RowTableView) -> None:
     view.select_id(2)
     flags = QItemSelectionModel.SelectionFlag
     view.selectionModel().select(model.index(3, 0), flags.Select | flags.Rows)
-    model.replace((line(9, "Neuf"), replace(ROWS[3], owed=None), *ROWS[:3]))
+
+    model.replace((build_line(9, "Neuf"), replace(ROWS[3], owed=None), *ROWS[:3]))
     assert {row.id for row in view.selected_rows()} == {2, 4}
     assert view.current_row().id == 2
+
     model.sort_by("name", True)
     assert {row.id for row in view.selected_rows()} == {2, 4}
+
     model.set_search("zenith")
     assert {row.id for row in view.selected_rows()} == {4}
 
@@ -173,39 +187,44 @@ def test_the_current_row_is_announced_gone_when_the_filter_hides_it(view: RowTab
         view.rows_model().set_search("zenith")
 
 
-def test_space_ticks_control_a_takes_all_and_a_click_on_a_box_adds(view: RowTableView, qtbot: QtBot) -> None:
+def test_ctrl_a_space_a_click_on_a_box_and_escape_change_the_selection(view: RowTableView, qtbot: QtBot) -> None:
     view.select_id(1)
     view.setFocus()
     with qtbot.waitSignal(view.selection_count, check_params_cb=lambda count: count == 4):
         qtbot.keyClick(view, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier)
+
     qtbot.keyClick(view, Qt.Key.Key_Space)
     assert {row.id for row in view.selected_rows()} == {2, 3, 4}
+
     box = QPoint(20, view.rowViewportPosition(0) + 18)
     qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=box)
     assert len(view.selected_rows()) == 4
+
     qtbot.keyClick(view, Qt.Key.Key_Escape)
     assert len(view.selected_rows()) == 1
 
 
-def test_the_first_box_that_is_ticked_leaves_out_the_row_that_was_looked_at(view: RowTableView, qtbot: QtBot) -> None:
+def test_first_tick_drops_the_current_row_from_the_selection(view: RowTableView, qtbot: QtBot) -> None:
     def tick(line: int) -> set[int]:
         box = QPoint(20, view.rowViewportPosition(line) + 18)
         qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=box)
         return {row.id for row in view.selected_rows()}
 
-    looked_at, first, second = (view.rows_model().id_at(line) for line in range(3))
-    view.select_id(looked_at)
+    current, first, second = (view.rows_model().id_at(line) for line in range(3))
+    view.select_id(current)
     assert view.is_selection_unticked()
+
     assert tick(1) == {first}
     assert not view.is_selection_unticked()
     assert tick(2) == {first, second}
     assert tick(1) == {second}
-    assert tick(0) == {looked_at, second}
-    view.select_id(looked_at)
-    assert tick(0) == {looked_at}, "its own box was not ticked yet"
+    assert tick(0) == {current, second}
+
+    view.select_id(current)
+    assert tick(0) == {current}, "its own box was not ticked yet"
 
 
-def test_typing_goes_to_the_row_that_begins_so(view: RowTableView, qtbot: QtBot) -> None:
+def test_typing_goes_to_the_row_that_starts_with_the_text(view: RowTableView, qtbot: QtBot) -> None:
     view.setFocus()
     qtbot.keyClicks(view, "ze")
     assert view.current_row().name == "Zénith"
@@ -214,9 +233,10 @@ def test_typing_goes_to_the_row_that_begins_so(view: RowTableView, qtbot: QtBot)
 def test_enter_and_f2_and_delete_ask_for_their_action(view: RowTableView, qtbot: QtBot) -> None:
     view.select_id(3)
     for key, signal in ((Qt.Key.Key_Return, view.activated_row), (Qt.Key.Key_F2, view.edit_requested)):
-        with qtbot.waitSignal(signal) as asked:
+        with qtbot.waitSignal(signal) as emitted:
             qtbot.keyClick(view, key)
-        assert asked.args[0].id == 3
+        assert emitted.args[0].id == 3
+
     with qtbot.waitSignal(view.remove_requested) as removed:
         qtbot.keyClick(view, Qt.Key.Key_Delete)
     assert [row.id for row in removed.args[0]] == [3]
@@ -237,22 +257,24 @@ def test_columns_are_hidden_moved_kept_and_restored(view: RowTableView, qtbot: Q
     view.horizontalHeader().moveSection(3, 1)
     view.horizontalHeader().resizeSection(3, 140)
     view.rows_model().sort_by("name", True)
-    kept = view.columns_state()
+    state = view.columns_state()
     assert [column.key for column in view.shown_columns()] == ["owed", "name", "state"]
+
     other = RowTableView(RowTableModel(COLUMNS, parent=view))
     qtbot.addWidget(other)
     other.rows_model().replace(ROWS)
-    other.restore_columns_state({**kept, "order": [*kept["order"], "gone"]})
+    other.restore_columns_state({**state, "order": [*state["order"], "gone"]})
     assert [column.key for column in other.shown_columns()] == ["owed", "name", "state"]
-    assert other.columns_state() == kept
+    assert other.columns_state() == state
     assert other.rows_model().sorted_by == ("name", True)
+
     other.restore_columns()
     assert [column.key for column in other.shown_columns()] == ["name", "town", "owed"]
 
 
 def test_the_stretching_column_takes_the_room_left(view: RowTableView, qapp: QApplication) -> None:
     header = view.horizontalHeader()
-    total = sum(header.sectionSize(at) for at in range(header.count()) if not header.isSectionHidden(at))
+    total = sum(header.sectionSize(index) for index in range(header.count()) if not header.isSectionHidden(index))
     assert total == view.viewport().width()
 
 
@@ -261,11 +283,12 @@ def test_a_click_on_a_title_sorts_then_reverses(view: RowTableView, qtbot: QtBot
     point = QPoint(header.sectionViewportPosition(1) + 40, 10)
     qtbot.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=point)
     assert view.rows_model().sorted_by == ("name", False)
+
     qtbot.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=point)
     assert view.rows_model().sorted_by == ("name", True)
 
 
-def test_a_screen_reader_gets_the_title_and_the_words(view: RowTableView) -> None:
+def test_screen_reader_gets_the_column_title_and_the_cell_text(view: RowTableView) -> None:
     assert_accessible(view)
     model = view.rows_model()
     assert model.data(model.index(0, 4), Qt.ItemDataRole.AccessibleTextRole) == "État À jour"
@@ -273,43 +296,45 @@ def test_a_screen_reader_gets_the_title_and_the_words(view: RowTableView) -> Non
 
 def test_a_keystroke_is_painted_fast_over_many_rows(view: RowTableView, qapp: QApplication) -> None:
     rng = random.Random(2)
-    rows = [line(at, "".join(rng.choices("abcdefgh", k=9)), "Vaudoré") for at in range(40_000)]
+    rows = [build_line(index, "".join(rng.choices("abcdefgh", k=9)), "Vaudoré") for index in range(40_000)]
     model = view.rows_model()
     model.replace(rows)
     qapp.processEvents()
     typed = ["a", "ab", "abc", "ab", "a", "", "v", "va", "vau", "vaud"]
 
-    def strike() -> None:
+    def type_next() -> None:
         model.set_search(typed.pop(0))
         view.viewport().repaint()
 
     def normalize_all() -> list[str]:
         return [normalize(f"{row.name} {row.town}") for row in rows]
 
-    assert measure_time_ratio(strike, normalize_all, turns=len(typed)) < 0.5
+    assert measure_time_ratio(type_next, normalize_all, turns=len(typed)) < 0.5
 
 
-def test_lines_are_those_of_the_rows_shown_now(app_theme: Theme) -> None:
+def test_line_numbers_follow_the_sort_and_the_rows(app_theme: Theme) -> None:
     model = RowTableModel(COLUMNS)
-    rows = [line(at, f"name {at:02d}", "x") for at in range(20)]
+    rows = [build_line(index, f"name {index:02d}", "x") for index in range(20)]
     model.replace(rows)
     few = {3, 5}
     many = set(range(10))
     gone = {99}
+
     assert model.lines_of(few) == [3, 5]
     assert model.lines_of(many) == list(range(10))
     assert model.lines_of(gone) == []
+
     model.sort_by("name", True)
     assert model.lines_of(few) == [14, 16]
     assert model.line_of(3) == 16
+
     model.replace(rows[4:])
     model.sort_by(None)
     assert model.lines_of(few) == [1]
     assert model.line_of(3) == -1
 
 
-def test_the_arrows_go_on_when_the_column_of_the_cursor_was_hidden(view: RowTableView, qtbot: QtBot) -> None:
-    """A narrow window hides the first column of an import: the keys stayed on its first line."""
+def test_arrow_keys_work_after_the_current_column_is_hidden(view: RowTableView, qtbot: QtBot) -> None:
     view.selectRow(0)
     view.column_layout.set_shown(view.rows_model().columns[view.currentIndex().column()].key, False)
     qtbot.keyClick(view, Qt.Key.Key_Down)
@@ -317,7 +342,7 @@ def test_the_arrows_go_on_when_the_column_of_the_cursor_was_hidden(view: RowTabl
 
 
 @pytest.mark.parametrize("held", [Qt.KeyboardModifier.ControlModifier, Qt.KeyboardModifier.ShiftModifier])
-def test_a_row_chosen_by_the_program_is_alone_whatever_key_is_still_held(
+def test_select_id_selects_one_row_even_while_a_modifier_key_is_held(
     view: RowTableView, held: Qt.KeyboardModifier
 ) -> None:
     view.select_id(1)
@@ -343,8 +368,10 @@ def test_the_header_box_agrees_with_the_box_of_the_only_row(view: RowTableView) 
     view.rows_model().replace(ROWS[:1])
     view.select_id(1)
     assert not view.is_all_selected()
+
     view.horizontalHeader().sectionClicked.emit(0)
     assert view.is_all_selected()
     assert not view.is_selection_unticked()
+
     view.horizontalHeader().sectionClicked.emit(0)
     assert not view.selected_rows()

@@ -1,4 +1,4 @@
-"""The look: contrasts, completeness, and its life in a running program."""
+"""Test the themes: contrast, completeness, and changes while the program runs."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.helpers.discovery import (
 )
 from tests.helpers.ui.colours import compute_contrast_ratio
 
-TEXT = [
+TEXT_COLOUR_PAIRS = [
     ("text", "surface"),
     ("text", "window"),
     ("text2", "surface"),
@@ -53,7 +53,7 @@ TEXT = [
     ("on_inverse", "inverse_hover"),
     ("accent_text", "hover"),
 ]
-EDGES = [
+BORDER_COLOUR_PAIRS = [
     ("border_strong", "surface"),
     ("border_strong", "window"),
     ("focus", "surface"),
@@ -71,12 +71,21 @@ EDGES = [
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("strong", [False, True])
-def test_every_pair_of_colours_can_be_read(scheme: str, strong: bool) -> None:
+def test_every_pair_of_colours_has_enough_contrast(scheme: str, strong: bool) -> None:
     colours = getattr(load_design_tokens(), scheme)
     if strong:
         colours = high_contrast(colours)
-    weak = [pair for pair in TEXT if compute_contrast_ratio(colours[pair[0]], colours[pair[1]]) < 4.5]
-    weak += [pair for pair in EDGES if compute_contrast_ratio(colours[pair[0]], colours[pair[1]]) < 3]
+
+    weak = [
+        (front, back)
+        for front, back in TEXT_COLOUR_PAIRS
+        if compute_contrast_ratio(colours[front], colours[back]) < 4.5
+    ]
+    weak += [
+        (front, back)
+        for front, back in BORDER_COLOUR_PAIRS
+        if compute_contrast_ratio(colours[front], colours[back]) < 3
+    ]
     assert not weak
 
 
@@ -100,11 +109,14 @@ def test_no_colour_is_written_outside_the_tokens() -> None:
     assert not offenders
 
 
-def test_every_icon_asked_for_is_there() -> None:
-    takers = name_pattern(icon_button, icons.icon_pixmap, ThemedIcon, IconTile, EmptyState)
-    asked = re.compile(rf'(?:icon(?:_name)?=|{takers}\(|{name_pattern(icons.set_icon)}\(\w+, )\s*"([a-z]+)"')
-    names = {name for source in read_sources(UI).values() for name in asked.findall(source)}
+def test_every_icon_named_in_the_sources_has_a_file() -> None:
+    icon_functions = name_pattern(icon_button, icons.icon_pixmap, ThemedIcon, IconTile, EmptyState)
+    icon_name = re.compile(
+        rf'(?:icon(?:_name)?=|{icon_functions}\(|{name_pattern(icons.set_icon)}\(\w+, )\s*"([a-z]+)"'
+    )
+    names = {name for source in read_sources(UI).values() for name in icon_name.findall(source)}
     drawn = {file.stem for file in resource_path("icons").glob("*.svg")}
+
     assert "check" in names
     assert not names - drawn
     assert not icons.icon("check").isNull()
@@ -130,6 +142,7 @@ def test_text_size_multiplies_texts_rows_and_controls(app_theme: Theme) -> None:
     field = QLineEdit()
     field.ensurePolished()
     plain = field.sizeHint().height()
+
     app_theme.choose(text_size=125)
     assert app_theme.font("body").pixelSize() == 16
     assert app_theme.px(36) == 45
@@ -146,20 +159,25 @@ def test_a_changed_property_restyles_its_widget(app_theme: Theme) -> None:
     assert label.palette().color(QPalette.ColorRole.WindowText) == app_theme.color("bad") != before
 
 
-def test_columns_of_figures_are_even_and_words_with_a_hyphen_stay_whole(app_theme: Theme) -> None:
-    """Equal figures widen the hyphen too, and « Saint-Étienne » came apart."""
-    from PySide6.QtGui import QFontInfo, QFontMetrics, QRawFont
+def test_tabular_digits_have_equal_widths_and_body_text_keeps_a_narrow_hyphen(app_theme: Theme) -> None:
+    """Tabular figures also widen the hyphen, which would split a name such as « Saint-Étienne »."""
+    from PySide6.QtGui import QFontInfo, QFontMetrics
 
     font = app_theme.font("body")
     metrics = QFontMetrics(with_tabular_figures(font))
     assert QFontInfo(font).family().startswith("Inter")
     assert len({metrics.horizontalAdvance(figure) for figure in "0123456789"}) == 1
     assert QFontMetrics(font).horizontalAdvance("-") < metrics.horizontalAdvance("-")
+
+
+def test_every_font_file_has_the_french_characters(app_theme: Theme) -> None:
+    from PySide6.QtGui import QRawFont
+
     for file in resource_path("fonts", "inter").glob("*.ttf"):
         assert 0 not in QRawFont(str(file), 13).glyphIndexesForString("ÉÈÊÇŒœ«»’€−×\u00a0\u202f"), file.name
 
 
-def test_calls_that_return_nothing_keep_the_count_of_none(app_theme: Theme) -> None:
+def test_void_qt_calls_do_not_lower_the_reference_count_of_none(app_theme: Theme) -> None:
     push_button = QPushButton()
     push_button.setObjectName("x")
     before = sys.getrefcount(None)
@@ -170,7 +188,7 @@ def test_calls_that_return_nothing_keep_the_count_of_none(app_theme: Theme) -> N
 
 @pytest.mark.parametrize("state", ["warning", "error"])
 @pytest.mark.parametrize("kind", [QLineEdit, QComboBox, QPlainTextEdit])
-def test_a_field_that_is_pointed_at_still_shows_the_focus(
+def test_field_with_a_warning_or_error_still_shows_the_focus(
     app_theme: Theme, qtbot: QtBot, kind: type[QWidget], state: str
 ) -> None:
     field = kind()

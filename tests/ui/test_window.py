@@ -1,4 +1,4 @@
-"""The window: it opens, changes tabs, answers keys, says what was done, takes it back."""
+"""Test the main window: the welcome page, tabs, menus, shortcuts, notices and undo."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle, until
 
 
-def _press(window: MainWindow, name: str) -> None:
+def _trigger_action(window: MainWindow, name: str) -> None:
     window.menus.actions[name].trigger()
     settle(window)
 
@@ -39,10 +39,13 @@ def test_the_window_starts_on_the_welcome_page(window: MainWindow) -> None:
     assert window.menus.actions["choose_file"].isEnabled()
 
 
-def test_the_first_card_has_the_focus_and_entree_creates(window: MainWindow, qtbot: QtBot) -> None:
+def test_welcome_page_focuses_its_first_card_where_enter_creates_an_association(
+    window: MainWindow, qtbot: QtBot
+) -> None:
     page = window.current_page()
     assert isinstance(page, WelcomePage)
     qtbot.waitUntil(page.create_card.hasFocus)
+
     page.create_requested.disconnect()
     with qtbot.waitSignal(page.create_requested):
         qtbot.keyClick(page.create_card, Qt.Key.Key_Return)
@@ -51,6 +54,7 @@ def test_the_first_card_has_the_focus_and_entree_creates(window: MainWindow, qtb
 def test_ctrl_d_on_the_welcome_page_asks_for_the_demonstration(window: MainWindow, qtbot: QtBot) -> None:
     page = window.current_page()
     assert isinstance(page, WelcomePage)
+
     page.demonstration_requested.disconnect()
     with qtbot.waitSignal(page.demonstration_requested) as club:
         qtbot.keyClick(page.create_card, Qt.Key.Key_D, Qt.KeyboardModifier.ControlModifier)
@@ -64,14 +68,16 @@ def test_a_recent_file_is_offered_by_its_name(window: MainWindow, demonstration:
     window.show_welcome()
     page = window.current_page()
     assert isinstance(page, WelcomePage)
+
     names = [child.accessibleName() for child in page.findChildren(QWidget)]
     assert _("Open {name}", name="demo") in names
     assert _("Open {name}", name="other") not in names
 
 
-def test_a_file_that_is_not_ours_is_refused_with_a_sentence(window: MainWindow, home: Path) -> None:
+def test_file_that_is_not_an_association_is_refused_with_a_notice(window: MainWindow, home: Path) -> None:
     file = home / "notes.secretariat"
     file.write_text("hello")
+
     window.open_target(str(file))
     settle(window)
     assert window.context.app is None
@@ -79,7 +85,7 @@ def test_a_file_that_is_not_ours_is_refused_with_a_sentence(window: MainWindow, 
     assert file.read_text() == "hello"
 
 
-def test_opening_shows_the_name_the_year_and_the_mark_of_the_demonstration(demo_window: MainWindow) -> None:
+def test_opening_a_demonstration_sets_the_title_and_the_last_file_and_enables_undo(demo_window: MainWindow) -> None:
     assert "Secrétariat" in demo_window.windowTitle()
     assert "Démonstration" in demo_window.windowTitle()
     assert demo_window.settings.last_file.endswith("demo.secretariat")
@@ -90,7 +96,7 @@ def test_opening_shows_the_name_the_year_and_the_mark_of_the_demonstration(demo_
 def test_ctrl_and_a_digit_show_a_tab(demo_window: MainWindow, index: int) -> None:
     action = demo_window.menus.actions[f"tab:{list(Tab)[index]}"]
     assert action.shortcut() == QKeySequence(f"Ctrl+{index + 1}")
-    _press(demo_window, f"tab:{list(Tab)[index]}")
+    _trigger_action(demo_window, f"tab:{list(Tab)[index]}")
     assert demo_window.header.tab(list(Tab)[index]).isChecked()
 
 
@@ -102,38 +108,44 @@ def test_alt_shows_and_hides_the_menus(window: MainWindow, qtbot: QtBot) -> None
     assert not window.menuBar().isVisible()
 
 
-def test_the_mark_shows_the_menus_the_help_among_them(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """They came with Alt only: nobody found how to bring in a list, nor the help that tells it."""
+def test_header_button_shows_and_hides_the_menus_including_the_help(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     bar = demo_window.menuBar()
     user.click(demo_window.header.menus)
     assert bar.isVisible()
+
     titles = {action.text().replace("&", ""): action for action in bar.actions()}
     user.click(bar, bar.actionGeometry(titles["Aide"]).center())
     menu = titles["Aide"].menu()
     assert isinstance(menu, QMenu)
     assert demo_window.menus.actions["show_help"] in menu.actions()
     menu.close()
+
     user.click(demo_window.header.menus)
     assert not bar.isVisible()
 
 
-def test_an_action_is_noticed_undone_and_done_again(demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_action_shows_a_notice_and_can_be_undone_and_redone(demo_window: MainWindow, qtbot: QtBot) -> None:
     app = demo_window.context.app
     assert app is not None
     before = [college.name for college in app.members.colleges()]
+
     app.members.save_college(SaveCollege(name="Nouveau collège"))
     until(demo_window, demo_window.overlay.notice.isVisible, qtbot)
     assert "Nouveau collège" in demo_window.overlay.notice.text.text()
     assert demo_window.overlay.notice.action.isVisible()
-    _press(demo_window, "undo")
+
+    _trigger_action(demo_window, "undo")
     assert [college.name for college in app.members.colleges()] == before
     until(demo_window, lambda: "Nouveau collège" in demo_window.overlay.notice.text.text(), qtbot)
-    _press(demo_window, "redo")
+
+    _trigger_action(demo_window, "redo")
     assert "Nouveau collège" in [college.name for college in app.members.colleges()]
 
 
-def test_what_follows_for_others_stays_in_sight_and_is_read_whole(demo_window: MainWindow, qtbot: QtBot) -> None:
-    """A long sentence makes the bar higher, a short one makes it low again."""
+def test_notice_with_a_warning_stays_visible_and_grows_to_fit_its_text(demo_window: MainWindow, qtbot: QtBot) -> None:
+    """A short notice then brings the bar back to its usual height."""
     app = demo_window.context.app
     notice = demo_window.overlay.notice
     assert app is not None
@@ -141,11 +153,13 @@ def test_what_follows_for_others_stays_in_sight_and_is_read_whole(demo_window: M
     event_id = app.events.create_event(
         CreateEvent(title="Rencontre " * 12, starts_on=day, starts=time(9), ends_on=day, ends=time(12))
     )
+
     until(demo_window, lambda: "Fête nationale" in notice.text.text(), qtbot)
     until(demo_window, lambda: notice.height() > 44, qtbot)
     assert notice.text.height() >= notice.text.heightForWidth(notice.text.width())
     assert notice.action.isVisible()
     assert not notice._hide_timer.isActive()
+
     app.events.close_registrations(event_id)
     app.members.save_college(SaveCollege(name="Nouveau collège"))
     until(demo_window, lambda: notice.height() == 44, qtbot)
@@ -153,7 +167,7 @@ def test_what_follows_for_others_stays_in_sight_and_is_read_whole(demo_window: M
 
 
 def test_alt_with_another_key_shows_no_menu(demo_window: MainWindow, user: SimulatedUser) -> None:
-    """Alt+↓ opens the list of a field; the menus came instead, and moved the page."""
+    """Alt+↓ must open the list of a field."""
     demo_window.show_tab("members")
     settle(demo_window)
     demo_window.new_record()
@@ -162,17 +176,19 @@ def test_alt_with_another_key_shows_no_menu(demo_window: MainWindow, user: Simul
     demo_window.activateWindow()
     user.wait()
     choice.setFocus()
+
     handle = demo_window.windowHandle()
     QTest.keyPress(handle, Qt.Key.Key_Alt, Qt.KeyboardModifier.AltModifier)
     user.press("Alt+Down")
     assert choice.view().isVisible()
+
     choice.hidePopup()
     QTest.keyRelease(handle, Qt.Key.Key_Alt)
     assert not demo_window.menuBar().isVisible()
 
 
 def test_undoing_nothing_says_so(demo_window: MainWindow, qtbot: QtBot) -> None:
-    _press(demo_window, "undo")
+    _trigger_action(demo_window, "undo")
     until(demo_window, demo_window.overlay.notice.isVisible, qtbot)
     assert demo_window.overlay.notice.text.text()
 
@@ -204,7 +220,7 @@ def test_no_two_actions_share_a_key(window: MainWindow) -> None:
         ("close_association", "Ctrl+W"),
     ],
 )
-def test_the_usual_keys_do_the_usual_things(window: MainWindow, name: str, key: str) -> None:
+def test_menu_action_has_its_usual_shortcut(window: MainWindow, name: str, key: str) -> None:
     assert QKeySequence(key) in window.menus.actions[name].shortcuts()
 
 
@@ -212,8 +228,8 @@ def test_shift_f6_goes_to_the_last_area_when_none_has_the_focus(demo_window: Mai
     demo_window.activateWindow()
     demo_window.header.last_control.setFocus()
     settle(demo_window)
-    _press(demo_window, "previous_area")
-    _press(demo_window, "next_area")
+    _trigger_action(demo_window, "previous_area")
+    _trigger_action(demo_window, "next_area")
     assert demo_window.focusWidget() is demo_window.header.tab("home")
 
 
@@ -226,26 +242,27 @@ def test_menus_are_french_and_their_mnemonics_are_unique(window: MainWindow) -> 
     bar = window.menuBar()
     titles = [action.text().replace("&", "") for action in bar.actions()]
     assert titles == ["Fichier", "Édition", "Liste", "Affichage", "Association", "Aide"]
-    for where, actions in [("the bar", bar.actions()), *_submenus(bar.actions())]:
-        letters = Counter(_mnemonic(action.text()) for action in actions if action.text())
+
+    for where, actions in [("the bar", bar.actions()), *_list_submenus(bar.actions())]:
+        letters = Counter(_find_mnemonic(action.text()) for action in actions if action.text())
         assert [letter for letter, count in letters.items() if letter and count > 1] == [], where
-        assert "" not in letters, f"{where}: {[a.text() for a in actions if a.text() and not _mnemonic(a.text())]}"
+        assert "" not in letters, f"{where}: {[a.text() for a in actions if a.text() and not _find_mnemonic(a.text())]}"
 
 
-def _submenus(actions: list[QAction]) -> list[tuple[str, list[QAction]]]:
+def _list_submenus(actions: list[QAction]) -> list[tuple[str, list[QAction]]]:
     submenus = []
     for action in actions:
         menu = action.menu()
         if isinstance(menu, QMenu) and menu.actions():
             inner = [item for item in menu.actions() if not item.isSeparator()]
             submenus.append((action.text(), inner))
-            submenus.extend(_submenus(inner))
+            submenus.extend(_list_submenus(inner))
     return submenus
 
 
-def _mnemonic(text: str) -> str:
-    at = text.replace("&&", "  ").find("&")
-    return text[at + 1].casefold() if at >= 0 else ""
+def _find_mnemonic(text: str) -> str:
+    index = text.replace("&&", "  ").find("&")
+    return text[index + 1].casefold() if index >= 0 else ""
 
 
 def test_the_language_changes_at_once(demo_window: MainWindow) -> None:
@@ -267,7 +284,7 @@ def test_the_theme_changes_at_once_and_is_kept(window: MainWindow) -> None:
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
-def test_the_welcome_page_is_whole_and_named(window: MainWindow, size: tuple[int, int]) -> None:
+def test_welcome_page_is_accessible_and_cuts_no_text(window: MainWindow, size: tuple[int, int]) -> None:
     window.resize(*size)
     QCoreApplication.processEvents()
     assert_accessible(window.current_page())
@@ -275,7 +292,7 @@ def test_the_welcome_page_is_whole_and_named(window: MainWindow, size: tuple[int
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
-def test_the_first_page_is_whole_and_named(demo_window: MainWindow, size: tuple[int, int]) -> None:
+def test_home_page_is_accessible_and_cuts_no_text(demo_window: MainWindow, size: tuple[int, int]) -> None:
     demo_window.resize(*size)
     QCoreApplication.processEvents()
     assert_accessible(demo_window.centralWidget())
@@ -287,6 +304,7 @@ def test_closing_makes_a_backup_after_a_change(demo_window: MainWindow, qtbot: Q
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau collège"))
     settle(demo_window)
+
     demo_window.close_association()
     settle(demo_window)
     assert isinstance(demo_window.current_page(), WelcomePage)

@@ -1,4 +1,4 @@
-"""The window comes back where it was, on a screen that is there."""
+"""Test that the window's saved geometry is restored on a screen that exists."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from secretariat.startup.ui.window_geometry import encode_window_geometry, fit_frame_on_screen, restore_window_geometry
 
 LAPTOP = QRect(0, 0, 1366, 728)
-BESIDE = QRect(1366, -200, 1920, 1040)
+SECOND_SCREEN = QRect(1366, -200, 1920, 1040)
 
 
 @pytest.fixture
@@ -22,8 +22,8 @@ def plain_window(qapp: QApplication) -> Iterator[QWidget]:
 
 
 @pytest.mark.parametrize("frame", [QRect(40, 30, 1000, 600), QRect(1500, 0, 1000, 600), LAPTOP])
-def test_a_window_that_is_whole_on_a_screen_stays(frame: QRect) -> None:
-    assert fit_frame_on_screen(frame, [LAPTOP, BESIDE]) == frame
+def test_window_entirely_on_a_screen_is_not_moved(frame: QRect) -> None:
+    assert fit_frame_on_screen(frame, [LAPTOP, SECOND_SCREEN]) == frame
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_a_window_that_is_whole_on_a_screen_stays(frame: QRect) -> None:
     ],
 )
 def test_a_window_that_leaves_its_screen_is_brought_back(frame: QRect, geometry: QRect) -> None:
-    assert fit_frame_on_screen(frame, [LAPTOP, BESIDE]) == geometry
+    assert fit_frame_on_screen(frame, [LAPTOP, SECOND_SCREEN]) == geometry
 
 
 @pytest.mark.parametrize(
@@ -55,7 +55,7 @@ def test_a_window_out_of_reach_is_centred(frame: QRect) -> None:
     assert (geometry.center() - LAPTOP.center()).manhattanLength() <= 2
 
 
-def test_a_window_larger_than_what_is_left_is_made_to_fit() -> None:
+def test_window_larger_than_the_remaining_screen_is_shrunk() -> None:
     assert fit_frame_on_screen(QRect(1400, 0, 1900, 1000), [LAPTOP]) == LAPTOP
 
 
@@ -63,21 +63,23 @@ def test_nothing_moves_where_no_screen_is_known() -> None:
     assert fit_frame_on_screen(QRect(5, 5, 900, 500), []) == QRect(5, 5, 900, 500)
 
 
-def test_the_place_is_kept_from_one_start_to_the_next(plain_window: QWidget) -> None:
+def test_geometry_is_restored_from_its_encoded_form(plain_window: QWidget) -> None:
     plain_window.setGeometry(30, 60, 500, 300)
-    kept = encode_window_geometry(plain_window)
+    saved = encode_window_geometry(plain_window)
+
     plain_window.setGeometry(0, 0, 100, 100)
-    restore_window_geometry(plain_window, kept)
+    restore_window_geometry(plain_window, saved)
     assert plain_window.geometry() == QRect(30, 60, 500, 300)
 
 
 def test_a_maximised_window_is_maximised_again(plain_window: QWidget) -> None:
     plain_window.setGeometry(30, 60, 500, 300)
     plain_window.showMaximized()
-    kept = encode_window_geometry(plain_window)
+    saved = encode_window_geometry(plain_window)
+
     plain_window.showNormal()
     plain_window.hide()
-    restore_window_geometry(plain_window, kept)
+    restore_window_geometry(plain_window, saved)
     assert plain_window.isMaximized()
 
 
@@ -86,21 +88,22 @@ def test_a_maximised_window_of_a_screen_that_is_gone_is_maximised_on_another(
 ) -> None:
     plain_window.setGeometry(30, 60, 500, 300)
     plain_window.showMaximized()
-    kept = encode_window_geometry(plain_window)
+    saved = encode_window_geometry(plain_window)
+
     plain_window.hide()
     monkeypatch.setattr(
         "secretariat.startup.ui.window_geometry.fit_frame_on_screen", lambda _frame, _screens: QRect(7, 8, 400, 200)
     )
-    restore_window_geometry(plain_window, kept)
+    restore_window_geometry(plain_window, saved)
     assert plain_window.isMaximized()
 
 
-@pytest.mark.parametrize("kept", ["", "nonsense", "AAAA"])
-def test_what_cannot_be_read_gives_the_usual_size(
-    plain_window: QWidget, kept: str, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("saved", ["", "nonsense", "AAAA"])
+def test_unreadable_geometry_gives_the_default_size(
+    plain_window: QWidget, saved: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [QRect(0, 0, 1920, 1040)])
-    restore_window_geometry(plain_window, kept)
+    restore_window_geometry(plain_window, saved)
     assert plain_window.size() == QSize(1366, 768)
     assert not plain_window.isMaximized()
 
@@ -109,9 +112,10 @@ def test_what_cannot_be_read_gives_the_usual_size(
 def test_the_first_window_fills_a_screen_that_is_smaller_than_it(
     plain_window: QWidget, area: QRect, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Never larger than the work area, whose lower edge lay under the task bar."""
+    """The window must never extend under the task bar."""
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [area])
     plain_window.setMinimumSize(900, 500)
+
     restore_window_geometry(plain_window, "")
     assert plain_window.isMaximized()
     assert area.contains(plain_window.normalGeometry())

@@ -25,7 +25,7 @@ ACTIONS: dict[str, Callable[[MainWindow, Path], object]] = {
 
 
 @pytest.mark.parametrize("action", ACTIONS)
-def test_an_action_names_the_python_and_keeps_the_file(
+def test_action_advises_a_python_version_and_keeps_the_file(
     demo_window: MainWindow, empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, action: str
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "protected.secretariat"))

@@ -1,4 +1,4 @@
-"""The screens of the network's year lose nothing on a laptop, at 100 % or at 150 %."""
+"""Test that the grants, charters, hours and report pages fit on a laptop, at 100 % and at 150 %."""
 
 from __future__ import annotations
 
@@ -24,15 +24,15 @@ LAPTOP = (1366, 728)
 ENLARGED = (910, 485)
 
 
-def page_at(window: MainWindow, route: Route, size: tuple[int, int]) -> Any:
+def show_page_at_size(window: MainWindow, route: Route, size: tuple[int, int]) -> Any:
     window.resize(*size)
     window.go_to(route)
     settle(window)
     return window.current_page()
 
 
-def test_the_papers_of_a_dossier_take_the_lines_that_they_need(demo_window: MainWindow, qtbot: QtBot) -> None:
-    card = page_at(demo_window, GrantsRoute(5), LAPTOP).findChild(GrantDossierCard)
+def test_documents_of_a_grant_dossier_wrap_to_the_height_that_they_need(demo_window: MainWindow, qtbot: QtBot) -> None:
+    card = show_page_at_size(demo_window, GrantsRoute(5), LAPTOP).findChild(GrantDossierCard)
 
     def is_whole() -> bool:
         lines = [line for line in card.entries.lines() if line.isVisible()]
@@ -46,16 +46,17 @@ def test_the_papers_of_a_dossier_take_the_lines_that_they_need(demo_window: Main
 def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signature(
     demo_window: MainWindow, qtbot: QtBot
 ) -> None:
-    page = page_at(demo_window, ChartersRoute(), ENLARGED)
+    page = show_page_at_size(demo_window, ChartersRoute(), ENLARGED)
     until(demo_window, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
     assert "Ancienne version" in page.card.legend.accessibleName()
+
     page.edit_record()
-    go = page.split.form().record
-    until(demo_window, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
+    save_button = page.split.form().record
+    until(demo_window, lambda: save_button.visibleRegion().boundingRect() == save_button.rect(), qtbot)
 
 
 def test_the_hours_show_six_rows_in_a_narrow_window(demo_window: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(demo_window, VolunteerHoursRoute(), ENLARGED)
+    page = show_page_at_size(demo_window, VolunteerHoursRoute(), ENLARGED)
     table = page.hours.table
     until(demo_window, lambda: table.isVisible() and not table.isColumnHidden(3), qtbot)
     page.hours.figures.clear()  # in some years a remark on the rate takes a row
@@ -64,37 +65,38 @@ def test_the_hours_show_six_rows_in_a_narrow_window(demo_window: MainWindow, qtb
 
 
 @pytest.mark.usefixtures("window")
-def test_a_narrow_rail_still_tells_of_the_current_step() -> None:
-    def below(first: str, second: str) -> Any:
-        rail = ProgressStepper(
+def test_narrow_stepper_shows_only_the_detail_of_the_current_step() -> None:
+    def grab_details(first: str, second: str) -> Any:
+        stepper = ProgressStepper(
             [
                 ProgressStep(key="a", name="A", detail=first, state="done"),
                 ProgressStep(key="b", name="B", detail=second, state="current"),
             ]
         )
-        rail.resize(220, rail.sizeHint().height())
-        return rail.grab(QRect(0, 28, 220, 16)).toImage()
+        stepper.resize(220, stepper.sizeHint().height())
+        return stepper.grab(QRect(0, 28, 220, 16)).toImage()
 
-    assert below("hier", "") == below("", "") != below("", "en cours d’envoi")
+    assert grab_details("hier", "") == grab_details("", "") != grab_details("", "en cours d’envoi")
 
 
 @pytest.mark.usefixtures("window")
-def test_a_button_that_loses_its_words_has_its_pictogram_in_the_middle() -> None:
+def test_button_without_text_gets_a_square_icon() -> None:
     push_button = button("Documents", icon="file")
     size_with_text = push_button.iconSize()
     push_button.setText("")
     assert push_button.iconSize().width() == push_button.iconSize().height() < size_with_text.width()
+
     push_button.setText("Documents")
     assert push_button.iconSize() == size_with_text
 
 
-def test_a_narrow_report_says_its_period_whole(demo_window: MainWindow, qtbot: QtBot) -> None:
-    header = page_at(demo_window, YearReportRoute(), ENLARGED).head
+def test_narrow_report_header_does_not_cut_its_period(demo_window: MainWindow, qtbot: QtBot) -> None:
+    header = show_page_at_size(demo_window, YearReportRoute(), ENLARGED).head
     until(demo_window, header.subtitle.isVisible, qtbot)
     assert_no_cut_text(header)
 
 
-def test_a_new_record_among_the_hours_is_one_of_hours(demo_window: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(demo_window, VolunteerHoursRoute(), ENLARGED)
+def test_new_record_on_the_hours_page_opens_the_hours_editor(demo_window: MainWindow, qtbot: QtBot) -> None:
+    page = show_page_at_size(demo_window, VolunteerHoursRoute(), ENLARGED)
     demo_window.new_record()
     until(demo_window, page.hours_editor.isVisible, qtbot)
