@@ -42,19 +42,21 @@ from secretariat.features.reports.text import format_bullets, format_entry
 
 
 def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:
-    """Return ``(is_frozen, figures)`` for the annual report of a year.
+    """Return ``(is_frozen, figures)`` for the annual report of the season that starts in ``year``.
 
     The figures include ``came`` (members who attended an event), ``events`` and ``participations``.
     """
     frozen = load_frozen_headlines(session, year)
     if frozen is not None and "came" in frozen:
         return True, frozen
+
     span = load_year_span(session, year)
     attendances = load_participations(session, span, now)
     elapsed = AccountingPeriod(span.first_on, min(span.last_on, to_association_date(session, now)))
     context = ReportContext(session, now)
     counted = context.members(elapsed) if context.knows_members(elapsed) else context.members_on(elapsed.last_on)
     members = {attendance.member_id for attendance in attendances} & counted.keys()
+
     counts = {
         "came": len(members),
         "events": len(load_held_events(session, span, now)),
@@ -66,11 +68,13 @@ def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple
 def _load_received(session: Session, span: AccountingPeriod) -> list[GrantIncomeRow]:
     """Load the public money received in a period, named by funder and grant where it is tied to one.
 
-    Income tied to no grant is left out beside a payment of an earlier version that no account holds, which it may be.
+    If the period has a payment from an earlier version, which is in no account, income tied to no grant is left out:
+    it may be the same money.
     """
     rows = {row.id: row for row in load_grants(session, span.last_on)}
     income = [payment for payment in load_grant_income(session) if span.contains(payment.on)]
     has_memo = any(payment.account_id is None and payment.payment_id is None for payment in income)
+
     received = []
     for payment in income:
         row = None if payment.subsidy_id is None else rows.get(payment.subsidy_id)
@@ -97,6 +101,7 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     }
     grants = build_sum_figure("subsidies", lines.values())
     yield grants
+
     if received:
         totals = load_category_totals(context.session, span)
         income = {row: amount for row, amount in totals.items() if row.kind is CategoryKind.INCOME}
@@ -105,6 +110,7 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
             # On an accrual basis, a grant received may be the income of another year.
             whole = max(to_hundredths(sum(income.values(), ZERO)), grants.value + to_hundredths(other))
             yield grants._replace(key="grant_share", whole=whole)
+
     funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
     for funder_id, receipts in group_by_key(received, lambda receipt: funders.get(receipt.subsidy_id or 0, 0)).items():
         name = receipts[0].name if funder_id else _("Other funders")
@@ -117,16 +123,14 @@ def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
     by_funder = group_by_key(received, lambda receipt: receipt.name)
     currency = load_association(context.session).currency
     totals = {funder: sum((receipt.amount for receipt in paid), Decimal(0)) for funder, paid in by_funder.items()}
-    return format_bullets(
-        format_entry(
-            funder,
-            format_short_money(totals[funder], currency),
-            note=format_list(
-                list(dict.fromkeys(receipt.description for receipt in by_funder[funder] if receipt.description))
-            ),
+
+    entries = []
+    for funder in sorted(totals, key=lambda funder: totals[funder], reverse=True):
+        purposes = dict.fromkeys(receipt.description for receipt in by_funder[funder] if receipt.description)
+        entries.append(
+            format_entry(funder, format_short_money(totals[funder], currency), note=format_list(list(purposes)))
         )
-        for funder in sorted(totals, key=totals.__getitem__, reverse=True)
-    )
+    return format_bullets(entries)
 
 
 _RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it

@@ -61,9 +61,10 @@ class GrantDeadline:
 class GrantRow:
     """Hold a grant as of ``today``.
 
-    ``years`` is the label of its financial years and ``closed_on`` the end of the last one. ``needs_convention`` is
-    true if the funder's grants together exceed the threshold for a written agreement in one of these years.
-    ``given_up`` is the part of ``granted`` that a reduced last payment left out.
+    ``year_from`` and ``year_to`` are the years in which its first and last financial years start. ``years`` is their
+    label, and ``closed_on`` the end of the last one. ``needs_convention`` is true if the funder's grants together
+    exceed the threshold for a written agreement in one of these years. ``given_up`` is the part of ``granted`` that a
+    reduced last payment left out.
     """
 
     id: int
@@ -154,15 +155,18 @@ class GrantRow:
             return None
         if not self.granted:
             return GrantStepKind.DECISION if self.step(GrantStepKind.REQUEST).done_on else GrantStepKind.REQUEST
+
         if self.step(GrantStepKind.REPORT).done_on:
             return GrantStepKind.BALANCE
         if self.standing is GrantStatus.TO_RENDER:
             return GrantStepKind.REPORT
+
         convention = self.step(GrantStepKind.CONVENTION)
         if not convention.done_on and (self.needs_convention or convention.due_on):
             return GrantStepKind.CONVENTION
-        is_awaited = self.awaited and not (self.instalments and all(advance.done_on for advance in self.advances))
-        return GrantStepKind.ADVANCE if is_awaited else GrantStepKind.REPORT
+
+        are_advances_paid = self.instalments and all(advance.done_on for advance in self.advances)
+        return GrantStepKind.ADVANCE if self.awaited and not are_advances_paid else GrantStepKind.REPORT
 
     @property
     def advances(self) -> tuple[GrantStepRow, ...]:
@@ -178,7 +182,7 @@ class GrantRow:
         return next((step for step in self.steps if step.kind is kind), GrantStepRow(kind=kind))
 
     def prorate(self, year_from: int, year_to: int, amount: Decimal | None = None) -> Decimal:
-        """Return the part of the grant (or of ``amount``) within a range of years, spread evenly per year."""
+        """Return the part of the grant (or of ``amount``) within a range of financial years, spread evenly."""
         overlap_years = max(0, min(year_to, self.year_to) - max(year_from, self.year_from) + 1)
         return (self.amount if amount is None else amount) * overlap_years / (self.year_to - self.year_from + 1)
 
@@ -187,18 +191,20 @@ class GrantRow:
         """Return the grant's open deadlines, earliest first (NET-21)."""
         if self.is_over:
             return ()
+
         kinds = (GrantStepKind.CONVENTION, *PAYMENT_STEPS) if self.granted else (self.current,)
-        days = [
-            (step.due_on, step.kind)
-            for step in self.steps
-            if step.kind in kinds
-            and step.due_on
-            and not step.done_on
-            and (self.awaited or step.kind not in PAYMENT_STEPS)
-        ]
+        days = []
+        for step in self.steps:
+            if step.kind not in kinds or not step.due_on or step.done_on:
+                continue
+            if self.awaited or step.kind not in PAYMENT_STEPS:
+                days.append((step.due_on, step.kind))
+
+        # The report, and a payment that nothing plans, have a deadline even without a step.
         if self.granted and not self.step(GrantStepKind.REPORT).done_on:
             days.append((self.report_due_on, GrantStepKind.REPORT))
-        if self.awaited and not self.instalments and (notified_on := self.step(GrantStepKind.DECISION).done_on):
+        notified_on = self.step(GrantStepKind.DECISION).done_on
+        if self.awaited and not self.instalments and notified_on:
             days.append((compute_grant_payment_due_date(notified_on), GrantStepKind.ADVANCE))
         return tuple(GrantDeadline(grant=self, kind=kind, due_on=day) for day, kind in sorted(days))
 
@@ -221,8 +227,7 @@ class GrantIncomeRow:
 class GrantYearTotal:
     """Hold the public money received in a financial year, and the thresholds that it exceeds (SUB-2).
 
-    ``tells_salaries`` means that the accounts must disclose executive pay. ``loose`` sums that year's income of the
-    category of grants that is tied to none. It is reported but not counted.
+    ``loose`` sums that year's income in the grants category that is tied to no grant. It is reported but not counted.
     """
 
     year: int
@@ -237,7 +242,8 @@ class GrantYearTotal:
 class GrantsOverview:
     """Hold the data of the « Subventions » page.
 
-    ``totals`` covers last year and this year. ``unlinked_income`` can still be tied to a grant: it is not locked.
+    ``year`` is the year in which the current financial year starts, and ``totals`` covers the previous one and this
+    one. ``unlinked_income`` can still be tied to a grant: it is not locked.
     """
 
     rows: tuple[GrantRow, ...]
@@ -266,8 +272,8 @@ class GrantExpenseRow:
     """Hold the expenses of one transaction, whose id it has, with all their shares.
 
     ``own`` is the share of the grant's action, ``twice`` the amount that the shares claim beyond what was paid, and
-    ``number`` the position in the expense table. ``parts`` splits ``paid`` by category id. ``on`` is None for an
-    expense of an earlier version, which had only a year.
+    ``number`` the position in the expense table. ``parts`` splits ``paid`` by category id. ``year`` is the financial
+    year that it counts for. ``on`` is None for an expense of an earlier version, which had only a year.
     """
 
     id: int
@@ -286,7 +292,7 @@ class GrantExpenseRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrantStatementLine:
-    """Hold an action's budget and spending in one category, whose id it has; ``budgets`` is by year."""
+    """Hold an action's budget and spending in one category, whose id it has; ``budgets`` is by financial year."""
 
     id: int
     label: str
@@ -314,7 +320,7 @@ class GrantFileRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountsVote:
-    """Describe the assembly that has a year's accounts on its agenda."""
+    """Describe the assembly that has the accounts of the financial year ``year`` on its agenda."""
 
     meeting_id: int
     held_on: date
@@ -340,7 +346,7 @@ class GrantDetail:
     """Hold a grant with the costs of its action.
 
     Attributes:
-        other_costs: Expenses of the book that could be charged to the action.
+        other_costs: Expenses of the ledger that could be charged to the action.
         lines: Budget and spending by category, in the order of account numbers.
         receipts: (file name, digest) of the transactions' receipts, by expense id.
         co_funding: (grant, amount within these years) for the action's other grants.
@@ -427,7 +433,7 @@ class GrantDetail:
 
     @property
     def withheld(self) -> Decimal:
-        """Return by how much the money still to come falls; only the rest of the excess is given back."""
+        """Return the part of the excess over the ceiling that comes off the money still awaited; the rest is repaid."""
         return min(self.over_ceiling, self.row.awaited) if self.uses_actual_cost and not self.is_running else ZERO
 
     @property
@@ -451,11 +457,12 @@ class GrantDetail:
     @property
     def lines_to_explain(self) -> tuple[GrantStatementLine, ...]:
         """Return the categories whose variance from the budget must be explained; empty without a budget."""
+        if not self.planned:
+            return ()
         return tuple(
             line
             for line in self.lines
-            if self.planned
-            and shares_and_funding_limits.exceeds_budget_tolerance(line.planned, line.kept, self.row.gap_percent)
+            if shares_and_funding_limits.exceeds_budget_tolerance(line.planned, line.kept, self.row.gap_percent)
         )
 
 
@@ -487,7 +494,8 @@ class DossierDocumentRow:
 class GrantDossier:
     """Hold the documents to send to the funder for one step.
 
-    ``story`` is the reviewed narrative, else the generated draft. ``year`` is the year of the activity report.
+    ``story`` is the reviewed narrative, else the generated draft. ``year`` is the starting year of the season of the
+    activity report.
     """
 
     detail: GrantDetail

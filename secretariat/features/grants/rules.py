@@ -28,7 +28,7 @@ MAX_GRANT_YEARS = 10
 
 
 class AidType(TextChoices):
-    """Type of aid requested. Only public money counts towards the thresholds (NET-10, NET-14)."""
+    """List the types of aid. Only public money counts towards the thresholds (NET-10, NET-14)."""
 
     MONEY = "money", N_("Public grant")
     DE_MINIMIS = "de_minimis", N_("Public grant, de minimis aid")
@@ -44,7 +44,7 @@ class AidType(TextChoices):
 
 
 class GrantStepKind(TextChoices):
-    """The six steps of a grant, in order."""
+    """List the six steps of a grant, in order."""
 
     REQUEST = "request", N_("Request")
     DECISION = "decision", N_("Decision")
@@ -60,7 +60,7 @@ DOSSIER_STEPS = (GrantStepKind.REQUEST, GrantStepKind.REPORT)
 
 
 class GrantStatus(enum.StrEnum):
-    """Status of a grant, in list order. Computed from its steps and never stored."""
+    """List the states of a grant, in the order of the list. They are computed from its steps, and never stored."""
 
     TO_RENDER = "to_render"
     RUNNING = "running"
@@ -76,7 +76,7 @@ def compute_grant_period(years: FinancialYears, year_from: int, year_to: int) ->
 
 
 def find_grant_year(years: FinancialYears, year_from: int, day: date) -> int:
-    """Return the year for which a day counts in a grant that starts in ``year_from``; it may be outside the grant."""
+    """Return the financial year for which a day counts in a grant starting in ``year_from``; it may be outside it."""
     year = years.find(day)
     if year == years.get(year_from):  # a long year may have started the year before
         return year_from
@@ -102,6 +102,8 @@ def compute_assembly_delay(assembly_on: date, due_on: date) -> int:
 
 
 class GrantDocumentKind(TextChoices):
+    """List the kinds of documents of a dossier."""
+
     FORM = "form", N_("Funder’s form")
     STATUTES = "statutes", N_("Statutes in force")
     OFFICERS = "officers", N_("Persons in charge of the administration")
@@ -119,7 +121,7 @@ class GrantDocumentKind(TextChoices):
 
 
 class DocumentReadiness(enum.StrEnum):
-    """Preparation status of a dossier document."""
+    """List how ready a document of a dossier can be."""
 
     READY = "ready"
     TO_COMPLETE = "to_complete"
@@ -201,7 +203,7 @@ QUESTIONS = {
     ),
 }
 
-# Further keys of a grant's answers. A category id follows the prefix.
+# Further keys of a grant's answers.
 STORY_KEY = "story"
 GAP_KEY_PREFIX = "gap:"
 
@@ -210,6 +212,11 @@ REVIEWED_COST_KEY = "story_read_at"
 PROPOSED = "proposed"
 
 _FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT: ((date.min, "15059*02"),)}
+
+
+def build_variance_key(category_id: int) -> str:
+    """Build the key of the answer that explains the budget variance of a category."""
+    return f"{GAP_KEY_PREFIX}{category_id}"
 
 
 def get_cerfa_number(step: GrantStepKind, on: date) -> str:
@@ -227,7 +234,7 @@ SALARIES_BUDGET_THRESHOLD = 150_000
 DE_MINIMIS_THRESHOLD = 300_000
 
 _EUROS_PER_FRANC = Decimal("0.00838")
-_STAFF_POST_PATTERN = re.compile(r"(\d{1,3})\s*%(?:\D*(\d{1,2})\s*\w+)?")
+_STAFF_POST_PATTERN = re.compile(r"(?P<percent>\d{1,3})\s*%(?:\D*(?P<months>\d{1,2})\s*\w+)?")
 
 
 def convert_threshold(euros: int, currency: Currency) -> Decimal:
@@ -276,7 +283,15 @@ def parse_full_time_equivalent(posts: str) -> Decimal | None:
 
     Returns None for any other text.
     """
-    matches = [_STAFF_POST_PATTERN.fullmatch(post.strip()) for post in posts.split("+")]
-    if not all(matches) or any(int(match[1]) > 100 or int(match[2] or 12) > 12 for match in matches if match):
-        return None
-    return round(sum((Decimal(match[1]) * int(match[2] or 12) for match in matches if match), ZERO) / 1200, 2)
+    percent_months = ZERO
+    for post in posts.split("+"):
+        match = _STAFF_POST_PATTERN.fullmatch(post.strip())
+        if match is None:
+            return None
+
+        percent = int(match["percent"])
+        months = int(match["months"] or 12)
+        if percent > 100 or months > 12:
+            return None
+        percent_months += percent * months
+    return round(percent_months / (100 * 12), 2)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from datetime import date
-from typing import Any
+from datetime import date, timedelta
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -28,7 +28,6 @@ from secretariat.features.grants.queries.grants import (
 from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, YearActivitySummary
 from secretariat.features.grants.rules import (
     DOCUMENTS_BY_STEP,
-    GAP_KEY_PREFIX,
     PROPOSED,
     QUESTIONS,
     REVIEWED_COST_KEY,
@@ -36,6 +35,7 @@ from secretariat.features.grants.rules import (
     DocumentReadiness,
     GrantDocumentKind,
     GrantStepKind,
+    build_variance_key,
     get_cerfa_number,
 )
 from secretariat.features.meetings.models.meetings import Annex, Meeting, MeetingDocument
@@ -46,7 +46,21 @@ from secretariat.features.reports.queries.report_versions import find_associatio
 ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")
 _REUSABLE_KINDS = (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR, GrantDocumentKind.BUDGET)
-_MAX_BUDGET_AGE_DAYS = 400  # an older budget belongs to another year
+_MAX_BUDGET_AGE = timedelta(days=400)  # an older budget belongs to another year
+_FORM_NUMBER_KEYS = {GrantStepKind.REQUEST: "request_form", GrantStepKind.REPORT: "report_form"}
+
+
+class _MeetingFile(NamedTuple):
+    title: str
+    name: str
+    digest: str
+    held_on: date
+
+
+class _Voucher(NamedTuple):
+    expense_id: int | None
+    name: str
+    digest: str
 
 
 def load_grant_dossier(
@@ -54,7 +68,7 @@ def load_grant_dossier(
 ) -> GrantDossier:
     """Load the document checklist of a grant application or financial report.
 
-    ``load_activity`` returns the activity report figures of a year.
+    ``load_activity`` returns the activity report figures of the season that starts in a year.
     """
     finder = _DossierDocumentFinder(session, grant_detail, step, load_activity)
     requirements = session.get_one(Funder, grant_detail.row.funder_id).papers.get(step.value, {})
@@ -62,6 +76,7 @@ def load_grant_dossier(
         replace(document, is_wanted=requirements.get(document.kind.value, document.is_wanted))
         for document in finder.iter_documents()
     )
+
     return GrantDossier(
         detail=grant_detail,
         step=step,
@@ -75,14 +90,11 @@ def load_grant_dossier(
 
 def get_dossier_form_number(grant_detail: GrantDetail, step: GrantStepKind) -> str:
     """Return the Cerfa form number of a step: the one entered by the user, else the built-in one."""
-    return grant_detail.answers.get(f"{step.value}_form") or get_cerfa_number(step, grant_detail.row.today)
+    return grant_detail.answers.get(_FORM_NUMBER_KEYS[step]) or get_cerfa_number(step, grant_detail.row.today)
 
 
 class _DossierDocumentFinder:
-    """Locate each document of a dossier. A file attached to the grant overrides any other source.
-
-    The ``_build_<kind>_row`` methods are looked up by name from the document kind.
-    """
+    """Locate each document of a dossier. A file attached to the grant overrides any other source."""
 
     def __init__(
         self, session: Session, grant_detail: GrantDetail, step: GrantStepKind, load_activity: ActivityLoader
@@ -105,17 +117,22 @@ class _DossierDocumentFinder:
             self._accounts_year = self._years.find(grant_detail.row.closed_on)
 
         self._votes = load_accounts_votes(session)
-        self._vote = (
-            next((vote for vote in self._votes if vote.is_approved), None) if self._is_request else grant_detail.vote
-        )
+        self._vote = grant_detail.vote
+        if self._is_request:
+            self._vote = next((vote for vote in self._votes if vote.is_approved), None)
+
+        # A draft that the user has not edited is written again from the current figures.
         self._activity = load_activity(session, self.year)
-        custom_story = (
-            "" if grant_detail.answers.get(REVIEWED_COST_KEY) == PROPOSED else grant_detail.answers.get(STORY_KEY)
-        )
-        self.story = custom_story or grants_text.draft_grant_narrative(grant_detail, self._activity)
-        first = self._officers[0] if self._officers else None
-        self._representative_name = f"{first.first_name} {first.last_name}".strip() if first else ""
-        self.representative = ", ".join((self._representative_name, *first.functions[:1])) if first else ""
+        is_edited = grant_detail.answers.get(REVIEWED_COST_KEY) != PROPOSED
+        edited_story = grant_detail.answers.get(STORY_KEY) if is_edited else ""
+        self.story = edited_story or grants_text.draft_grant_narrative(grant_detail, self._activity)
+
+        self._representative_name = ""
+        self.representative = ""
+        if self._officers:
+            first = self._officers[0]
+            self._representative_name = f"{first.first_name} {first.last_name}".strip()
+            self.representative = ", ".join((self._representative_name, *first.functions[:1]))
 
     def iter_documents(self) -> Iterator[DossierDocumentRow]:
         """Yield a checklist row for each document that applies to the dossier's step."""
@@ -123,7 +140,8 @@ class _DossierDocumentFinder:
             attached = [
                 file for file in self._grant_detail.files if file.step is self._step and file.paper is document_kind
             ]
-            row: DossierDocumentRow | None = getattr(self, f"_build_{document_kind.value}_row")()
+            row = self._find_document(document_kind)
+
             if document_kind is GrantDocumentKind.VOUCHERS and (attached or self._grant_detail.receipts):
                 yield self._describe_vouchers()
             elif attached:
@@ -135,22 +153,42 @@ class _DossierDocumentFinder:
                     files=tuple((file.name, file.digest) for file in attached),
                 )
             elif row is not None:
-                if self._is_request and row.readiness is DocumentReadiness.MISSING:
-                    yield self._reuse_earlier_file(row)
-                else:
-                    yield row
+                is_reusable = self._is_request and row.readiness is DocumentReadiness.MISSING
+                yield self._reuse_earlier_file(row) if is_reusable else row
+
+    def _find_document(self, document_kind: GrantDocumentKind) -> DossierDocumentRow | None:
+        """Return the row of a document as it is without an attached file, or None if it is then left out."""
+        builders: dict[GrantDocumentKind, Callable[[], DossierDocumentRow | None]] = {
+            GrantDocumentKind.FORM: self._build_form_row,
+            GrantDocumentKind.STATUTES: self._build_statutes_row,
+            GrantDocumentKind.OFFICERS: self._build_officers_row,
+            GrantDocumentKind.ACCOUNTS: self._build_accounts_row,
+            GrantDocumentKind.AUDITOR: self._build_auditor_row,
+            GrantDocumentKind.ACTIVITY: self._build_activity_row,
+            GrantDocumentKind.BUDGET: self._build_budget_row,
+            GrantDocumentKind.BANK: self._build_bank_row,
+            GrantDocumentKind.POWER: self._build_power_row,
+            GrantDocumentKind.CONVENTION: self._build_convention_row,
+            GrantDocumentKind.VOUCHERS: self._build_vouchers_row,
+            GrantDocumentKind.STORY: self._build_story_row,
+            GrantDocumentKind.OTHER: lambda: None,
+        }
+        return builders[document_kind]()
 
     def _reuse_earlier_file(self, row: DossierDocumentRow) -> DossierDocumentRow:
         """Reuse a document attached to another application this year, unless accounts were voted since."""
         if row.kind not in _REUSABLE_KINDS:
             return row
+
         since = self._years.find_start(self._today)
         if self._vote is not None and row.kind in (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR):
             since = max(since, self._vote.held_on)
+
         query = select(GrantFile).filter_by(step=GrantStepKind.REQUEST, paper=row.kind)
         file = self._session.scalar(query.where(GrantFile.added_on >= since).order_by(GrantFile.id.desc()).limit(1))
         if file is None:
             return row
+
         return replace(
             row,
             readiness=DocumentReadiness.READY,
@@ -177,34 +215,38 @@ class _DossierDocumentFinder:
             kind=document_kind, title=title or _(document_kind.label), detail=detail, readiness=readiness, **more
         )
 
-    def _build_form_row(self) -> DossierDocumentRow:
+    def _collect_form_answers(self) -> dict[str, object]:
+        """Return what the form needs, by label; a value that is empty or zero is missing."""
         grant_detail = self._grant_detail
-        association = self._association
-        answers = {
+        answers: dict[str, object] = {
             _(question.label): grant_detail.answers.get(question.key)
             for question in QUESTIONS[self._step]
             if question.is_needed
         }
-        cost = grant_detail.planned if self._is_request else grant_detail.actual_cost
         answers |= {
-            _("SIRET or RIDET, in the settings"): association.siret or association.ridet,
-            _("Registered office, in the settings"): association.city,
+            _("SIRET or RIDET, in the settings"): self._association.siret or self._association.ridet,
+            _("Registered office, in the settings"): self._association.city,
             _("Legal representative, in “Officers and board”"): self._representative_name,
-            _("Expenses of the action"): "yes" if cost else "",
+            _("Expenses of the action"): grant_detail.planned if self._is_request else grant_detail.actual_cost,
         }
-        if self._is_request and grant_detail.planned:
+
+        if not self._is_request:
+            for line in grant_detail.lines_to_explain:
+                explanation = grant_detail.answers.get(build_variance_key(line.id))
+                answers[_("Variance of “{label}”", label=line.label)] = explanation
+        elif grant_detail.planned:
             for line in grant_detail.lines:
                 if not line.planned:
                     answers[_("Planned amount for “{label}”, in the budget", label=line.label)] = ""
-        if not self._is_request:
-            for line in grant_detail.lines_to_explain:
-                answers[_("Variance of “{label}”", label=line.label)] = grant_detail.answers.get(
-                    f"{GAP_KEY_PREFIX}{line.id}"
-                )
+        return answers
+
+    def _build_form_row(self) -> DossierDocumentRow:
+        answers = self._collect_form_answers()
         missing = tuple(label for label, answer in answers.items() if not answer)
+
         detail = _(
             "cerfa {number}, {count} answers of {all}",
-            number=get_dossier_form_number(grant_detail, self._step),
+            number=get_dossier_form_number(self._grant_detail, self._step),
             count=len(answers) - len(missing),
             all=len(answers),
         )
@@ -222,6 +264,7 @@ class _DossierDocumentFinder:
             return self._build_row(
                 GrantDocumentKind.STATUTES, _("add the PDF in the settings"), DocumentReadiness.MISSING
             )
+
         detail = _("Settings, in force since {day}", day=locale_formatting.format_date(text.effective_on))
         if text.effective_on == SINCE_ALWAYS:
             detail = _("Settings")
@@ -239,34 +282,37 @@ class _DossierDocumentFinder:
         )
         return self._build_row(GrantDocumentKind.OFFICERS, detail, DocumentReadiness.READY)
 
-    def _iter_meeting_documents(self, *conditions: Any) -> Iterator[tuple[str, tuple[str, str], date]]:
-        """Yield (title, (file name, digest), date) for meeting documents, then annexes, latest first."""
+    def _iter_meeting_documents(self, *conditions: Any) -> Iterator[_MeetingFile]:
+        """Yield the meeting documents, then the annexes, latest first."""
         for kind in (MeetingDocument, Annex):
             query = select(kind.title, kind.file_name, kind.digest, Meeting.held_on).join(Meeting)
             query = query.where(kind.digest.is_not(None), *conditions).order_by(Meeting.held_on.desc(), kind.id)
             for title, name, digest, day in self._session.execute(query):
-                yield title, (name, digest or ""), day
+                yield _MeetingFile(title, name, digest or "", day)
 
     def _find_assembly_document(self, document_kind: GrantDocumentKind, title: str, **more: Any) -> DossierDocumentRow:
         if (vote := self._vote) is None:
             return self._build_row(
                 document_kind, _("no assembly has approved the accounts yet"), DocumentReadiness.MISSING, title, **more
             )
+
         day = grants_text.format_grant_date(vote.held_on, self._today)
         if not vote.is_approved:
             return self._build_row(
                 document_kind, _("at the assembly of {day}", day=day), DocumentReadiness.AWAITED, title, **more
             )
+
         files = tuple(
             dict.fromkeys(
-                file
-                for name, file, _day in self._iter_meeting_documents(Meeting.id == vote.meeting_id)
-                if _guess_document_kind(name) is document_kind
+                (file.name, file.digest)
+                for file in self._iter_meeting_documents(Meeting.id == vote.meeting_id)
+                if _guess_document_kind(file.title) is document_kind
             )
         )
         if not files:
             detail = _("not among the documents of the assembly of {day}", day=day)
             return self._build_row(document_kind, detail, DocumentReadiness.MISSING, title, **more)
+
         return self._build_row(
             document_kind, _("Assembly of {day}", day=day), DocumentReadiness.READY, title, files=files
         )
@@ -281,8 +327,8 @@ class _DossierDocumentFinder:
         An existing report is always included.
         """
         period = self._years.get(self._vote.year) if self._vote else self._accounts_year
-        year = compute_grant_year_total(self._session, load_grants(self._session, self._today), period)
-        row = self._find_assembly_document(GrantDocumentKind.AUDITOR, "", is_wanted=year.needs_auditor)
+        total = compute_grant_year_total(self._session, load_grants(self._session, self._today), period)
+        row = self._find_assembly_document(GrantDocumentKind.AUDITOR, "", is_wanted=total.needs_auditor)
         return row if self._is_request or row.is_wanted else None
 
     def _build_activity_row(self) -> DossierDocumentRow:
@@ -290,33 +336,35 @@ class _DossierDocumentFinder:
         readiness = DocumentReadiness.READY if self._activity.is_frozen else DocumentReadiness.TO_FREEZE
         detail = _("from the activity report")
         ends_on = load_year_starting_in(self._session, self.year).ends_on
-        # a partial year is not enough, even frozen
+
+        # The report of a season that is still running would cover only part of it.
         if not self._activity.is_frozen and self._today < ends_on:
             detail = _("the whole year, after {day}", day=grants_text.format_grant_date(ends_on, self._today))
         return self._build_row(GrantDocumentKind.ACTIVITY, detail, readiness, title)
 
     def _build_budget_row(self) -> DossierDocumentRow:
-        since = date.fromordinal(self._today.toordinal() - _MAX_BUDGET_AGE_DAYS)
         conditions = (
-            Meeting.held_on.between(since, self._today),
+            Meeting.held_on.between(self._today - _MAX_BUDGET_AGE, self._today),
             Meeting.state != MeetingState.CANCELLED,
             Meeting.kind != MeetingKind.COMMISSION,
         )
         budgets = [
-            (day, file)
-            for title, file, day in self._iter_meeting_documents(*conditions)
-            if _guess_document_kind(title) is GrantDocumentKind.BUDGET
+            file
+            for file in self._iter_meeting_documents(*conditions)
+            if _guess_document_kind(file.title) is GrantDocumentKind.BUDGET
         ]
+
         if not budgets:
             return self._build_row(
                 GrantDocumentKind.BUDGET, _("not among any meeting’s documents"), DocumentReadiness.MISSING
             )
-        day, file = max(budgets)
+
+        latest = max(budgets, key=lambda file: (file.held_on, file.name, file.digest))
         return self._build_row(
             GrantDocumentKind.BUDGET,
-            _("Meeting of {day}", day=locale_formatting.format_date(day)),
+            _("Meeting of {day}", day=locale_formatting.format_date(latest.held_on)),
             DocumentReadiness.READY,
-            files=(file,),
+            files=((latest.name, latest.digest),),
         )
 
     def _build_bank_row(self) -> DossierDocumentRow:
@@ -332,7 +380,8 @@ class _DossierDocumentFinder:
 
     def _build_power_row(self) -> DossierDocumentRow | None:
         signer = self._grant_detail.answers.get("signer", "")
-        if not signer or is_same_name(signer.partition(",")[0], self._representative_name):
+        signer_name, _comma, _function = signer.partition(",")
+        if not signer or is_same_name(signer_name, self._representative_name):
             return None
         return self._build_row(
             GrantDocumentKind.POWER, _("In the name of {name}", name=signer), DocumentReadiness.TO_SIGN
@@ -355,28 +404,30 @@ class _DossierDocumentFinder:
 
     def _describe_vouchers(self) -> DossierDocumentRow:
         """Build the row of expense receipts, numbered like the expense table; unassigned ones come last."""
-        numbers = {cost.id: cost.number for cost in self._grant_detail.costs}
-        files: list[tuple[int | None, str, str]] = [(id_, *file) for id_, file in self._grant_detail.receipts.items()]
-        files += (
-            (file.expense_id, file.name, file.digest)
-            for file in self._grant_detail.files
-            if file.paper is GrantDocumentKind.VOUCHERS
-        )
-        files.sort(key=lambda file: numbers.get(file[0] or 0, len(numbers) + 1))
-        expense_ids = {id_ for id_, _name, _digest in files}
-        without_voucher = [
-            cost.label for cost in self._grant_detail.costs if cost.own.kept and cost.id not in expense_ids
-        ]
-        missing = tuple(without_voucher) if expense_ids <= numbers.keys() else ()
-        numbered_files = tuple(
-            (f"{numbers.get(id_ or 0, len(numbers) + 1):02}-{name}", digest) for id_, name, digest in files
-        )
+        grant_detail = self._grant_detail
+        numbers = {cost.id: cost.number for cost in grant_detail.costs}
+
+        def get_number(voucher: _Voucher) -> int:
+            return numbers.get(voucher.expense_id or 0, len(numbers) + 1)
+
+        vouchers = [_Voucher(expense_id, name, digest) for expense_id, (name, digest) in grant_detail.receipts.items()]
+        for file in grant_detail.files:
+            if file.paper is GrantDocumentKind.VOUCHERS:
+                vouchers.append(_Voucher(file.expense_id, file.name, file.digest))
+        vouchers.sort(key=get_number)
+
+        # An unassigned receipt may be that of any expense, so nothing is then reported as missing.
+        expense_ids = {voucher.expense_id for voucher in vouchers}
+        missing: tuple[str, ...] = ()
+        if expense_ids <= numbers.keys():
+            missing = tuple(cost.label for cost in grant_detail.costs if cost.own.kept and cost.id not in expense_ids)
+
         return self._build_row(
             GrantDocumentKind.VOUCHERS,
             _("missing for: {lines}", lines=", ".join(missing)) if missing else _("invoices and pay slips"),
             DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
-            ngettext("{count} expense receipt", "{count} expense receipts", len(files)),
-            files=numbered_files,
+            ngettext("{count} expense receipt", "{count} expense receipts", len(vouchers)),
+            files=tuple((f"{get_number(voucher):02}-{voucher.name}", voucher.digest) for voucher in vouchers),
             lacks=missing,
         )
 
@@ -388,17 +439,15 @@ class _DossierDocumentFinder:
             return self._build_row(
                 GrantDocumentKind.STORY, _("the expenses have changed since it was written"), DocumentReadiness.TO_READ
             )
+
         if unexplained := tuple(
             line.label
             for line in grant_detail.lines_to_explain
-            if not grant_detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}")
+            if not grant_detail.answers.get(build_variance_key(line.id))
         ):
             detail = _("variance to explain: {lines}", lines=", ".join(unexplained))
             return self._build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_COMPLETE, lacks=unexplained)
         return self._build_row(GrantDocumentKind.STORY, _("reviewed"), DocumentReadiness.READY)
-
-    def _build_other_row(self) -> None:
-        return None
 
 
 def _guess_document_kind(title: str) -> GrantDocumentKind | None:
