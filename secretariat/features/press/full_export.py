@@ -28,6 +28,7 @@ def _export_press(archive: ExportArchive) -> None:
             N_("Unsubscribed on"): PressContact.refused_on,
         },
     )
+
     archive.add_records(
         (folder, _("Press coverage")),
         {

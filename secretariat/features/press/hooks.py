@@ -47,6 +47,7 @@ PAGES.add(
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
     if not isinstance(route, SendPressReleaseRoute):
         return None
+
     from secretariat.features.press.letters import PressDocumentsService
 
     return app.service(PressDocumentsService).build_letters(route.release_id)

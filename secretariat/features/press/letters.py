@@ -1,117 +1,104 @@
-"""Produce the default texts, PDF and e-mails of a press release. Imported on first use."""
+"""Produce the default texts, PDF and e-mails of a press release."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from secretariat.core.i18n import N_, Reason, _, document_language
-from secretariat.core.locale_formatting import format_date, format_phone
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_association_detail, load_stationery
+from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.correspondence import ObstacleSource
 from secretariat.features.mail.queries import load_previous_messages
-from secretariat.features.mail.rows import Enclosure, build_addressee, build_guest_recipient, find_already_sent_reason
+from secretariat.features.mail.rows import (
+    Addressee,
+    Enclosure,
+    MemberAddressee,
+    build_addressee,
+    build_guest_recipient,
+    find_already_sent_reason,
+)
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.press import queries
 from secretariat.features.press.documents import (
     RELEASE_PDF_KEY,
     PressReleaseLetters,
     build_release_document,
+    format_press_contact,
     write_release,
 )
 from secretariat.features.press.models import PressRelease
-from secretariat.features.press.records import PressContactRow, ReleaseDefaults, ReleaseRow
+from secretariat.features.press.records import PressContactRow, PressFigures, ReleaseDefaults, ReleaseRow
 from secretariat.features.press.report_figures import load_press_release_figures
 from secretariat.features.press.text import RELEASE, format_press_figures, format_quote_warning
 from secretariat.pdf.atomic_file_output import Target
 
 
 class PressDocumentsService(LetterServiceBase):
-    """Produce press releases."""
+    """Produce what a press release becomes: its first draft, its PDF and its e-mails."""
 
     def build_release_defaults(self) -> ReleaseDefaults:
         """Build the initial texts of a new press release.
 
-        The body uses today's figures; « À propos » uses the last approved report, if any (NET-73). The contact is that
-        of the last release, else the current user.
+        The body uses today's figures; « À propos » uses the last frozen report, if any (NET-73). The contact is that of
+        the last release that has one, else the current user.
         """
         with self._store.read() as unit:
-            session = unit.session
             now = self._store.clock.now()
-            association = load_association_detail(session)
-            current, approved = load_press_release_figures(session, now)
+            association = load_association_detail(unit.session)
+            current_figures, frozen_figures = load_press_release_figures(unit.session, now)
+            releases = queries.load_releases(unit.session, now)
+
+            last_contact = next((release.contact for release in releases if release.contact), "")
             is_caledonian = association.territory is Territory.CALEDONIE
-            if approved:
-                approved_figures = format_press_figures(
-                    association.name, approved, is_caledonian=is_caledonian, is_past=True
-                )
-            else:
-                approved_figures = ""
-            about = (
-                association.tagline and f"{association.tagline.rstrip('.')}.",
-                approved_figures,
-                association.website,
-            )
-            contact = next((release.contact for release in queries.load_releases(session, now) if release.contact), "")
             return ReleaseDefaults(
-                figures=format_press_figures(association.name, current, is_caledonian=is_caledonian),
-                about=" ".join(filter(None, about)),
-                contact=contact
-                or ", ".join(
-                    filter(
-                        None,
-                        (self._store.person, association.phone and format_phone(association.phone), association.email),
-                    )
-                ),
+                figures=format_press_figures(association.name, current_figures, is_caledonian=is_caledonian),
+                about=_format_about(association, frozen_figures, is_caledonian=is_caledonian),
+                contact=last_contact or format_press_contact(self._store.person, association),
             )
 
     @document_language()
     def write_release(self, release_id: int, target: Target) -> int:
-        """Write a press release as a PDF and return the page count. Raises ``NotFoundError``."""
+        """Write a press release as a PDF and return the page count.
+
+        Raises ``NotFoundError`` if the release no longer exists, and ``PdfWriteError`` if the file cannot be written.
+        """
         with self._store.read() as unit:
             release = self._load_release(unit, release_id)
-            letter_stationery = fall_back_on_sending_address(unit, load_stationery(unit.session, self._today(unit), ""))
-        return write_release(
-            target,
-            build_letterhead(letter_stationery.association, letter_stationery.logo),
-            build_release_document(release, letter_stationery.association),
-        )
+            stationery = fall_back_on_sending_address(unit, load_stationery(unit.session, self._today(unit), ""))
+
+        letterhead = build_letterhead(stationery.association, stationery.logo)
+        return write_release(target, letterhead, build_release_document(release, stationery.association))
 
     @document_language()
     def build_letters(self, release_id: int) -> PressReleaseLetters:
         """Build the e-mails that send a press release to all contacts.
 
         Excludes contacts who opted out and, during an embargo, those who do not accept embargoes (NET-71, NET-74).
-        Raises ``NotFoundError``.
+        Raises ``NotFoundError`` if the release no longer exists.
         """
         with self._store.read() as unit:
-            session = unit.session
-            on = self._today(unit)
+            today = self._today(unit)
             release = self._load_release(unit, release_id)
-            people = queries.load_press_contacts(session, on)
-            recipients = {
-                contact.id: build_guest_recipient(-contact.id, contact.medium, contact.email, person=contact.name)
-                for contact in people
-            }
-            already_sent = load_previous_messages(session, RELEASE.name, PressRelease.__tablename__, release_id, on)
-            letter_addressees = []
-            for contact in people:
-                exclusion = _find_exclusion_reason(contact, release)
-                reader = recipients[contact.id]
-                stale: Reason | None = (N_("no contact for three years"), {}) if contact.is_stale else None
-                recipient = build_addressee(
-                    reader, contact.area, find_already_sent_reason(already_sent, reader) or stale
-                )
-                letter_addressees.append(
-                    replace(recipient, exclusion_reason=exclusion, may_be_included=False) if exclusion else recipient
-                )
-            frame = self._load_letter_fields(unit, RELEASE, recipients.values())
-            frame["stationery"] = fall_back_on_sending_address(unit, frame["stationery"])
-            frame["enclosures"] = (Enclosure(key=RELEASE_PDF_KEY, label=_(RELEASE.label), is_personal=False),)
+            contacts = queries.load_press_contacts(unit.session, today)
+            already_sent = load_previous_messages(
+                unit.session, RELEASE.name, PressRelease.__tablename__, release_id, today
+            )
+
+            recipients = [_build_recipient(contact) for contact in contacts]
+            addressees = tuple(
+                _build_addressee(contact, recipient, release, find_already_sent_reason(already_sent, recipient))
+                for contact, recipient in zip(contacts, recipients, strict=True)
+            )
+
+            letter_fields = self._load_letter_fields(unit, RELEASE, recipients)
+            letter_fields["stationery"] = fall_back_on_sending_address(unit, letter_fields["stationery"])
+            letter_fields["enclosures"] = (Enclosure(key=RELEASE_PDF_KEY, label=_(RELEASE.label), is_personal=False),)
             return PressReleaseLetters(
-                **frame,
+                **letter_fields,
                 release=release,
                 title=_(RELEASE.label),
                 subtitle=release.title,
@@ -119,18 +106,47 @@ class PressDocumentsService(LetterServiceBase):
                 outbox_title=f"{_(RELEASE.label)} · {release.title}",
                 about_table=PressRelease.__tablename__,
                 about_id=release_id,
-                addressees=tuple(letter_addressees),
+                addressees=addressees,
                 obstacle=format_quote_warning(release),
                 remedy=ObstacleSource.SUBJECT,
             )
 
     def _load_release(self, unit: ReadUnit, release_id: int) -> ReleaseRow:
-        unit.get(PressRelease, release_id)
-        return next(
-            release
-            for release in queries.load_releases(unit.session, self._store.clock.now())
-            if release.id == release_id
-        )
+        unit.get(PressRelease, release_id)  # raises ``NotFoundError``
+        releases = queries.load_releases(unit.session, self._store.clock.now())
+        return next(release for release in releases if release.id == release_id)
+
+
+def _format_about(association: AssociationDetail, figures: PressFigures | None, *, is_caledonian: bool) -> str:
+    """Write the « À propos » paragraph: the tagline, a past year's figures and the web site, where known."""
+    sentences = []
+    if association.tagline:
+        sentences.append(f"{association.tagline.rstrip('.')}.")
+    if figures is not None:
+        sentences.append(format_press_figures(association.name, figures, is_caledonian=is_caledonian, is_past=True))
+    if association.website:
+        sentences.append(association.website)
+    return " ".join(sentences)
+
+
+def _build_recipient(contact: PressContactRow) -> MemberAddressee:
+    # The mail feature knows a recipient without a party record by a negative id.
+    return build_guest_recipient(-contact.id, contact.medium, contact.email, person=contact.name)
+
+
+def _build_addressee(
+    contact: PressContactRow, recipient: MemberAddressee, release: ReleaseRow, already_sent: Reason | None
+) -> Addressee:
+    """Build a contact's line in the list of recipients, with any reason not to send the release."""
+    reason = already_sent
+    if reason is None and contact.is_stale:
+        reason = (N_("no contact for three years"), {})
+    addressee = build_addressee(recipient, contact.area, reason)
+
+    # Unlike the reasons above, these cannot be overridden.
+    if exclusion := _find_exclusion_reason(contact, release):
+        return replace(addressee, exclusion_reason=exclusion, may_be_included=False)
+    return addressee
 
 
 def _find_exclusion_reason(contact: PressContactRow, release: ReleaseRow) -> Reason | None:

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
+    """Yield the latest releases, on which the template editor shows its preview."""
     from secretariat.features.press.letters import PressDocumentsService
 
     for release in app.service(PressService).releases()[:MAX_SAMPLE_RECORDS]:
@@ -29,6 +30,7 @@ def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Corresp
 
 
 def _find_field_route(field: MergeField, _text: Correspondence, _party_id: int) -> Route:
+    """Return the list in which the value of a merge field is edited."""
     return PressRoute("" if field.origin is MergeFieldOrigin.PRESS else "contacts")
 
 

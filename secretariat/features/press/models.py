@@ -43,7 +43,11 @@ class PressContact(Record):
 
 
 class PressRelease(Record):
-    """Store a press release (NET-72); figures in its text are frozen when it is written."""
+    """Store a press release (NET-72); figures in its text are frozen when it is written.
+
+    ``lead`` is the opening summary and ``quoted`` the author of the ``quote``. ``about`` presents the association, and
+    ``contact`` says whom journalists may call.
+    """
 
     __tablename__ = "press_release"
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -19,12 +19,15 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
-from secretariat.features.press.records import CoverageRow, PressContactRow, ReleaseRow, article_key, is_stale
+from secretariat.features.press.records import (
+    CoverageRow,
+    PressContactRow,
+    ReleaseRow,
+    article_key,
+    is_stale,
+    is_under_embargo,
+)
 from secretariat.hookspecs.people import ExternalPerson
-
-
-def _select_release_messages(*columns: Any) -> Select[Any]:
-    return select(*columns).select_from(Message).join(Mailing).where(Mailing.about_table == PressRelease.__tablename__)
 
 
 def load_last_exchanges(session: Session) -> dict[int, date]:
@@ -32,14 +35,15 @@ def load_last_exchanges(session: Session) -> dict[int, date]:
 
     Sending a release does not count as an exchange (NET-71).
     """
-    articles = session.execute(
-        select(PressCoverage.author, func.max(PressCoverage.published_on)).group_by(PressCoverage.author)
-    )
-    last_article_dates = {name_key(author): day for author, day in sorted(articles, key=lambda row: row[1]) if author}
-    contact_rows = session.execute(select(PressContact.id, PressContact.name, PressContact.heard_on))
-    return {
-        id_: max(heard_on, last_article_dates.get(name_key(name), heard_on)) for id_, name, heard_on in contact_rows
+    last_published_on = func.max(PressCoverage.published_on).label("last_on")
+    articles = session.execute(select(PressCoverage.author, last_published_on).group_by(PressCoverage.author))
+    # Oldest first, so that the latest date stays if an author's name has several spellings.
+    last_article_dates = {
+        name_key(row.author): row.last_on for row in sorted(articles, key=lambda row: row.last_on) if row.author
     }
+
+    contacts = session.execute(select(PressContact.id, PressContact.name, PressContact.heard_on))
+    return {row.id: max(row.heard_on, last_article_dates.get(name_key(row.name), date.min)) for row in contacts}
 
 
 def load_press_contacts(session: Session, on: date) -> tuple[PressContactRow, ...]:
@@ -56,30 +60,50 @@ def load_releases(session: Session, now: datetime) -> tuple[ReleaseRow, ...]:
     """Load the press releases, newest first, with their delivery and coverage counts."""
     zone = ZoneInfo(load_time_zone(session))
     coverage_counts = Counter(article.release_id for article in load_coverage(session))
-    reached: dict[int, dict[str, date]] = defaultdict(dict)
-    waiting: dict[int, set[str]] = defaultdict(set)
-    for row in session.execute(
-        _select_release_messages(Mailing.about_id, Message.address, Message.state, Message.sent_on)
-    ):
-        if row.state in SENT_STATES and row.sent_on:
-            reached[row.about_id].setdefault(row.address.casefold(), row.sent_on)
-        elif row.state in IN_PROGRESS_STATES | UNSENT_STATES:
-            waiting[row.about_id].add(row.address.casefold())
-    return tuple(
-        copy_fields(
+    deliveries = _load_deliveries(session)
+
+    rows = []
+    for release in session.scalars(select(PressRelease).order_by(PressRelease.dated_on.desc(), PressRelease.id.desc())):
+        delivery = deliveries[release.id]
+        row = copy_fields(
             ReleaseRow,
             release,
-            embargo_at=release.embargo_at and release.embargo_at.astimezone(zone),
-            is_embargoed=release.embargo_at is not None and release.embargo_at > now,
-            sent=len(reached[release.id]),
-            waiting=len(waiting[release.id]),
-            sent_on=min(reached[release.id].values(), default=None),
+            embargo_at=release.embargo_at.astimezone(zone) if release.embargo_at else None,
+            is_embargoed=is_under_embargo(release.embargo_at, now),
+            sent=len(delivery.sent_on_by_address),
+            waiting=len(delivery.waiting_addresses),
+            sent_on=min(delivery.sent_on_by_address.values(), default=None),
             coverage=coverage_counts[release.id],
         )
-        for release in session.scalars(
-            select(PressRelease).order_by(PressRelease.dated_on.desc(), PressRelease.id.desc())
-        )
+        rows.append(row)
+    return tuple(rows)
+
+
+@dataclass
+class _Delivery:
+    """Hold the addresses that one release has reached, and those for which it is still in the outbox."""
+
+    sent_on_by_address: dict[str, date] = field(default_factory=dict)
+    waiting_addresses: set[str] = field(default_factory=set)
+
+
+def _load_deliveries(session: Session) -> defaultdict[int, _Delivery]:
+    """Load the delivery of each release by id; one that was never queued has an empty delivery."""
+    query = (
+        select(Mailing.about_id, Message.address, Message.state, Message.sent_on)
+        .select_from(Message)
+        .join(Mailing)
+        .where(Mailing.about_table == PressRelease.__tablename__)
     )
+
+    deliveries: defaultdict[int, _Delivery] = defaultdict(_Delivery)
+    for row in session.execute(query):
+        address = row.address.casefold()
+        if row.state in SENT_STATES and row.sent_on:
+            deliveries[row.about_id].sent_on_by_address.setdefault(address, row.sent_on)
+        elif row.state in IN_PROGRESS_STATES | UNSENT_STATES:
+            deliveries[row.about_id].waiting_addresses.add(address)
+    return deliveries
 
 
 def load_coverage(session: Session, first_on: date = date.min, last_on: date = date.max) -> tuple[CoverageRow, ...]:
@@ -88,11 +112,13 @@ def load_coverage(session: Session, first_on: date = date.min, last_on: date = d
         select(PressCoverage, PressRelease.title)
         .outerjoin(PressRelease)
         .where(PressCoverage.published_on.between(first_on, last_on))
+        .order_by(PressCoverage.published_on.desc(), PressCoverage.id.desc())
     )
+
     by_key: dict[str, CoverageRow] = {}
-    for article, release in session.execute(query.order_by(PressCoverage.published_on.desc(), PressCoverage.id.desc())):
+    for article, release_title in session.execute(query):
         key = article_key(article.link, article.medium, article.title, article.published_on)
-        by_key.setdefault(key, copy_fields(CoverageRow, article, release=release or ""))
+        by_key.setdefault(key, copy_fields(CoverageRow, article, release=release_title or ""))
     return tuple(by_key.values())
 
 
@@ -103,14 +129,15 @@ def has_release_changed(message: PendingMessage) -> bool:
 
 def is_release_unwanted(message: PendingMessage) -> bool:
     """Return whether the recipient opted out or does not accept a running embargo (NET-71, NET-74)."""
-    until = message.session.scalar(select(PressRelease.embargo_at).where(PressRelease.id == message.mailing.about_id))
-    recipients = message.session.scalars(
-        select(PressContact).where(func.lower(PressContact.email) == message.address.lower())
-    ).all()
-    is_embargoed = until is not None and until > message.at
-    return bool(recipients) and all(
-        contact.refused_on or (is_embargoed and not contact.accepts_embargo) for contact in recipients
-    )
+    session = message.session
+    embargo_at = session.scalar(select(PressRelease.embargo_at).where(PressRelease.id == message.mailing.about_id))
+    has_address = func.lower(PressContact.email) == message.address.lower()
+    contacts = session.scalars(select(PressContact).where(has_address)).all()
+    if not contacts:
+        return False
+
+    is_embargoed = is_under_embargo(embargo_at, message.at)
+    return all(contact.refused_on or (is_embargoed and not contact.accepts_embargo) for contact in contacts)
 
 
 def iter_contacts_as_people(session: Session) -> Iterator[ExternalPerson]:
@@ -119,6 +146,7 @@ def iter_contacts_as_people(session: Session) -> Iterator[ExternalPerson]:
     table = PressContact.__tablename__
     for contact in session.scalars(select(PressContact).where(PressContact.name != "")):
         yield ExternalPerson(table, contact.id, contact.name, contact.email, last[contact.id], contact.medium)
+
     for row_id, (row, deleted_at) in load_deleted_rows(session, PressContact.metadata.tables[table]).items():
         if row["name"] and row["medium"]:  # anonymised contacts have no medium
             yield ExternalPerson(table, row_id, row["name"], row["email"], deleted_at, is_deleted=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from datetime import date, datetime, time
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
@@ -15,9 +15,10 @@ from secretariat.core.text_normalization import name_key
 
 CONTACT_RETENTION_YEARS = 3
 """Years that a contact is kept after the last exchange (NET-71)."""
-LONGEST_RELEASE = 10_000
-LONGEST_NOTE = 300
-_TRACKING = re.compile(r"(utm_|at_|mtm_|pk_|mc_).*|fbclid|gclid|xtor|igshid", re.IGNORECASE)
+MAX_RELEASE_TEXT_LENGTH = 10_000
+MAX_TITLE_LENGTH = 300
+MAX_NOTE_LENGTH = 300
+_TRACKING_PARAMETER = re.compile(r"(utm_|at_|mtm_|pk_|mc_).*|fbclid|gclid|xtor|igshid", re.IGNORECASE)
 _HOST = re.compile(r"[\w-]+(\.[\w-]+)+")
 
 
@@ -29,30 +30,42 @@ class ContactKind(TextChoices):
 
 
 def clean_web_address(typed: str) -> str:
-    """Strip tracking parameters and the fragment from a URL. Raises ``UserError`` if invalid."""
+    """Strip tracking parameters and the fragment from a URL. Raises ``UserError`` if it is not a web address."""
     text = typed.strip()
     try:
         parts = urlsplit(text if "://" in text else f"https://{text}")
     except ValueError:
-        parts = urlsplit("")
-    is_plain = "@" not in parts.netloc and len(text.split()) == 1
-    if not (is_plain and parts.scheme in ("http", "https") and _HOST.fullmatch(parts.hostname or "")):
+        parts = urlsplit("")  # refused just below, for lack of a scheme
+
+    is_web_address = parts.scheme in ("http", "https") and _HOST.fullmatch(parts.hostname or "")
+    has_login = "@" in parts.netloc
+    has_spaces = len(text.split()) > 1
+    if not is_web_address or has_login or has_spaces:
         raise UserError(N_("This is not a web address. Copy it from your browser’s address bar."))
-    parameters = (
-        parameter
-        for parameter in parts.query.split("&")
-        if parameter and not _TRACKING.fullmatch(parameter.partition("=")[0])
-    )
+
+    parameters = [parameter for parameter in parts.query.split("&") if parameter and not _is_tracking(parameter)]
     return parts._replace(query="&".join(parameters), fragment="").geturl()
+
+
+def _is_tracking(parameter: str) -> bool:
+    name, _equals, _value = parameter.partition("=")
+    return _TRACKING_PARAMETER.fullmatch(name) is not None
 
 
 def article_key(link: str, medium: str, title: str, published_on: date) -> str:
     """Return an article's deduplication key: its link, else medium, title and date."""
     if not link:
         return f"{name_key(medium)} {name_key(title)} {published_on}"
+
     parts = urlsplit(link)
     host = (parts.hostname or "").removeprefix("www.")
-    return f"{host}{parts.path.rstrip('/')}?{urlencode(sorted(parse_qsl(parts.query, keep_blank_values=True)))}"
+    query = urlencode(sorted(parse_qsl(parts.query, keep_blank_values=True)))
+    return f"{host}{parts.path.rstrip('/')}?{query}"
+
+
+def is_under_embargo(embargo_at: datetime | None, now: datetime) -> bool:
+    """Return whether a release has an embargo that ends after ``now``."""
+    return embargo_at is not None and embargo_at > now
 
 
 def is_stale(last_on: date, today: date) -> bool:
@@ -131,7 +144,7 @@ class CoverageRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PressFigures:
-    """Hold the key figures on a date; ``events`` counts those held so far in the named ``year``."""
+    """Hold the key figures on a date; ``events`` counts those held so far in the season that ``year`` names."""
 
     on: date
     year: str
@@ -201,20 +214,30 @@ class SavePressRelease:
         check.require("title", N_("Enter a title for the press release."))
         check.require("dated_on")
         check.require("lead", N_("Summarise the news in a few lines: who, what, where, when and why."))
+
         if (self.embargo_on is None) != (self.embargo_time is None):
             missing = "embargo_on" if self.embargo_on is None else "embargo_time"
             check.add_error(missing, N_("Enter both the date and the time of the embargo, or leave both empty."))
         if self.quote.strip():
             check.require("quoted", N_("Enter the name and position of the person quoted."))
-        for field in fields(self):
-            if len(str(getattr(self, field.name))) > (
-                max_length := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
-            ):
-                check.add_error(
-                    field.name, N_("This text is longer than {most} characters. Shorten it."), most=max_length
-                )
+
+        for name, text in self._get_texts().items():
+            max_length = MAX_TITLE_LENGTH if name == "title" else MAX_RELEASE_TEXT_LENGTH
+            if len(text) > max_length:
+                check.add_error(name, N_("This text is longer than {most} characters. Shorten it."), most=max_length)
         check.check_years()
         check.finish()
+
+    def _get_texts(self) -> dict[str, str]:
+        return {
+            "title": self.title,
+            "lead": self.lead,
+            "text": self.text,
+            "quote": self.quote,
+            "quoted": self.quoted,
+            "about": self.about,
+            "contact": self.contact,
+        }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -239,7 +262,7 @@ class SavePressCoverage:
         check.require("medium", N_("Enter the name of the media outlet or partner."))
         check.require("published_on")
         check.parse("link", clean_web_address)
-        if len(self.note) > LONGEST_NOTE:
+        if len(self.note) > MAX_NOTE_LENGTH:
             check.add_error("note", N_("Summarise the article in one sentence. Copying it requires permission."))
         check.check_years()
         check.finish()

@@ -23,41 +23,43 @@ from secretariat.features.reports.service import compute_current_headlines, load
 from secretariat.features.reports.text import format_report_year
 
 _YEARS_BACK = 3  # an older report no longer describes the association
+_COVERAGE_LINK = "press"  # the key of the link that the lines of the figure open
 
 
 def load_press_release_figures(session: Session, now: datetime) -> tuple[PressFigures, PressFigures | None]:
     """Return today's key figures and the year-end figures of the last frozen report (None if none)."""
     today = now.astimezone(ZoneInfo(load_time_zone(session))).date()
-    spans = (load_year_span(session, today.year - back) for back in range(_YEARS_BACK + 1))
-    begun = [span for span in spans if span.first_on <= today]
-    present = _build_figures(compute_current_headlines(session, now), today, begun[0])
-    for span in begun:
-        if (
-            span.last_on <= today
-            and (frozen := load_frozen_headlines(session, span.first_on.year))
-            and "members" in frozen
-        ):
-            return present, _build_figures(frozen, span.last_on, span)
-    return present, None
+    seasons = [load_year_span(session, today.year - years_back) for years_back in range(_YEARS_BACK + 1)]
+    begun_seasons = [season for season in seasons if season.first_on <= today]  # the current one first
+    current = _build_figures(compute_current_headlines(session, now), today, begun_seasons[0])
+
+    for season in begun_seasons:
+        if season.last_on > today:
+            continue
+        headlines = load_frozen_headlines(session, season.first_on.year)
+        if headlines and "members" in headlines:
+            return current, _build_figures(headlines, season.last_on, season)
+    return current, None
 
 
-def _build_figures(figures: Mapping[str, int], on: date, span: AccountingPeriod) -> PressFigures:
-    year = format_report_year(span.first_on)
+def _build_figures(headlines: Mapping[str, int], on: date, season: AccountingPeriod) -> PressFigures:
     return PressFigures(
-        on=on, year=year, **{key: figures.get(key, 0) for key in ("members", "jobs", "areas", "events")}
+        on=on,
+        year=format_report_year(season.first_on),
+        members=headlines.get("members", 0),
+        jobs=headlines.get("jobs", 0),
+        areas=headlines.get("areas", 0),
+        events=headlines.get("events", 0),
     )
 
 
 def count_press(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
     """Yield the number of press mentions in a period."""
-    rows = load_coverage(context.session, *span)
-    yield build_count_figure(
-        "press",
-        (
-            FigureSourceLine(f"{article.medium} · {article.title}", "press", article.id, article.published_on)
-            for article in rows
-        ),
-    )
+    lines = [
+        FigureSourceLine(f"{article.medium} · {article.title}", _COVERAGE_LINK, article.id, article.published_on)
+        for article in load_coverage(context.session, span.first_on, span.last_on)
+    ]
+    yield build_count_figure("press", lines)
 
 
 REPORT_CONTRIBUTION = ReportContribution(
@@ -69,6 +71,6 @@ REPORT_CONTRIBUTION = ReportContribution(
         ),
     },
     sources=(count_press,),
-    links={"press": (N_("See the coverage"), lambda _id: PressRoute("coverage"))},
+    links={_COVERAGE_LINK: (N_("See the coverage"), lambda _id: PressRoute("coverage"))},
 )
 REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
@@ -17,6 +19,7 @@ from secretariat.features.mail.models import Mailing
 from secretariat.features.press import queries
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.features.press.records import (
+    CoverageRow,
     PressContactRow,
     ReleaseRow,
     SavePressContact,
@@ -46,35 +49,31 @@ class PressService(BaseService):
     def save_contact(self, command: SavePressContact) -> int:
         """Add or update a press contact and return its id.
 
-        Raises ``ValidationError``, ``NotFoundError`` or ``StaleRecordError``.
+        Raises ``ValidationError`` if another contact has the e-mail address, the date is in the future or the phone
+        number is invalid. Raises ``NotFoundError`` or ``StaleRecordError`` if the contact was deleted or changed
+        meanwhile.
         """
         with self._store.write() as unit:
             today = self._today(unit)
-            for other in queries.load_press_contacts(unit.session, today):
-                if command.email and other.id != command.id and other.email.casefold() == command.email.casefold():
-                    message = N_("This address already belongs to {name}. Edit that contact instead.")
-                    raise ValidationError({"email": UserError(message, name=other.display_name)})
+            _check_email_is_free(command, queries.load_press_contacts(unit.session, today))
             if command.heard_on is not None and command.heard_on > today:
                 raise ValidationError({"heard_on": UserError(_FUTURE_DATE_MESSAGE)})
-            try:
-                phone = command.phone and check_phone(
-                    command.phone, load_association_detail(unit.session).territory.value
-                )
-            except UserError as error:
-                raise ValidationError({"phone": error}) from error
+            phone = _parse_phone(unit.session, command.phone)
+
             existing = None if command.id is None else unit.get(PressContact, command.id)
+            heard_on = command.heard_on or (existing.heard_on if existing else today)
+            refused_on = None
+            if command.refuses:
+                # A contact who had already opted out keeps that date.
+                refused_on = existing.refused_on if existing and existing.refused_on else today
+
             unit.label(N_("Press contact recorded: {name}"), name=command.name or command.medium)
             return unit.save(
-                PressContact,
-                command.id,
-                command,
-                phone=phone,
-                heard_on=command.heard_on or (existing.heard_on if existing else today),
-                refused_on=((existing and existing.refused_on) or today) if command.refuses else None,
+                PressContact, command.id, command, phone=phone, heard_on=heard_on, refused_on=refused_on
             ).id
 
     def remove_contact(self, contact_id: int) -> None:
-        """Delete a press contact; its messages stay in the outbox. Raises ``NotFoundError``."""
+        """Delete a press contact; its messages stay in the outbox. Raises ``NotFoundError`` if it is already gone."""
         with self._store.write() as unit:
             contact = unit.get(PressContact, contact_id)
             unit.label(N_("Press contact deleted: {name}"), name=contact.name or contact.medium)
@@ -83,58 +82,85 @@ class PressService(BaseService):
     def save_release(self, command: SavePressRelease) -> int:
         """Add or update a press release and return its id. Messages already sent do not change.
 
-        Raises ``NotFoundError`` or ``StaleRecordError``.
+        Raises ``NotFoundError`` or ``StaleRecordError`` if the release was deleted or changed meanwhile.
         """
         with self._store.write(N_("Press release recorded")) as unit:
             embargo_at = None
             if command.embargo_on is not None and command.embargo_time is not None:
-                embargo_at = datetime.combine(
-                    command.embargo_on, command.embargo_time, ZoneInfo(load_time_zone(unit.session))
-                )
+                zone = ZoneInfo(load_time_zone(unit.session))
+                embargo_at = datetime.combine(command.embargo_on, command.embargo_time, zone)
             return unit.save(PressRelease, command.id, command, embargo_at=embargo_at).id
 
     def remove_release(self, release_id: int) -> None:
         """Delete a press release, keeping its press mentions.
 
-        Raises ``UserError`` if it was ever queued for sending, or ``NotFoundError``.
+        Raises ``UserError`` if it was ever queued for sending, and ``NotFoundError`` if it is already gone.
         """
         with self._store.write(N_("Press release deleted")) as unit:
             release = unit.get(PressRelease, release_id)
-            sent = select(Mailing.id).where(
+            mailings = select(Mailing.id).where(
                 Mailing.about_table == PressRelease.__tablename__, Mailing.about_id == release_id
             )
-            if unit.session.scalar(sent.limit(1)):
+            if unit.session.scalar(mailings.limit(1)):
                 raise UserError(N_("This release has been sent or queued and cannot be deleted."))
-            for article in unit.session.scalars(
-                select(PressCoverage).where(PressCoverage.release_id == release_id)
-            ).all():
+
+            # The mentions are detached in the database first, because they have a foreign key to the release.
+            articles = select(PressCoverage).where(PressCoverage.release_id == release_id)
+            for article in unit.session.scalars(articles).all():
                 article.release_id = None
             unit.session.flush()
             unit.delete(release)
 
     def save_coverage(self, command: SavePressCoverage) -> int:
-        """Add or update a press mention and return its id. Raises ``ValidationError`` for a duplicate."""
+        """Add or update a press mention and return its id.
+
+        Raises ``ValidationError`` for a future date or a duplicate. Raises ``NotFoundError`` if the mention or its
+        release was deleted meanwhile, and ``StaleRecordError`` if the mention was changed.
+        """
         with self._store.write(N_("Press mention recorded")) as unit:
             if command.published_on > self._today(unit):
                 raise ValidationError({"published_on": UserError(_FUTURE_DATE_MESSAGE)})
             if command.release_id is not None:
-                unit.get(PressRelease, command.release_id)
-            key = article_key(command.link, command.medium, command.title, command.published_on)
-            for other in queries.load_coverage(unit.session):
-                if (
-                    other.id != command.id
-                    and article_key(other.link, other.medium, other.title, other.published_on) == key
-                ):
-                    error = UserError(
-                        N_("This article is already recorded: “{title}”, {medium}, {date}."),
-                        title=other.title,
-                        medium=other.medium,
-                        date=format_date(other.published_on),
-                    )
-                    raise ValidationError({"link" if command.link else "title": error})
+                unit.get(PressRelease, command.release_id)  # raises ``NotFoundError``
+            _check_article_is_new(command, queries.load_coverage(unit.session))
+
             return unit.save(PressCoverage, command.id, command).id
 
     def remove_coverage(self, coverage_id: int) -> None:
-        """Delete a press mention. Raises ``NotFoundError``."""
+        """Delete a press mention. Raises ``NotFoundError`` if it is already gone."""
         with self._store.write(N_("Press mention deleted")) as unit:
             unit.delete(unit.get(PressCoverage, coverage_id))
+
+
+def _check_email_is_free(command: SavePressContact, contacts: Iterable[PressContactRow]) -> None:
+    if not command.email:
+        return
+
+    for other in contacts:
+        if other.id != command.id and other.email.casefold() == command.email.casefold():
+            message = N_("This address already belongs to {name}. Edit that contact instead.")
+            raise ValidationError({"email": UserError(message, name=other.display_name)})
+
+
+def _parse_phone(session: Session, typed: str) -> str:
+    """Return a phone number as it is stored, reading a national one by the association's territory."""
+    if not typed:
+        return ""
+
+    try:
+        return check_phone(typed, load_association_detail(session).territory.value)
+    except UserError as error:
+        raise ValidationError({"phone": error}) from error
+
+
+def _check_article_is_new(command: SavePressCoverage, articles: Iterable[CoverageRow]) -> None:
+    key = article_key(command.link, command.medium, command.title, command.published_on)
+    for other in articles:
+        if other.id != command.id and article_key(other.link, other.medium, other.title, other.published_on) == key:
+            error = UserError(
+                N_("This article is already recorded: “{title}”, {medium}, {date}."),
+                title=other.title,
+                medium=other.medium,
+                date=format_date(other.published_on),
+            )
+            raise ValidationError({"link" if command.link else "title": error})

@@ -35,12 +35,17 @@ RELEASE = TemplateType(
     name="press_release", label=N_("Press release"), fields=_FIELDS, placeholders=(RELEASE_PLACEHOLDER,)
 )
 TEMPLATES = (RELEASE,)
+
 _PARIS = "Europe/Paris"
 _NOUMEA = "Pacific/Noumea"
 
 
 def _get_zone_city(zone: object) -> str:
-    return "Nouméa" if str(zone) == _NOUMEA else str(zone).rpartition("/")[2].replace("_", " ")
+    """Return the city after which a time zone is named: « Paris » for ``Europe/Paris``."""
+    if str(zone) == _NOUMEA:
+        return "Nouméa"
+    _region, _slash, city = str(zone).rpartition("/")
+    return city.replace("_", " ")
 
 
 def format_embargo(moment: datetime) -> str:
@@ -59,9 +64,10 @@ def format_embargo(moment: datetime) -> str:
 def format_time_in_zone(moment: datetime, zone: str) -> str:
     """Format a time in another zone (« 16 h à Nouméa »), with the date if it differs."""
     local = moment.astimezone(ZoneInfo(zone))
-    hour = (
-        format_time(local.time()) if local.date() == moment.date() else format_date_and_time(local.date(), local.time())
-    )
+    if local.date() == moment.date():
+        hour = format_time(local.time())
+    else:
+        hour = format_date_and_time(local.date(), local.time())
     return _("{hour} in {city}", hour=hour, city=_get_zone_city(zone))
 
 
@@ -77,24 +83,32 @@ def format_coverage_counts(rows: Collection[CoverageRow]) -> str:
 @document_language()
 def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: bool, is_past: bool = False) -> str:
     """Describe the association's key figures in dated sentences (NET-3), omitting zero counts."""
-    members = ngettext("{number} member", "{number} members", figures.members, number=format_number(figures.members))
+    if is_past:
+        template = _("On {date}, the association {name} represented {what}.")
+    else:
+        template = _("As of {date}, the association {name} represents {what}.")
+    text = template.format(date=format_date(figures.on), name=name, what=_format_size(figures, is_caledonian))
+
+    if figures.events:
+        text += " " + ngettext(
+            "It held {count} event in {year}.", "It held {count} events in {year}.", figures.events, year=figures.year
+        )
+    return drop_repeated_association(text)
+
+
+def _format_size(figures: PressFigures, is_caledonian: bool) -> str:
+    """Give the number of members, then those of jobs and of areas unless they are zero."""
+    counts = [ngettext("{number} member", "{number} members", figures.members, number=format_number(figures.members))]
+    if figures.jobs:
+        counts.append(ngettext("{number} job", "{number} jobs", figures.jobs, number=format_number(figures.jobs)))
+    if not figures.areas:
+        return format_list(counts)
+
     if is_caledonian:
         areas = ngettext("in {count} province", "in {count} provinces", figures.areas)
     else:
         areas = ngettext("in {count} département", "in {count} départements", figures.areas)
-    jobs = ngettext("{number} job", "{number} jobs", figures.jobs, number=format_number(figures.jobs))
-    gathered = format_list([members, jobs] if figures.jobs else [members])
-    if figures.areas:
-        gathered += f" {areas}"
-    if is_past:
-        text = _("On {date}, the association {name} represented {what}.")
-    else:
-        text = _("As of {date}, the association {name} represents {what}.")
-    text = text.format(date=format_date(figures.on), name=name, what=gathered)
-    events = ngettext(
-        "It held {count} event in {year}.", "It held {count} events in {year}.", figures.events, year=figures.year
-    )
-    return drop_repeated_association(f"{text} {events}" if figures.events else text)
+    return f"{format_list(counts)} {areas}"
 
 
 def format_quote_warning(release: ReleaseRow) -> str:

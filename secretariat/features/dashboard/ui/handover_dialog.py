@@ -8,6 +8,7 @@ from pathlib import Path
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
+from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
@@ -31,56 +32,61 @@ class HandoverDialog(ModalDialog):
         super().__init__(window, _("Hand over"), size=QSize(640, 520 if context.opened.users.users else 460))
         self._window = window
         self._context = context
-        app = context.opened
-        self._is_shared = is_shared(app)
-        if self._is_shared:
-            summary = _(
-                "Your successor gets a one-page note: how to open the shared association, the officers, the amounts"
-                " owed and what remains to be done."
-            )
-        else:
-            summary = _(
-                "Your successor gets a copy of the file and a one-page note: how to open it, the officers, the amounts"
-                " owed and what remains to be done."
-            )
+        self._is_shared = is_shared(context.opened)
+
         self.form = FormWidget(context, "handover", None)
         self._successor: Callable[[], str] = lambda: ""
-        advice = []
-        if app.users.users and not app.store.role.allows(Permission.ADMINISTRATION):
-            advice.append(
-                _("First ask {name} to add your successor to the users.", name=app.users.find_administrator())
-            )
-        elif app.users.users and (app.store.is_server or app.store.is_read_only):
-            advice.append(_("First add your successor in Settings › Users."))
-        elif app.users.users:
-            self._successor = self.form.add_text(
-                "successor",
-                _("Your successor’s name"),
-                "",
-                required=True,
-                suggestions=(user.name for user in app.users.users),
-                help=_("This person will be a user with the role “Everything”."),
-            )
+        advice = _format_users_advice(context.opened)
+        if context.opened.users.users and not advice:
+            self._add_successor_field()
         self._message = self.form.add_paragraphs(
             "message", _("A message for your successor (optional)"), "", height=110
         )
         self.form.finish()
         self.form.submitted.connect(self.submit)
-        if app.store.key is not None:
-            advice.append(_("The password does not protect the note. Hand over the recovery sheet separately."))
-        if self._is_shared:
-            warning = _("Give your successor access to the shared association. No copy of the file is made.")
-        else:
-            warning = _("Afterwards, stop working in your own file: your successor would not get your changes.")
-        self.warning = ResultStrip("warn", warning, " ".join(advice), self)
-        for widget in (label(summary, wrap=True), self.form, self.warning):
+
+        self.warning = self._build_warning(advice)
+        for widget in (label(self._format_summary(), wrap=True), self.form, self.warning):
             self.body.addWidget(widget)
         self.body.addStretch(1)
+
         self.submit_button = self.add_form_buttons(
             _("Choose a USB drive or a folder…"), icon="folder", on=self.submit, is_default=True
         )
         self.enable_draft(context.drafts, self.form.draft_name, self.form)
         self.form.focus(next(iter(self.form.fields)))
+
+    def _add_successor_field(self) -> None:
+        self._successor = self.form.add_text(
+            "successor",
+            _("Your successor’s name"),
+            "",
+            required=True,
+            suggestions=(user.name for user in self._context.opened.users.users),
+            help=_("This person will be a user with the role “Everything”."),
+        )
+
+    def _format_summary(self) -> str:
+        if self._is_shared:
+            return _(
+                "Your successor gets a one-page note: how to open the shared association, the officers, the amounts"
+                " owed and what remains to be done."
+            )
+        return _(
+            "Your successor gets a copy of the file and a one-page note: how to open it, the officers, the amounts"
+            " owed and what remains to be done."
+        )
+
+    def _build_warning(self, users_advice: str) -> ResultStrip:
+        if self._is_shared:
+            warning = _("Give your successor access to the shared association. No copy of the file is made.")
+        else:
+            warning = _("Afterwards, stop working in your own file: your successor would not get your changes.")
+
+        advice = [users_advice] if users_advice else []
+        if self._context.opened.store.key is not None:
+            advice.append(_("The password does not protect the note. Hand over the recovery sheet separately."))
+        return ResultStrip("warn", warning, " ".join(advice), self)
 
     def submit(self) -> None:
         """Ask for the destination and write the copy and the note. The dialog stays open if that fails."""
@@ -88,9 +94,11 @@ class HandoverDialog(ModalDialog):
             return
         if (parent := ask_folder(self, _("Choose where to save the folder"))) is None:
             return
+
         app = self._context.opened
         message = self._message()
         successor = self._successor().strip()
+
         self.submit_button.setEnabled(False)
         job = act(
             self._context,
@@ -115,3 +123,14 @@ class HandoverDialog(ModalDialog):
         else:
             message = _("The folder “{name}” is ready for your successor. Do not work in your own file any more.")
         notify_file_saved(self._context, self._window, message.format(name=note.parent.name), note)
+
+
+def _format_users_advice(app: Application) -> str:
+    """Say how to add the successor to the users if the dialog cannot do it; otherwise return an empty string."""
+    if not app.users.users:
+        return ""
+    if not app.store.role.allows(Permission.ADMINISTRATION):
+        return _("First ask {name} to add your successor to the users.", name=app.users.find_administrator())
+    if app.store.is_server or app.store.is_read_only:
+        return _("First add your successor in Settings › Users.")
+    return ""

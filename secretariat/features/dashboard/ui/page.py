@@ -65,6 +65,8 @@ if TYPE_CHECKING:
 
 
 _RIGHT_COLUMN_WIDTH = 560
+_RIGHT_COLUMN_PERCENT = 41  # of the page's width, as long as that is less than the width above
+_UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
 _NARROW_WIDTH = 1120
 _CHANGE_COUNT = 3
 _STEPS_HIDDEN_KEY = "first_steps_hidden"
@@ -97,10 +99,12 @@ class HomePage(Page):
         self.setProperty("panel", "window")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.context = context
+
         self.header = self._build_header()
         self.first_steps = FirstStepsCard()
         self.today = TodoList()
         self.tasks = TasksCard(self, self.today)
+
         self._figure_sources = [
             source
             for source in KEY_FIGURES.enabled(context.features)
@@ -112,6 +116,7 @@ class HomePage(Page):
         self._right = wrap_layout(
             column(build_figure_grid(self.figures.values()), self.dates, self.changes, None, spacing=16)
         )
+
         content = QWidget()
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight, content)
         set_layout_spacing(self._columns, 16, 12, 16, 16, spacing=16)
@@ -119,6 +124,7 @@ class HomePage(Page):
         self._scroller = ScrollColumn(content)
         self._scroller.verticalScrollBar().rangeChanged.connect(self._align_right)
         self.setLayout(column(self.header, (self._scroller, 1), spacing=0))
+
         self._connect_signals()
         self._show_greeting(context.today())
         self._create_queries()
@@ -133,10 +139,12 @@ class HomePage(Page):
         )
         self.member_button = button(_("New member"), "primary", icon="plus", on=self.new_record)
         header = PageHeader("")
+
         if self.context.is_demonstration:
             is_cluster = self.context.member_kind.has_organisations
             text = _("Try with a club") if is_cluster else _("Try with a business network")
             header.add_filters(button(text, "link", compact=True, on=lambda: go(OtherDemonstrationRoute())))
+
         header.add_actions(self.payment_button, self.event_button)
         header.add_main_action(self.member_button)
         return header
@@ -185,8 +193,9 @@ class HomePage(Page):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        steps = [self.first_steps] if self.first_steps.steps else []
-        return [self.header, *steps, self.tasks, self._right]
+        if self.first_steps.steps:
+            return [self.header, self.first_steps, self.tasks, self._right]
+        return [self.header, self.tasks, self._right]
 
     # Loading and display
 
@@ -197,6 +206,7 @@ class HomePage(Page):
         self._is_sending = False
         self._sending_timer = make_debounce_timer(self, _SENDING_PAUSE_MS, self._reload_after_sending)
         self.context.feed.changed.connect(self._on_changed)  # before the queries, which read ``_is_sending``
+
         self._steps_query = None
         if self._are_first_steps_wanted():
             self._steps_query = self._add_query(
@@ -205,6 +215,7 @@ class HomePage(Page):
         for source in self._figure_sources:
             self._add_query(source.load, self.figures[source.key].show_figure)
         self._add_query(lambda app, _now: app.history(limit=_CHANGE_COUNT), self._show_changes)
+
         self._todos = _Collector[TodoItem](self._show_todos)
         self._backup_query: LiveQuery | None = None
         # Reading these hooks imports most features, which would freeze the window.
@@ -221,6 +232,7 @@ class HomePage(Page):
             self._add_source(dates, load_dates)
         for load_todos in todo_sources:
             self._add_source(self._todos, load_todos)
+
         self._backup_query = self._add_query(lambda app, _now: app.backup_manager.status(), self._show_backup_status)
         self._todos.add_source(self._backup_query)
         self._order_queries()
@@ -294,11 +306,13 @@ class HomePage(Page):
         self.changes.show_changes(changes, self.context.zone, self.context.today())
 
     def _show_greeting(self, today: date) -> None:
-        actor = getattr(self.context.settings, "actor", "")
-        if (app := self.context.app) is not None and app.users.users:
+        actor = self.context.settings.actor
+        app = self.context.app
+        if app is not None and app.users.users:
             actor = app.users.current.name if app.users.current else ""
-        first = actor.split()[0] if actor.split() else ""
-        hello = _("Hello {name}", name=first) if first else _("Hello")
+
+        words = actor.split()
+        hello = _("Hello {name}", name=words[0]) if words else _("Hello")
         week = _("week {number}", number=today.isocalendar().week)
         self.header.set_texts(hello, f"{locale_formatting.format_long_date(today)} · {week}")
 
@@ -306,6 +320,7 @@ class HomePage(Page):
         """Show the date and the last backup in the header, and remind the user if no copy is kept elsewhere."""
         if self.context.app is None or self._backup_query is None:
             return
+
         today = self.context.today()
         store = self.context.app.store
         copied_on = _find_last_copy_date(store.target, self.context.settings, backups)
@@ -318,10 +333,8 @@ class HomePage(Page):
         self.header.set_subtitle(f"{self.header.subtitle.text()} · {summary}")
         self.header.subtitle.setToolTip(format_backup_status(backups))
 
-        settings = self.context.settings.ui
-        first_used_on = _parse_iso_date(
-            settings.setdefault("first_used", {}).setdefault(store.target, today.isoformat())
-        )
+        first_uses = self.context.settings.ui.setdefault("first_used", {})
+        first_used_on = _parse_iso_date(first_uses.setdefault(store.target, today.isoformat()))
         reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
         if copied_on is None and self.first_steps.steps:
             reminders = ()  # the checklist, which is loaded first, already asks for the first copy
@@ -341,10 +354,14 @@ class HomePage(Page):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Stack the two columns when the page is narrow."""
         super().resizeEvent(event)
-        is_narrow = self.width() < _NARROW_WIDTH
-        self._columns.setDirection(QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight)
-        self._right.setMinimumWidth(0 if is_narrow else min(_RIGHT_COLUMN_WIDTH, self.width() * 41 // 100))
-        self._right.setMaximumWidth(16_777_215 if is_narrow else _RIGHT_COLUMN_WIDTH)
+        if self.width() < _NARROW_WIDTH:
+            self._columns.setDirection(QBoxLayout.Direction.TopToBottom)
+            self._right.setMinimumWidth(0)
+            self._right.setMaximumWidth(_UNLIMITED_WIDTH)
+        else:
+            self._columns.setDirection(QBoxLayout.Direction.LeftToRight)
+            self._right.setMinimumWidth(min(_RIGHT_COLUMN_WIDTH, self.width() * _RIGHT_COLUMN_PERCENT // 100))
+            self._right.setMaximumWidth(_RIGHT_COLUMN_WIDTH)
 
 
 def _load_first_steps(app: Application, settings: Settings) -> list[FirstStep]:

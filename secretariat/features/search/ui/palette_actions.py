@@ -329,7 +329,8 @@ def _choose_min_prefix(actions: PaletteActionIndex, query: SearchQuery, term: Qu
 
 def _adjust_scores(candidates: dict[int, _Candidate], actions: PaletteActionIndex, query: SearchQuery) -> None:
     """Favour the actions that a query of several words names, and those that change nothing if it only asks."""
-    forms = query.highlight_terms[0].union(*(word.forms for word in query.typed))
+    whole_words, _prefixes = query.highlight_terms
+    forms = whole_words.union(*(word.forms for word in query.typed))
     for position, candidate in candidates.items():
         action = actions[position]
         title = actions.title_words[position]
