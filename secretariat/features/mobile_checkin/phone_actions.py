@@ -25,10 +25,14 @@ from secretariat.features.events.service.registrations import ParticipantAlready
 if TYPE_CHECKING:
     from secretariat.application import Application
 
+logger = logging.getLogger(__name__)
+
 MAX_ACTIONS = 20
 MAX_TEXT_LENGTH = 200
 _ID_PATTERN = re.compile(r"[0-9a-f]{32}")
 _MAX_INT = 2**31 - 1
+_MAX_CACHED_RESULTS = 20_000
+_MAX_ACTION_AGE = timedelta(days=7)  # a greater age means that the phone's clock was changed
 
 
 class MalformedRequestError(ValueError):
@@ -110,11 +114,6 @@ def _parse_text(value: Any) -> str:
     return "".join(filter(str.isprintable, collapse_spaces(value)))[:MAX_TEXT_LENGTH]
 
 
-logger = logging.getLogger(__name__)
-_MAX_CACHED_RESULTS = 20_000
-_MAX_ACTION_AGE = timedelta(days=7)  # a greater age means that the phone's clock was changed
-
-
 @dataclass(frozen=True, slots=True)
 class PhoneActionResult:
     """Hold the result of a phone action, sent back as JSON.
@@ -172,7 +171,7 @@ class PhoneActionHandler:
         except UserError as error:
             return _build_error_result(error)
         except Exception:
-            # still reply, or later actions would be blocked
+            # The phone still gets a result, or its later actions would be blocked.
             logger.exception("a gesture of a telephone failed")
             return PhoneActionResult("bad", _("This was not recorded: do it on the computer."), is_missed=True)
 
@@ -181,21 +180,24 @@ class PhoneActionHandler:
         is_listed = any(row.id == action.person for row in self.detail.registrations)
         if action.act in (PhoneActionType.CHECK_IN, PhoneActionType.TAKE_BACK) and not is_listed:
             raise NotFoundError(N_("This person is no longer on the list: add them as a guest."))
+
         if action.act is PhoneActionType.TAKE_BACK:
             return self._undo_check_in(action)
         if action.act is PhoneActionType.CHECK_IN:
             return self._check_in(action.person, arrived_at)
         if action.act is PhoneActionType.ADD_GUEST:
-            guest = RegisterParticipant(
-                event_id=self._event_id, name=action.text, organisation_name=action.organisation
-            )
-            guest, question = self._app.tickets.identify_participant(guest)
-            result = self._add_walk_in(guest, arrived_at)
-            if not question:
-                return result
-            doubt = _("{question} If so, correct the registration on the computer.", question=question)
-            return replace(result, tone="warn", detail=join_details(result.detail, doubt))
+            return self._add_guest(action, arrived_at)
         return self._scan(action, arrived_at)
+
+    def _add_guest(self, action: PhoneAction, arrived_at: datetime | None) -> PhoneActionResult:
+        guest = RegisterParticipant(event_id=self._event_id, name=action.text, organisation_name=action.organisation)
+        guest, question = self._app.tickets.identify_participant(guest)
+        result = self._add_walk_in(guest, arrived_at)
+        if not question:
+            return result
+
+        doubt = _("{question} If so, correct the registration on the computer.", question=question)
+        return replace(result, tone="warn", detail=join_details(result.detail, doubt))
 
     def _check_in(self, registration_id: int, arrived_at: datetime | None) -> PhoneActionResult:
         return _build_check_in_result(self._app.events.check_in(registration_id, arrived_at), self.detail.currency)
@@ -209,9 +211,11 @@ class PhoneActionHandler:
             result = self._app.events.undo_check_in(action.person, action.version)
         except StaleRecordError:
             raise UserError(N_("Somebody else changed this check-in in the meantime. Check the list.")) from None
+
         message = _("Check-in of {name} cancelled", name=result.name)
         if not result.promoted:
             return PhoneActionResult("ok", message)
+
         self.promoted.extend(result.promoted)
         names = ", ".join(person.name for person in result.promoted)
         promotion_message = ngettext(
@@ -224,11 +228,12 @@ class PhoneActionHandler:
 
         Plain member numbers are rejected, because trying them in sequence would reveal all members' names.
         """
-        bearer = (
-            self._app.events.identify_card_holder(self._event_id, action.text) if is_scanned_code(action.text) else None
-        )
+        if not is_scanned_code(action.text):
+            raise CodeRejectedError(UNKNOWN_CODE_MESSAGE)
+        bearer = self._app.events.identify_card_holder(self._event_id, action.text)
         if bearer is None:
             raise CodeRejectedError(UNKNOWN_CODE_MESSAGE)
+
         ids = bearer.registration_ids
         is_one_person = len(bearer.people) == 1
         try:
@@ -255,15 +260,17 @@ class PhoneActionHandler:
 
 
 def _build_check_in_result(check_in: EventCheckInResult, currency: str) -> PhoneActionResult:
-    warnings = (
-        _("{amount} to pay", amount=format_money(check_in.left, currency)) if check_in.left else "",
-        _("This person was on the waiting list. Click “Undo” if there is no room.") if check_in.had_waited else "",
-    )
+    warnings = []
+    if check_in.left:
+        warnings.append(_("{amount} to pay", amount=format_money(check_in.left, currency)))
+    if check_in.had_waited:
+        warnings.append(_("This person was on the waiting list. Click “Undo” if there is no room."))
+
     details = (check_in.organisation_name, format_time(check_in.arrived_at.time()) if check_in.arrived_at else "")
     return PhoneActionResult(
-        "warn" if any(warnings) else "ok",
+        "warn" if warnings else "ok",
         _("{name} checked in", name=check_in.name),
-        " · ".join(filter(None, warnings if any(warnings) else details)),
+        " · ".join(warnings or filter(None, details)),
         person=check_in.registration_id,
         version=check_in.version,
     )

@@ -72,8 +72,10 @@ class MobileCheckInServer:
             raise CheckInUnavailableError(
                 N_("“{title}” is cancelled, so nobody can be checked in."), title=detail.row.title
             )
+
         self.opened_at = now
         self.closes_at = min(max(detail.row.ends_at, now) + _GRACE_PERIOD, now + _MAX_DURATION)
+
         self._app = app
         self._event_id = event_id
         self._handler = PhoneActionHandler(app, detail)
@@ -82,7 +84,8 @@ class MobileCheckInServer:
         self._revision = 0
         self._is_stale = True
         self._read_at = now
-        # one request at a time, so that a resent action waits for its first result
+
+        # Requests are handled one at a time, so that a resent action waits for its first result.
         self._lock = threading.Lock()
         self._server = WebServer(
             host,
@@ -124,10 +127,12 @@ class MobileCheckInServer:
             request = parse_phone_request(body)
         except MalformedRequestError:
             return HttpResponse(HTTPStatus.BAD_REQUEST)
+
         with self._lock:
             known_phone = self._phones.get(request.phone)
             if known_phone is None and len(self._phones) >= MAX_PHONES:
                 return HttpResponse(HTTPStatus.TOO_MANY_REQUESTS)
+
             phone = ConnectedPhone(known_phone.number if known_phone else len(self._phones) + 1, self._app.clock.now())
             self._phones[request.phone] = phone
             try:
@@ -153,13 +158,14 @@ class MobileCheckInServer:
             self._is_stale = True
             # Do not send the error message itself: it may reveal a folder or a server name.
             return {**response, "fault": _("The computer cannot record for now: look at its screen.")}
+
         response["answers"] = {action_id: asdict(result) for action_id, result in results.items()}
         if request.revision == self._revision:
             return response
         return {**response, "revision": self._revision, **self._attendee_list}
 
     def _refresh_attendee_list(self) -> None:
-        # a half-day can end with no data change
+        # The list is read again each minute, because a half-day can end without any change of data.
         minute = self._app.clock.now().replace(second=0, microsecond=0)
         if self._is_stale or not self._attendee_list or minute != self._read_at:
             self._is_stale = False
@@ -170,4 +176,4 @@ class MobileCheckInServer:
             )
             if attendee_list != self._attendee_list:
                 self._attendee_list = attendee_list
-                self._revision = self._revision + 1
+                self._revision += 1

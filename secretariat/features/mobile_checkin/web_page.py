@@ -40,6 +40,7 @@ def build_check_in_page(detail: EventDetail) -> HttpResponse:
         style=style,
         script=script,
     )
+
     policy = (
         f"default-src 'none'; script-src '{_compute_csp_hash(script)}'; "
         f"style-src '{_compute_csp_hash(style)}'; connect-src 'self'; "
@@ -118,6 +119,7 @@ def _build_script_messages() -> dict[str, Any]:
         )
         for count in (1, 2)
     ]
+
     return {
         "checkIn": pgettext("door", "Check in"),
         "here": _("here"),

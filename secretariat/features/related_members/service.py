@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date, datetime, timedelta
-from typing import Any
 
 from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
@@ -46,8 +45,14 @@ from secretariat.features.members.rules.members import ContactRoleKind, PartyKin
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.related_members.models import RelatedMembersSettings
-from secretariat.features.related_members.rows import RelatedVotersReport, ReportedProxyHolder, VoterGroupWeight
+from secretariat.features.related_members.rows import (
+    FindingsChapter,
+    RelatedVotersReport,
+    ReportedProxyHolder,
+    VoterGroupWeight,
+)
 from secretariat.features.related_members.rules import (
+    MemberFact,
     MemberRelationKind,
     RelatedMembersLimits,
     find_controlled_voters,
@@ -64,14 +69,24 @@ from secretariat.pdf.multipage_document import build_heading_strips, write_block
 from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.writer import create_pdf
 
-Fact = tuple[int, MemberRelationKind, object, str]
 _VALID_PROXY_STATES = (ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.SUSPENDED)
 _EXCESS_PROXY_STATES = (ProxyStatus.TO_REASSIGN, ProxyStatus.UNUSED)
+_PAYMENT_HISTORY = timedelta(days=730)
+_SIREN_LENGTH = 9
+_RID_LENGTH = 7
+
+
+class AssemblyRequiredError(UserError):
+    """Raised when the report is requested for a meeting that is not a general assembly."""
+
+
+def _find_settings(session: Session) -> RelatedMembersSettings | None:
+    return session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
 
 
 def load_report_limits(session: Session) -> RelatedMembersLimits:
     """Load the association's thresholds for the related members report, or the defaults."""
-    row = session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
+    row = _find_settings(session)
     if row is None:
         return RelatedMembersLimits()
     return RelatedMembersLimits(
@@ -93,56 +108,33 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
     moment = detail.snapshot()
     is_in_room = detail.opened_at is not None
     voters = moment.electors
-    parties = {party.id: party for party in session.scalars(select(Party))}
-    if is_in_room:
-        holder_by_voter = {voter_id: voter_id for voter_id in moment.present} | dict(moment.represented)
-    else:
-        holder_by_voter = {voter_id: voter_id for voter_id in voters} | {
-            proxy.giver_id: proxy.holder_id
-            for proxy in moment.evaluated_proxies
-            if proxy.standing in _VALID_PROXY_STATES and proxy.holder_id and proxy.giver_id in voters
-        }
+    holder_by_voter = _map_voters_to_holders(moment, is_in_room=is_in_room)
     votes = sum(voters[voter_id].votes for voter_id in holder_by_voter)
-    on = min(today, meeting.held_on)
-    facts = [
-        *_iter_record_facts(parties, voters),
-        *(
-            (id_, MemberRelationKind.PARENT, group.id, group.name)
-            for id_, group in load_company_groups(session).items()
-        ),
-        *_iter_representative_facts(session, parties, on),
-        *_iter_payment_facts(session, parties, on),
-    ]
-    association_domain = get_private_domain(load_association(session).email)
-    facts = [
-        fact for fact in facts if fact[0] in voters and fact[1:3] != (MemberRelationKind.DOMAIN, association_domain)
-    ]
-    facts += _list_namesake_facts(facts, parties)
+
+    parties = {party.id: party for party in session.scalars(select(Party))}
+    facts = _load_voter_facts(session, parties, voters, min(today, meeting.held_on))
     groups, weak = group_related_members(find_shared_facts(facts))
-    weighed = []
+
+    weights = []
     for group in groups:
-        held = find_controlled_voters(group.party_ids, holder_by_voter)
-        count = sum(voters[voter_id].votes for voter_id in held)
-        weighed.append(
-            VoterGroupWeight(
-                group=group,
-                proxies=sum(holder_by_voter[voter_id] != voter_id for voter_id in held),
-                votes=count,
-                is_over_limit=reaches_percent(count, votes, thresholds.group_percent),
-                makes_quorum=is_in_room and _is_needed_for_quorum(detail, moment, held),
-            )
+        controlled_ids = find_controlled_voters(group.party_ids, holder_by_voter)
+        group_votes = sum(voters[voter_id].votes for voter_id in controlled_ids)
+        weight = VoterGroupWeight(
+            group=group,
+            proxies=sum(holder_by_voter[voter_id] != voter_id for voter_id in controlled_ids),
+            votes=group_votes,
+            is_over_limit=reaches_percent(group_votes, votes, thresholds.group_percent),
+            makes_quorum=is_in_room and _is_needed_for_quorum(detail, moment, controlled_ids),
         )
-    reported = [
-        weighed_group
-        for weighed_group in weighed
-        if not is_in_room or weighed_group.is_over_limit or weighed_group.makes_quorum
-    ]
-    newcomers = _load_recent_admissions(
-        session, voters, meeting.held_on - timedelta(days=thresholds.days), meeting.held_on
-    )
+        weights.append(weight)
+    reported = [weight for weight in weights if not is_in_room or weight.is_over_limit or weight.makes_quorum]
+
+    since = meeting.held_on - timedelta(days=thresholds.days)
+    newcomers = _load_recent_admissions(session, voters, since, meeting.held_on)
     sponsors = find_shared_facts(
-        fact for fact in facts if fact[1] is MemberRelationKind.SPONSOR and fact[0] in newcomers
+        fact for fact in facts if fact.kind is MemberRelationKind.SPONSOR and fact.party_id in newcomers
     )
+
     return RelatedVotersReport(
         title=meeting.title,
         held_on=meeting.held_on,
@@ -153,8 +145,8 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
         is_in_room=is_in_room,
         voters=len(voters),
         votes=votes,
-        groups=tuple(sorted(reported, key=lambda weighed_group: -weighed_group.votes)),
-        smaller_groups=len(weighed) - len(reported),
+        groups=tuple(sorted(reported, key=lambda weight: -weight.votes)),
+        smaller_groups=len(weights) - len(reported),
         weak_links=tuple(link for link in weak if link.kind is not MemberRelationKind.SPONSOR),
         newcomers=newcomers,
         is_surge=reaches_percent(len(newcomers), len(voters), thresholds.newcomers_percent),
@@ -163,40 +155,63 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
     )
 
 
-def _is_needed_for_quorum(detail: LiveMeetingDetail, moment: PresenceSnapshot, held: Collection[int]) -> bool:
+def _map_voters_to_holders(moment: PresenceSnapshot, *, is_in_room: bool) -> dict[int, int]:
+    """Map each voter who takes part to who casts the votes. Before the meeting opens, everybody is expected."""
+    if is_in_room:
+        return {voter_id: voter_id for voter_id in moment.present} | dict(moment.represented)
+
+    holder_by_voter = {voter_id: voter_id for voter_id in moment.electors}
+    for proxy in moment.evaluated_proxies:
+        if proxy.standing in _VALID_PROXY_STATES and proxy.holder_id and proxy.giver_id in moment.electors:
+            holder_by_voter[proxy.giver_id] = proxy.holder_id
+    return holder_by_voter
+
+
+def _load_voter_facts(
+    session: Session, parties: dict[int, Party], voters: Collection[int], on: date
+) -> list[MemberFact]:
+    """Load the facts about the voters on a date. Using the association's own e-mail domain is not one."""
+    facts = list(_iter_record_facts(parties, voters))
+    for party_id, group in load_company_groups(session).items():
+        facts.append(MemberFact(party_id, MemberRelationKind.PARENT, group.id, group.name))
+    facts += _iter_representative_facts(session, parties, on)
+    facts += _iter_payment_facts(session, parties, on)
+
+    own_domain = (MemberRelationKind.DOMAIN, get_private_domain(load_association(session).email))
+    facts = [fact for fact in facts if fact.party_id in voters and (fact.kind, fact.key) != own_domain]
+    return facts + _list_namesake_facts(facts, parties)
+
+
+def _is_needed_for_quorum(detail: LiveMeetingDetail, moment: PresenceSnapshot, voter_ids: Collection[int]) -> bool:
+    """Return whether the quorum is reached, but would not be without some voters."""
     roll = detail.with_roll_at(moment.at)
-    votes = {elector.party_id: elector.votes for elector in roll.electors if elector.party_id in held}
+    votes = {elector.party_id: elector.votes for elector in roll.electors if elector.party_id in voter_ids}
     weight = count_quorum(roll.figures, votes, {**moment.present, **moment.guests}, moment.represented).counted
     quorum = moment.quorum
     return quorum.threshold is not None and quorum.counted - weight < quorum.threshold <= quorum.counted
 
 
 def _find_proxy_holders(moment: PresenceSnapshot, threshold: int) -> tuple[ReportedProxyHolder, ...]:
+    """Return who holds at least ``threshold`` proxies or more than the statutes allow, the most proxies first."""
     proxies_by_holder = defaultdict(list)
     for proxy in moment.evaluated_proxies:
         if proxy.holder_id is not None and proxy.standing in (*_VALID_PROXY_STATES, *_EXCESS_PROXY_STATES):
             proxies_by_holder[proxy.holder_id].append(proxy)
-    holders = (
-        ReportedProxyHolder(
-            party_id=id_,
-            givers=tuple(proxy.giver_id for proxy in held),
-            beyond=sum(proxy.standing in _EXCESS_PROXY_STATES for proxy in held),
-        )
-        for id_, held in proxies_by_holder.items()
-    )
-    return tuple(
-        sorted(
-            (holder for holder in holders if len(holder.givers) >= threshold or holder.beyond),
-            key=lambda holder: -len(holder.givers),
-        )
-    )
+
+    holders = []
+    for holder_id, proxies in proxies_by_holder.items():
+        excess_count = sum(proxy.standing in _EXCESS_PROXY_STATES for proxy in proxies)
+        if len(proxies) >= threshold or excess_count:
+            givers = tuple(proxy.giver_id for proxy in proxies)
+            holders.append(ReportedProxyHolder(party_id=holder_id, givers=givers, beyond=excess_count))
+    return tuple(sorted(holders, key=lambda holder: -len(holder.givers)))
 
 
 def _load_recent_admissions(session: Session, voters: Collection[int], since: date, held_on: date) -> dict[int, date]:
     membership_ids = {member.membership_id for member in load_members_on(session, held_on, list(voters)).values()}
     rows = session.execute(select(Membership.id, Membership.party_id, Membership.admitted_on, Membership.joined_on))
     days = {row.party_id: row.admitted_on or row.joined_on or date.min for row in rows if row.id in membership_ids}
-    return {id_: day for id_, day in sorted(days.items(), key=lambda item: item[1]) if day >= since}
+    return {party_id: days[party_id] for party_id in sorted(days, key=days.__getitem__) if days[party_id] >= since}
 
 
 def _mask_iban(iban: str) -> str:
@@ -204,30 +219,28 @@ def _mask_iban(iban: str) -> str:
     return f"IBAN … {iban[-4:]}"
 
 
-def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> Iterator[Fact]:
-    for id_ in voters:
-        party = parties[id_]
-        sponsor = str(party.extra.get("sponsor") or "")
+def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> Iterator[MemberFact]:
+    for party_id in voters:
+        party = parties[party_id]
+        siren = party.siret[:_SIREN_LENGTH]
+        rid = party.ridet[:_RID_LENGTH]
+        yield MemberFact(party_id, MemberRelationKind.COMPANY, siren, f"SIREN {locale_formatting.format_siren(siren)}")
+        yield MemberFact(party_id, MemberRelationKind.COMPANY, rid, f"RID {rid}")
+
         domain = get_private_domain(party.email)
-        street = " ".join(filter(None, (party.street, party.postcode, party.city)))
-        yield from (
-            (
-                id_,
-                MemberRelationKind.COMPANY,
-                party.siret[:9],
-                f"SIREN {locale_formatting.format_siren(party.siret[:9])}",
-            ),
-            (id_, MemberRelationKind.COMPANY, party.ridet[:7], f"RID {party.ridet[:7]}"),
-            (id_, MemberRelationKind.DOMAIN, domain, domain),
-            (id_, MemberRelationKind.PAYER, party.iban, _mask_iban(party.iban)),
-            (id_, MemberRelationKind.ADDRESS, party.street and (split_words(party.street), party.postcode), street),
-            (id_, MemberRelationKind.SPONSOR, name_key(sponsor), sponsor),
-        )
+        yield MemberFact(party_id, MemberRelationKind.DOMAIN, domain, domain)
+        yield MemberFact(party_id, MemberRelationKind.PAYER, party.iban, _mask_iban(party.iban))
+        if party.street:
+            address = " ".join(filter(None, (party.street, party.postcode, party.city)))
+            yield MemberFact(party_id, MemberRelationKind.ADDRESS, (split_words(party.street), party.postcode), address)
+
+        sponsor = str(party.extra.get("sponsor") or "")
+        yield MemberFact(party_id, MemberRelationKind.SPONSOR, name_key(sponsor), sponsor)
         if party.kind is PartyKind.PERSON:
-            yield id_, MemberRelationKind.REPRESENTATIVE, id_, party.name
+            yield MemberFact(party_id, MemberRelationKind.REPRESENTATIVE, party_id, party.name)
 
 
-def _iter_representative_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[Fact]:
+def _iter_representative_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[MemberFact]:
     """Yield facts for representatives only: an outside accountant is a contact of unrelated members."""
     query = (
         select(Contact.organisation_id, Contact.person_id, Contact.email)
@@ -240,27 +253,28 @@ def _iter_representative_facts(session: Session, parties: dict[int, Party], on: 
     )
     for firm_id, person_id, email in session.execute(query):
         domain = get_private_domain(email or parties[person_id].email)
-        yield firm_id, MemberRelationKind.REPRESENTATIVE, person_id, parties[person_id].name
-        yield firm_id, MemberRelationKind.DOMAIN, domain, domain
+        yield MemberFact(firm_id, MemberRelationKind.REPRESENTATIVE, person_id, parties[person_id].name)
+        yield MemberFact(firm_id, MemberRelationKind.DOMAIN, domain, domain)
 
 
-def _list_namesake_facts(facts: Sequence[Fact], parties: dict[int, Party]) -> list[Fact]:
+def _list_namesake_facts(facts: Sequence[MemberFact], parties: dict[int, Party]) -> list[MemberFact]:
     """List the representatives who share their name with another record, which may be the same person's."""
     by_name = defaultdict(list)
-    for party_id, kind, person_id, name in facts:
-        if kind is MemberRelationKind.REPRESENTATIVE:
-            by_name[name_key(name)].append((party_id, person_id, name))
+    for fact in facts:
+        if fact.kind is MemberRelationKind.REPRESENTATIVE:
+            by_name[name_key(fact.display_text)].append(fact)
 
-    namesakes: list[Fact] = []
-    for key, entries in by_name.items():
-        party_ids, person_ids, names = zip(*entries, strict=True)
-        has_company = any(parties[party_id].kind is PartyKind.ORGANISATION for party_id in party_ids)
-        if has_company and len(set(person_ids)) > 1:
-            namesakes += [(party_id, MemberRelationKind.NAMESAKE, key, names[0]) for party_id in party_ids]
+    namesakes: list[MemberFact] = []
+    for key, same_name in by_name.items():
+        person_ids = {fact.key for fact in same_name}
+        has_company = any(parties[fact.party_id].kind is PartyKind.ORGANISATION for fact in same_name)
+        if has_company and len(person_ids) > 1:
+            name = same_name[0].display_text
+            namesakes += [MemberFact(fact.party_id, MemberRelationKind.NAMESAKE, key, name) for fact in same_name]
     return namesakes
 
 
-def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[Fact]:
+def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[MemberFact]:
     """Yield the payer and bank account of the dues paid in the last two years.
 
     A ticket site's account is ignored because it pays for everybody.
@@ -274,32 +288,28 @@ def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -
         .outerjoin(BankMatch, BankMatch.transaction_id == payment.id)
         .outerjoin(BankLine, BankLine.id == BankMatch.line_id)
         .outerjoin(Account, Account.id == BankLine.account_id)
-        .where(payment.cancelled_on.is_(None), payment.paid_on > on - timedelta(days=730))
+        .where(payment.cancelled_on.is_(None), payment.paid_on > on - _PAYMENT_HISTORY)
         .group_by(payment.id, *columns)
         .having(func.sum(Split.amount) > 0)
     )
+
     for debtor_id, payer_id, payer, iban, account_kind in session.execute(query):
         if payer_id is None:
-            yield debtor_id, MemberRelationKind.PAYER, name_key(payer), payer
+            yield MemberFact(debtor_id, MemberRelationKind.PAYER, name_key(payer), payer)
         elif payer_id != debtor_id:
-            yield from (
-                (party_id, MemberRelationKind.PAYER, payer_id, parties[payer_id].name)
-                for party_id in (debtor_id, payer_id)
-            )
+            for party_id in (debtor_id, payer_id):
+                yield MemberFact(party_id, MemberRelationKind.PAYER, payer_id, parties[payer_id].name)
         if iban and account_kind is not AccountKind.ONLINE:
-            yield debtor_id, MemberRelationKind.PAYER, iban, _mask_iban(iban)
+            yield MemberFact(debtor_id, MemberRelationKind.PAYER, iban, _mask_iban(iban))
 
 
 @document_language()
 def write_findings(
-    target: Target, head: Letterhead, title: str, *, caution: str, basis: str, chapters: Sequence[Any]
+    target: Target, head: Letterhead, title: str, *, caution: str, basis: str, chapters: Sequence[FindingsChapter]
 ) -> int:
     """Write a report of findings as a PDF and return its page count.
 
-    Args:
-        caution: Warning printed under the title and in each footer.
-        chapters: Objects with ``title``, ``rule`` and ``points``. A point has ``text``, ``facts`` and
-            ``is_over_limit``, which makes it bold.
+    ``caution`` is printed under the title and in each footer. A finding that is over its limit is in bold.
     """
     blocks = [Block(tuple(build_heading_strips(title, (caution, basis), wide=TEXT_WIDTH)))]
     for chapter in chapters:
@@ -312,12 +322,9 @@ def write_findings(
             for fact in point.facts:
                 strips += paragraph(fact, x=MARGIN + 5, wide=TEXT_WIDTH - 5, size=8.5, pitch=4.0)
         blocks.append(Block(tuple(strips)))
+
     with create_pdf(target, title=title, author=head.name) as pdf:
         return write_block_pages(pdf, head, title, blocks, mark=caution)
-
-
-class AssemblyRequiredError(UserError):
-    """Raised when the report is requested for a meeting that is not a general assembly."""
 
 
 class RelatedMembersService(BaseService):
@@ -336,7 +343,10 @@ class RelatedMembersService(BaseService):
 
     @document_language()
     def print_findings(self, target: Target, meeting_id: int) -> int:
-        """Write the report for the executive committee as PDF and return its page count; no copy is kept."""
+        """Write the report for the executive committee as PDF and return its page count; no copy is kept.
+
+        Raises ``AssemblyRequiredError`` for a meeting that is not a general assembly.
+        """
         findings = self.findings(meeting_id)
         with self._store.read() as unit:
             head = build_letterhead(
@@ -355,10 +365,7 @@ class RelatedMembersService(BaseService):
         """Set the thresholds from which the report highlights a finding."""
         with self._store.write(N_("Thresholds for links between voters changed")) as unit:
             check_value_unchanged(command.over, load_report_limits(unit.session))
-            row = (
-                unit.session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
-                or RelatedMembersSettings()
-            )
+            row = _find_settings(unit.session) or RelatedMembersSettings()
             _fill_limits(row, command)
             unit.add(row)
 

@@ -47,23 +47,22 @@ def format_report_basis(findings: RelatedVotersReport) -> str:
 
 def build_report_chapters(findings: RelatedVotersReport) -> tuple[FindingsChapter, ...]:
     """Build the report's chapters: voter groups, recent admissions, proxies and any weak links."""
-    weak = tuple(FindingText(text=_format_link(findings, link)) for link in findings.weak_links)
-    weak_chapter = FindingsChapter(
-        title=_("Uncertain links"),
-        points=weak,
-        rule=_("A shared address or name does not prove a link. These members may be neighbours or namesakes."),
-    )
-    return (
-        _build_groups_chapter(findings),
-        _build_admissions_chapter(findings),
-        _build_proxies_chapter(findings),
-        *((weak_chapter,) if weak else ()),
-    )
+    chapters = [_build_groups_chapter(findings), _build_admissions_chapter(findings), _build_proxies_chapter(findings)]
+    if findings.weak_links:
+        weak_chapter = FindingsChapter(
+            title=_("Uncertain links"),
+            points=tuple(FindingText(text=_format_link(findings, link)) for link in findings.weak_links),
+            rule=_("A shared address or name does not prove a link. These members may be neighbours or namesakes."),
+        )
+        chapters.append(weak_chapter)
+    return tuple(chapters)
 
 
 def format_alert_count(findings: RelatedVotersReport) -> str:
     """Say how many findings reach their threshold, without naming anybody; empty if none does."""
-    count = sum(point.is_over_limit for chapter in build_report_chapters(findings) for point in chapter.points)
+    count = 0
+    for chapter in build_report_chapters(findings):
+        count += sum(point.is_over_limit for point in chapter.points)
     if not count:
         return ""
     return ngettext("{count} alert threshold reached", "{count} alert thresholds reached", count)
@@ -106,19 +105,19 @@ def _build_group_point(findings: RelatedVotersReport, rank: int, weighed: VoterG
             share=format_percent(Fraction(weighed.votes, findings.votes or 1)),
         ),
     )
-    return FindingText(
-        text=_(
-            "Group {letter}: {facts}.",
-            letter=ascii_uppercase[rank % 26] + str(rank // 26 or ""),
-            facts=", ".join(filter(None, counted)),
-        ),
-        facts=(
-            _format_names(findings, ids),
-            *(_format_link(findings, link, ids) for link in weighed.group.links),
-            *((_("Without its votes the quorum would not be reached."),) if weighed.makes_quorum else ()),
-        ),
-        is_over_limit=weighed.is_over_limit,
-    )
+
+    facts = [_format_names(findings, ids), *(_format_link(findings, link, ids) for link in weighed.group.links)]
+    if weighed.makes_quorum:
+        facts.append(_("Without its votes the quorum would not be reached."))
+
+    text = _("Group {letter}: {facts}.", letter=_format_group_letter(rank), facts=", ".join(filter(None, counted)))
+    return FindingText(text=text, facts=tuple(facts), is_over_limit=weighed.is_over_limit)
+
+
+def _format_group_letter(rank: int) -> str:
+    """Name the group of a zero-based rank: A to Z, then A1 to Z1, and so on."""
+    cycle, index = divmod(rank, len(ascii_uppercase))
+    return f"{ascii_uppercase[index]}{cycle}" if cycle else ascii_uppercase[index]
 
 
 def _build_groups_chapter(findings: RelatedVotersReport) -> FindingsChapter:
@@ -135,6 +134,7 @@ def _build_groups_chapter(findings: RelatedVotersReport) -> FindingsChapter:
                 )
             )
         )
+
     fallback = FindingText(text=_("No voters share a company number, a group, a representative, a domain or a payer."))
     return FindingsChapter(
         title=_("Groups of voters"),
@@ -144,8 +144,23 @@ def _build_groups_chapter(findings: RelatedVotersReport) -> FindingsChapter:
 
 
 def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
+    points = [_build_newcomers_point(findings)]
+    for sponsor in findings.sponsors:
+        text = _(
+            "{sponsor} is the sponsor of {count} of them.", sponsor=sponsor.display_text, count=len(sponsor.party_ids)
+        )
+        points.append(FindingText(text=text, facts=(_format_names(findings, sponsor.party_ids),), is_over_limit=True))
+    return FindingsChapter(title=_("Recent admissions"), points=tuple(points), rule=_format_admission_rules(findings))
+
+
+def _build_newcomers_point(findings: RelatedVotersReport) -> FindingText:
+    """Count the recent admissions, and name the newcomers only if they reach the threshold."""
     count = len(findings.newcomers)
-    statutes = findings.statutes
+    if not count:
+        return FindingText(
+            text=_("No voter was admitted in the {days} days before the assembly.", days=findings.limits.days)
+        )
+
     text = ngettext(
         "{count} voter of {voters} ({share}) was admitted in the {days} days before the assembly.",
         "{count} voters of {voters} ({share}) were admitted in the {days} days before the assembly.",
@@ -154,29 +169,20 @@ def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
         share=format_percent(Fraction(count, findings.voters or 1)),
         days=findings.limits.days,
     )
-    if not count:
-        text = _("No voter was admitted in the {days} days before the assembly.", days=findings.limits.days)
+    if not findings.is_surge:
+        return FindingText(text=text)
+
     listed = ", ".join(f"{findings.names[id_]} ({format_short_date(on)})" for id_, on in findings.newcomers.items())
-    sponsors = (
-        FindingText(
-            text=_(
-                "{sponsor} is the sponsor of {count} of them.",
-                sponsor=sponsor.display_text,
-                count=len(sponsor.party_ids),
-            ),
-            facts=(_format_names(findings, sponsor.party_ids),),
-            is_over_limit=True,
-        )
-        for sponsor in findings.sponsors
-    )
-    rules = [
-        _(
-            "Admissions are flagged from {limit} of the voters.",
-            limit=format_percent(Fraction(findings.limits.newcomers_percent, 100)),
-        )
-    ]
-    if count and not findings.is_surge:
+    return FindingText(text=text, facts=(listed,), is_over_limit=True)
+
+
+def _format_admission_rules(findings: RelatedVotersReport) -> str:
+    limit = format_percent(Fraction(findings.limits.newcomers_percent, 100))
+    rules = [_("Admissions are flagged from {limit} of the voters.", limit=limit)]
+    if findings.newcomers and not findings.is_surge:
         rules.append(_("This threshold is not reached, so no names are shown."))
+
+    statutes = findings.statutes
     if months := statutes.voting_seniority_months:
         rules.append(
             ngettext(
@@ -188,11 +194,11 @@ def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
         )
     else:
         rules.append(_("No recorded rule asks for seniority before voting."))
+
     if statutes.admissions_by_board:
         by_board = _cite_statutes(statutes, "admissions_by_board")
         rules.append(_("{statutes} have the board decide on admissions.", statutes=by_board))
-    first = FindingText(text=text, facts=(listed,) if findings.is_surge else (), is_over_limit=findings.is_surge)
-    return FindingsChapter(title=_("Recent admissions"), points=(first, *sponsors), rule=" ".join(rules))
+    return " ".join(rules)
 
 
 def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
@@ -211,6 +217,7 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
         )
         for holder in findings.holders
     )
+
     if not statutes.proxies_allowed:
         rule = _("{statutes} do not allow proxies.", statutes=_cite_statutes(statutes, "proxies_allowed"))
     elif statutes.max_proxies is None:
@@ -221,7 +228,9 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
             statutes=_cite_statutes(statutes, "max_proxies"),
             most=statutes.max_proxies,
         )
-        rule += "" if statutes.president_is_capped else " " + _("This limit does not apply to the chair.")
+        if not statutes.president_is_capped:
+            rule += " " + _("This limit does not apply to the chair.")
+
     fallback = ngettext("Nobody holds a proxy.", "Nobody holds {count} proxies or more.", threshold)
     return FindingsChapter(
         title=_("Proxies held by one person"), points=points or (FindingText(text=fallback),), rule=rule

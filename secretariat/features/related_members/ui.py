@@ -49,6 +49,7 @@ class RelatedVotersDialog(ModalDialog):
         self._page = page
         self._meeting_id = meeting_id
         self.findings: RelatedVotersReport | None = None
+
         self.basis = label("", "medium", wrap=True)
         self._chapters = column(spacing=10)
         content = Panel("surface", margins=(0, 0, 8, 0), spacing=10)
@@ -56,8 +57,10 @@ class RelatedVotersDialog(ModalDialog):
         self.scrolled = with_accessible_name(ScrollColumn(content), related_members_text.get_report_title())
         self.scrolled.setFocusPolicy(Qt.FocusPolicy.StrongFocus)  # so that the arrow keys scroll it
         self.body.addWidget(self.scrolled, 1)
+
         self.limits = self.add_button(_("Change the thresholds…"), "quiet", on=self.edit_limits)
         self.print_button = self.add_form_buttons(_("Print…"), icon="printer", on=self.print_page, is_default=True)
+
         self._live = LiveQuery(self, page.context)
         self._live.set_query(
             lambda app: app.service(RelatedMembersService).findings(meeting_id), self._show, on_refused=self._on_error
@@ -95,6 +98,7 @@ class RelatedVotersDialog(ModalDialog):
         """Open a form to change the thresholds from which a finding is flagged."""
         if self.findings is None:
             return
+
         form = FormWidget()
         limits = self.findings.limits
         for key, text in (
@@ -105,6 +109,7 @@ class RelatedVotersDialog(ModalDialog):
             ("sponsored", _("Admissions with the same sponsor")),
         ):
             form.add(key, text, CountEdit(), 6, required=True)
+
         FormDialog(
             self._page,
             form,

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from datetime import timedelta
 from functools import partial
+from typing import NamedTuple
 
 from PySide6.QtCore import QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QCloseEvent, QGuiApplication, QImage, QKeyEvent, QPainter, QPaintEvent, QShowEvent
 from PySide6.QtNetwork import QAbstractSocket, QNetworkInterface
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -25,7 +26,6 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
-from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.help_request import request_help
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import (
@@ -43,34 +43,47 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 REFRESH_INTERVAL_MS = 2_000
 _SILENT_AFTER = timedelta(seconds=30)
 _FIREWALL_ADVICE_AFTER = timedelta(minutes=1)
-_SIDE = 264
+_CODE_SIDE = 264
 _WIDTH = 760
 _HEIGHT = 410
 
 
+class _Network(NamedTuple):
+    rank: tuple[bool, ...]  # the lowest comes first
+    address: str
+    name: str
+
+
 def list_local_networks() -> list[tuple[str, str]]:
     """Return (IPv4 address, label) for each local network, Wi-Fi first, tunnels excluded."""
-    flag = QNetworkInterface.InterfaceFlag
     kind = QNetworkInterface.InterfaceType
     names = {kind.Wifi: _("Wi-Fi"), kind.Ethernet: _("Cable")}
-    candidates = [
-        (
-            interface.type() != kind.Wifi,
-            interface.type() not in names,
-            entry.ip().isLinkLocal(),
-            entry.ip().toString(),
-            interface,
-        )
-        for interface in QNetworkInterface.allInterfaces()
-        if interface.flags() & flag.IsRunning and not interface.flags() & (flag.IsLoopBack | flag.IsPointToPoint)
-        for entry in interface.addressEntries()
-        if entry.ip().protocol() == QAbstractSocket.NetworkLayerProtocol.IPv4Protocol
-    ]
-    return [
-        (address, f"{names.get(interface.type(), interface.humanReadableName())} · {address}")
-        for *_rank, address, interface in sorted(candidates, key=lambda candidate: candidate[:3])
-        if is_local_address(address)
-    ]
+
+    networks = []
+    for interface in QNetworkInterface.allInterfaces():
+        if not _is_usable(interface):
+            continue
+
+        name = names.get(interface.type(), interface.humanReadableName())
+        for entry in interface.addressEntries():
+            ip = entry.ip()
+            if ip.protocol() == QAbstractSocket.NetworkLayerProtocol.IPv4Protocol and is_local_address(ip.toString()):
+                rank = (interface.type() != kind.Wifi, interface.type() not in names, ip.isLinkLocal())
+                networks.append(_Network(rank, ip.toString(), name))
+
+    networks.sort(key=lambda network: network.rank)
+    return [(network.address, f"{network.name} · {network.address}") for network in networks]
+
+
+def _is_usable(interface: QNetworkInterface) -> bool:
+    flag = QNetworkInterface.InterfaceFlag
+    flags = interface.flags()
+    return bool(flags & flag.IsRunning) and not flags & (flag.IsLoopBack | flag.IsPointToPoint)
+
+
+def _set_preferred_height(*widgets: QWidget) -> None:
+    for widget in widgets:
+        widget.setSizePolicy(widget.sizePolicy().horizontalPolicy(), QSizePolicy.Policy.Preferred)
 
 
 class LinkQrCode(QWidget):
@@ -79,7 +92,7 @@ class LinkQrCode(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.link = ""
-        self.setFixedSize(_SIDE, _SIDE)
+        self.setFixedSize(_CODE_SIDE, _CODE_SIDE)
         self.setAccessibleName(_("QR code of the check-in link"))
 
     def set_link(self, link: str) -> None:
@@ -91,12 +104,15 @@ class LinkQrCode(QWidget):
         """Paint the link's QR code in black on white, aligned on device pixels."""
         if not self.link:
             return
+
         code = qr_code(self.link)
         ratio = self.devicePixelRatioF()
         image = QImage(code.bitmap, code.size, code.size, (code.size + 7) // 8, QImage.Format.Format_Mono)
         image.setColorTable([0xFFFFFFFF, 0xFF000000])
-        whole = int(_SIDE * ratio)
+
+        whole = int(_CODE_SIDE * ratio)
         side = whole // (code.size + 2 * QUIET_MODULES) * code.size
+
         painter = QPainter(self)
         painter.fillRect(self.rect(), Qt.GlobalColor.white)
         painter.scale(1 / ratio, 1 / ratio)
@@ -140,16 +156,19 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
         self.setWindowTitle(_("Check-in on phones: {title}", title=event.title))
+
         self._context = context
         self._event = event
         self._handle = _ServerHandle()
         self._error_text = ""
         self._promoted: list[PromotedParticipant] = []
         self._over = over
+
         self._build()
         look = theme.current()
         self.resize(min(look.px(_WIDTH), over.width() - 24), min(look.px(_HEIGHT), over.height() - 24))
         self.move(over.mapToGlobal(over.rect().center()) - self.rect().center())
+
         self._timer = QTimer(self, interval=REFRESH_INTERVAL_MS)
         self._timer.timeout.connect(self.refresh)
         self._timer.start()
@@ -159,11 +178,33 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.title = label("", "title")
         self.until = label("", "small", wrap=True)
         self.code = LinkQrCode()
-        self.network = with_accessible_name(ComboField(), _("Network"), width=_SIDE)
-        self.network.activated.connect(lambda _at: self._start_server())
+        self.network = with_accessible_name(ComboField(), _("Network"), width=_CODE_SIDE)
+        self.network.activated.connect(lambda _index: self._start_server())
+
         self.trouble = label("", "medium", tone="warn", wrap=True)
+        self._instructions = self._build_instructions()
+        _set_preferred_height(self.until, self.trouble)
+        text_panel = Panel("surface")
+        text_panel.add(self.trouble, self._instructions, None)
+
+        self.copy = button(_("Copy the link"), "quiet", icon="link", on=self._copy)
+        self.reopen_button = button(_("Check in on phones"), icon="refresh", on=self._start_server)
+        self.close_button = button("", on=self.close)
+        self.back = button(_("Back to the list"), "primary", on=self.back_requested.emit, tip=_("Check-in stays on"))
+
+        content = Panel("surface", margins=(24, 16, 24, 14), spacing=10)
+        content.add(
+            column(self.title, self.until, spacing=2),
+            (row(column(self.code, None), (ScrollColumn(text_panel), 1), spacing=20), 1),
+            row(self.copy, self.network, None, self.reopen_button, self.close_button, self.back),
+        )
+        self.setLayout(column(content))
+
+    def _build_instructions(self) -> QWidget:
+        """Build the steps to follow, the state of the phones and the warning about who can use the link."""
         self.phones = label("", "strong", wrap=True)
         self.silent = label("", "small", tone="warn", wrap=True)
+
         advice = _(
             "If the page does not open on the phone, the Windows firewall may be blocking it. In the Start menu, type "
             "“Allow an app through Windows Firewall”, then tick Secrétariat."
@@ -172,41 +213,24 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.guide_link = button(_("Read the guide"), "link", on=self._open_guide, compact=True)
         self._firewall_advice = wrap_layout(column(self.firewall, row(self.guide_link, None), spacing=2))
         self._firewall_advice.hide()
-        instructions: tuple[tuple[LabelRole, str], ...] = (
-            ("", _("1. Connect the phones to the same Wi-Fi as this computer.")),
-            ("", _("2. Point their camera at this code, then tap the link.")),
-            (
-                "small",
-                _(
-                    "Anyone with this link can see the list and check people in, so show it to your team only. The "
-                    "connection is not encrypted: avoid Wi-Fi without a password."
-                ),
-            ),
+
+        first = label(_("1. Connect the phones to the same Wi-Fi as this computer."), "", wrap=True)
+        second = label(_("2. Point their camera at this code, then tap the link."), "", wrap=True)
+        warning = _(
+            "Anyone with this link can see the list and check people in, so show it to your team only. The "
+            "connection is not encrypted: avoid Wi-Fi without a password."
         )
-        first, second, *notes = (label(text, role, wrap=True) for role, text in instructions)
-        self._instructions = wrap_layout(
-            column(
-                first, second, divider_line(), self.phones, self.silent, self._firewall_advice, divider_line(), *notes
-            )
+        note = label(warning, "small", wrap=True)
+
+        _set_preferred_height(self.phones, self.silent, self.firewall, first, second, note)
+        return wrap_layout(
+            column(first, second, divider_line(), self.phones, self.silent, self._firewall_advice, divider_line(), note)
         )
-        text_panel = Panel("surface")
-        text_panel.add(self.trouble, self._instructions)
-        for text_label in (self.until, self.trouble, self.phones, self.silent, self.firewall, first, second, *notes):
-            text_label.setSizePolicy(
-                text_label.sizePolicy().horizontalPolicy(), text_label.sizePolicy().Policy.Preferred
-            )
-        text_panel.add(None)
-        self.copy = button(_("Copy the link"), "quiet", icon="link", on=self._copy)
-        self.reopen_button = button(_("Check in on phones"), icon="refresh", on=self._start_server)
-        self.close_button = button("", on=self.close)
-        self.back = button(_("Back to the list"), "primary", on=self.back_requested.emit, tip=_("Check-in stays on"))
-        content = Panel("surface", margins=(24, 16, 24, 14), spacing=10)
-        content.add(
-            column(self.title, self.until, spacing=2),
-            (row(column(self.code, None), (ScrollColumn(text_panel), 1), spacing=20), 1),
-            row(self.copy, self.network, None, self.reopen_button, self.close_button, self.back),
-        )
-        self.setLayout(column(content))
+
+    @property
+    def _leave_button(self) -> QPushButton:
+        """Return the button that leaves the window without stopping a running server."""
+        return self.back if self.server else self.close_button
 
     @property
     def server(self) -> MobileCheckInServer | None:
@@ -241,9 +265,12 @@ class MobileCheckInWindow(QWidget, ScanHandler):
 
         All of them are listed each time, because a notice replaces the previous one.
         """
-        if self._handle.server is None or not (new := self._handle.server.take_promoted()):
+        server = self._handle.server
+        promoted = server.take_promoted() if server is not None else ()
+        if not promoted:
             return
-        self._promoted += new
+
+        self._promoted += promoted
         message = build_promotion_message(self._promoted)
         ids = tuple(person.registration_id for person in self._promoted if person.email)
         self._context.notify(
@@ -259,7 +286,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         event_id = self._event.id
         self._handle.cancel()
         self._notify_promoted()
-        handle = self._handle = _ServerHandle(self.network.value() or "")
+        handle = _ServerHandle(self.network.value() or "")
+        self._handle = handle
 
         def work(_progress: Progress) -> str:
             try:
@@ -276,31 +304,31 @@ class MobileCheckInWindow(QWidget, ScanHandler):
     def _on_server_started(self, error_text: str) -> None:
         self._error_text = error_text
         self._show()
-        (self.back if self.server else self.close_button).setFocus()
+        self._leave_button.setFocus()
 
     def _show(self) -> None:
         server = self.server
         count = self.network.count()
         is_reached = server is not None and self.network.value() == self._handle.host
         trouble = self._describe_problem(is_reached)
+
         self.title.setText(_("Check-in on phones is off") if trouble and not server else _("Check-in on phones is on"))
-        closes = server and format_time(self._context.to_local_time(server.closes_at).time())
-        until = _("until {time}, unless you stop it earlier", time=closes) if server else ""
+        until = ""
+        if server:
+            closes = format_time(self._context.to_local_time(server.closes_at).time())
+            until = _("until {time}, unless you stop it earlier", time=closes)
         self.until.setText(join_details(self._event.title, until))
         self.code.set_link(server.link if server and is_reached else "")
         self.trouble.setText(trouble)
         self.close_button.setText(_("Stop check-in") if server else _("Close"))
-        visibility = (
-            (self.trouble, trouble),
-            (self.code, not trouble),
-            (self._instructions, not trouble),
-            (self.copy, not trouble),
-            (self.network, count > 1),
-            (self.reopen_button, trouble and count),
-            (self.back, server or not trouble),
-        )
-        for part, is_shown in visibility:
-            part.setVisible(bool(is_shown))
+
+        self.trouble.setVisible(bool(trouble))
+        for part in (self.code, self._instructions, self.copy):
+            part.setVisible(not trouble)
+        self.network.setVisible(count > 1)
+        self.reopen_button.setVisible(bool(trouble) and count > 0)
+        self.back.setVisible(server is not None or not trouble)
+
         if server is not None:
             self._show_phones(server)
         self.changed.emit()
@@ -327,6 +355,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         count = len(phones) - len(silent)
         connected = ngettext("{count} phone connected", "{count} phones connected", count)
         self.phones.setText(connected if count else _("No phone is connected"))
+
         if silent:
             warning = ngettext(
                 "{names} is not responding. Reopen its page before you stop, to receive its last check-ins.",
@@ -338,6 +367,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             warning = ""
         self.silent.setText(warning)
         self.silent.setVisible(bool(silent))
+
         is_blocked = not phones and now - server.opened_at >= _FIREWALL_ADVICE_AFTER
         if is_blocked and self._firewall_advice.isHidden():
             announce(self, self.firewall.text())
@@ -358,7 +388,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Leave the window on Escape without stopping the server; press the focused button on Enter."""
         if event.key() == Qt.Key.Key_Escape:
-            (self.back if self.server else self.close_button).click()
+            self._leave_button.click()
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             for control in (self.copy, self.reopen_button, self.close_button, self.back):
                 if control.hasFocus():

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def _can_start(context: UiContext, event: EventRow) -> bool:
-    """Return whether the file is writable and the event is neither cancelled nor postponed."""
+    """Return whether an association is open and the event is neither cancelled nor postponed."""
     is_off = event.state in (EventState.CANCELLED, EventState.POSTPONED)
     return context.app is not None and not is_off
 
@@ -61,8 +61,10 @@ class MobileCheckInButton(CheckInTool):
 
         if self._event is None:
             return
+
         if self._event.id not in self.windows:
-            window = self.windows[self._event.id] = MobileCheckInWindow(self._context, self._event, self.window())
+            window = MobileCheckInWindow(self._context, self._event, self.window())
+            self.windows[self._event.id] = window
             window.closed.connect(self._forget)
             window.back_requested.connect(self._activate_main_window)
             window.changed.connect(self._refresh)
