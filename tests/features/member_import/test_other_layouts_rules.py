@@ -1,4 +1,4 @@
-"""Columns of lists that other programs write: layouts met after the rule was built, the people in them invented."""
+"""Test mapping the columns of lists exported by other programs. The people in them are invented."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from secretariat.formats.table_reader import read_table
 
 pytestmark = pytest.mark.quick
 
-# Header, then two members; below, the fields expected in this order, « - » where a column is left out.
+# Each layout is a header, its members, then the expected field keys, with « - » for a column that is left out.
 LAYOUTS = {
     "hairdresser": (
         "Civilité;Nom;Prénom;Adresse;Code Postal;Ville;Téléphone;Portable;Email;Date Anniversaire",

@@ -1,4 +1,4 @@
-"""A list that comes again, in another order, after a correction by hand or undone: nobody twice, nothing taken back."""
+"""Test importing a real list again, shuffled or after a manual correction, and undoing the imports."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ pytestmark = [
 ]  # imports of whole files
 
 
-def _members(app: Application) -> list[tuple[str, str, str, str]]:
+def _list_members(app: Application) -> list[tuple[str, str, str, str]]:
     return sorted((row.name, row.number, row.email, row.city) for row in app.overview.rows())
 
 
-def _in_another_order(app: Application, path: Path, target: Path) -> Path:
+def _write_shuffled(app: Application, path: Path, target: Path) -> Path:
     table = app.imports.read_source(path).table
     lines = [row.cells for row in table.rows]
     random.Random(7).shuffle(lines)
@@ -36,7 +36,9 @@ def _in_another_order(app: Application, path: Path, target: Path) -> Path:
 
 
 @pytest.mark.parametrize("path", LISTS, ids=lambda path: path.stem)
-def test_a_real_list_that_comes_again_creates_nobody(app: Application, path: Path, tmp_path: Path) -> None:
+def test_a_real_list_imported_again_creates_nobody_and_keeps_corrections(
+    app: Application, path: Path, tmp_path: Path
+) -> None:
     create_association(app)
     before = dump_tables(app.store)
     try:
@@ -44,17 +46,20 @@ def test_a_real_list_that_comes_again_creates_nobody(app: Application, path: Pat
     except (NotMemberListError, NoNameColumnError):
         assert dump_tables(app.store) == before  # tickets, and the streets of a quarter
         return
+
     assert report.to_create
-    members = _members(app)
-    for again in (path, _in_another_order(app, path, tmp_path / "mixed.csv")):
+    members = _list_members(app)
+    for again in (path, _write_shuffled(app, path, tmp_path / "mixed.csv")):
         assert app.imports.import_file(again).to_create == 0, again.name
-        assert _members(app) == members
+        assert _list_members(app) == members
+
     row = app.overview.rows()[0]
     app.members.edit_member(EditMember(party_id=row.id, version=None, city="Saint-Corrigé", notes="Écrit à la main"))
     for again in (path, tmp_path / "mixed.csv"):
         app.imports.import_file(again)
     corrected = app.members.member(row.id)
     assert (corrected.city, corrected.notes) == ("Saint-Corrigé", "Écrit à la main")
+
     while app.overview.rows():
         app.undo()
     assert dump_tables(app.store) == before

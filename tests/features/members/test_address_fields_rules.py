@@ -1,4 +1,4 @@
-"""Every command that takes an e-mail address refuses one that no mail program could write to."""
+"""Test that every command with an e-mail field refuses an address that cannot be written to."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.helpers.discovery import (
 pytestmark = pytest.mark.quick
 
 _DAY = date(2027, 6, 1)
-_NEEDED: dict[str, Any] = {
+_REQUIRED_VALUES: dict[str, Any] = {
     "name": "Arvenne",
     "version": 1,
     "territory": Territory.METROPOLE,
@@ -42,36 +42,36 @@ _NEEDED: dict[str, Any] = {
     "signed_on": _DAY,
     "gift_keys": (),
 }
-# Checked by what takes them; taken over as it stands.
-_ELSEWHERE = {NewContact, NewMemberData, BulkRegistration}
+# These are checked by the command that contains them, or taken as they are.
+_UNCHECKED_COMMANDS = {NewContact, NewMemberData, BulkRegistration}
 
 
-def _commands() -> list[type]:
-    commands = [command for command in find_commands() - _ELSEWHERE if "email" in command.__dataclass_fields__]
+def _list_commands_with_email() -> list[type]:
+    commands = [command for command in find_commands() - _UNCHECKED_COMMANDS if "email" in command.__dataclass_fields__]
     assert len(commands) > 5
     return sorted(commands, key=lambda command: command.__name__)
 
 
-@pytest.mark.parametrize("command", _commands(), ids=lambda command: command.__name__)
-def test_every_address_field_offers_the_address_without_accents(command: type) -> None:
+@pytest.mark.parametrize("command", _list_commands_with_email(), ids=lambda command: command.__name__)
+def test_an_accented_email_is_refused_with_its_unaccented_form_as_a_suggestion(command: type) -> None:
     names = {
         field.name
         for field in dataclasses.fields(command)
         if field.name != "kind" or field.type == DataSubjectRight.__name__
     }
-    given = {name: value for name, value in _NEEDED.items() if name in names}
+    arguments = {name: value for name, value in _REQUIRED_VALUES.items() if name in names}
     with pytest.raises(ValidationError) as refused:
-        command(**given, email="hélène.martin@example.org")
+        command(**arguments, email="hélène.martin@example.org")
     assert "helene.martin@example.org" in str(refused.value.errors["email"])
 
 
-def test_so_does_the_address_of_a_contact() -> None:
+def test_an_accented_email_of_a_contact_is_refused() -> None:
     contact = NewContact(last_name="Martin", email="hélène.martin@example.org")
     with pytest.raises(ValidationError):
         AddMember(category_id=1, name="Arvenne", contacts=(contact,))
 
 
-def test_a_pasted_list_keeps_what_cannot_be_written_to_beside_the_name() -> None:
+def test_an_accented_email_in_a_pasted_list_is_kept_as_a_note() -> None:
     people = parse_participant_text(
         "Hélène Martin <hélène@example.org>\nPaul Petit <paul@example.org>", DirectoryIndex()
     )

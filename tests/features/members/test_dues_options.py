@@ -32,6 +32,7 @@ def test_activities_and_discount_are_added_with_a_member_and_removed_by_an_edit(
     discount = Discount(amount=Decimal("12.50"), reason="Étudiante")
     member = app.members.member(add_pupil(app, activity_ids=(piano,), discount=discount))
     assert (member.activity_ids, member.activities, member.discount) == ((piano,), ("Piano",), discount)
+
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, activity_ids=(), discount=None))
     member = app.members.member(member.id)
     assert (member.activities, member.discount) == ((), None)
@@ -54,8 +55,10 @@ def test_bulk_change_counts_only_the_members_whose_options_differ(app: Applicati
     party_ids = (add_pupil(app, activity_ids=(piano,)), add_person(app, "Tom Petit"))
     command = BulkChange(party_ids=party_ids, add_activity_ids=(piano,))
     assert [line.changed_count for line in app.members.preview_bulk_change(command).lines] == [1]
+
     assert app.members.bulk_change(command) == 1
     assert list(app.members.member(party_ids[1]).activity_ids) == [piano]
+
     assert app.members.bulk_change(BulkChange(party_ids=party_ids, remove_activity_ids=(piano,))) == 2
 
 
@@ -63,6 +66,7 @@ def test_member_with_an_activity_and_a_discount_can_be_deleted(app: Application,
     party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(percent=10))
     app.members.delete_members([party_id])
     assert app.overview.rows() == ()
+
     app.undo()
     assert app.members.member(party_id).activities == ("Piano",)
 

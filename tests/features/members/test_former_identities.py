@@ -1,4 +1,4 @@
-"""The names, e-mail addresses and member numbers that a member had before an edit or a merge."""
+"""Test the names, e-mail addresses and member numbers that a member had before an edit or a merge."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.helpers.services.duplicates_sample import merge
 
 pytestmark = pytest.mark.both_databases
 
-NONE = FormerIdentities(names={}, emails={}, numbers={})
+NO_IDENTITIES = FormerIdentities(names={}, emails={}, numbers={})
 
 
 @pytest.fixture(autouse=True)
@@ -37,7 +37,7 @@ def edit(app: Application, party_id: int, **changes: str) -> None:
     app.members.edit_member(EditMember(party_id=party_id, version=app.members.member(party_id).version, **changes))
 
 
-def load(app: Application) -> FormerIdentities:
+def load_identities(app: Application) -> FormerIdentities:
     with app.store.read() as unit:
         return load_former_identities(unit.session)
 
@@ -45,29 +45,32 @@ def load(app: Application) -> FormerIdentities:
 def test_edits_leave_former_identities_until_they_are_undone(app: Application) -> None:
     anne = add_person(app, "Quillon", "anne@a.example", "7")
     edit(app, anne, last_name="Bertin", email="anne@b.example", number="8")
-    assert load(app) == FormerIdentities(
+    assert load_identities(app) == FormerIdentities(
         names={anne: ("Anne Quillon",)}, emails={anne: ("anne@a.example",)}, numbers={anne: ("7",)}
     )
+
     app.undo()
-    assert load(app) == NONE
+    assert load_identities(app) == NO_IDENTITIES
 
 
 def test_an_address_that_another_member_now_has_is_not_a_former_one(app: Application) -> None:
     edit(app, add_person(app, "Quillon", "famille@a.example", "7"), email="anne@b.example")
     add_person(app, "Bertin", "famille@a.example", "8")
-    assert load(app) == NONE
+    assert load_identities(app) == NO_IDENTITIES
 
 
 def test_a_merged_record_gives_its_identities_until_it_is_separated(app: Application) -> None:
     kept = add_person(app, "Quillon", "anne@a.example", "7")
     absorbed = add_person(app, "Bertin", "b@b.example", "8")
     merge_id = merge(app, kept, absorbed)
-    former = load(app)
+
+    former = load_identities(app)
     assert former.numbers == {kept: ("8",)}
     assert {*former.names[kept], app.members.member(kept).name} == {"Anne Quillon", "Anne Bertin"}
     assert {*former.emails[kept], app.members.member(kept).email} == {"anne@a.example", "b@b.example"}
+
     app.merge.unmerge(merge_id)
-    assert load(app) == NONE
+    assert load_identities(app) == NO_IDENTITIES
 
 
 def test_anonymising_erases_former_names_and_addresses(app: Application) -> None:
@@ -75,18 +78,21 @@ def test_anonymising_erases_former_names_and_addresses(app: Application) -> None
     absorbed = add_person(app, "Bertin", "b@b.example", "8")
     edit(app, absorbed, last_name="Morel", email="anne@c.example")
     merge(app, kept, absorbed)
+
     record_departure(app, kept, writes_off=True)
     app.anonymise([kept])
-    assert (load(app).names, load(app).emails) == ({}, {})
+    assert (load_identities(app).names, load_identities(app).emails) == ({}, {})
 
 
 def test_cards_payers_and_headcounts_know_former_identities(app: Application, tmp_path: Path) -> None:
     anne = add_person(app, "Quillon", "anne@a.example", "7")
     edit(app, anne, last_name="Bertin", email="anne@b.example", number="8")
+
     with app.store.read() as unit:
         assert load_card_holders(unit.session) == {"7": anne, "8": anne}
         (payer,) = load_matching_context(unit.session, app.today).members
     assert (payer.former_names, "anne@a.example" in payer.identifiers) == (("Anne Quillon",), True)
+
     (tmp_path / "effectifs.csv").write_text("Nom;Effectif\nAnne Quillon;3", encoding="utf-8")
     assert app.dues.read_headcount_file(tmp_path / "effectifs.csv").counts == {anne: 3}
 

@@ -1,4 +1,4 @@
-"""A state recorded ahead takes effect on its day; a person who died is said so, and asked for nothing more."""
+"""Test that a scheduled state takes effect on its day, and what follows from a member's death."""
 
 from __future__ import annotations
 
@@ -36,11 +36,11 @@ def member(app: Application) -> int:
     return app.members.add_member(person)
 
 
-def state_of(app: Application, member: int) -> State:
+def load_state(app: Application, member: int) -> State:
     return next(row.state for row in app.overview.rows() if row.id == member)
 
 
-def leave(app: Application, member: int, **changes: object) -> None:
+def change_state(app: Application, member: int, **changes: object) -> None:
     values = {"party_id": member, "state": State.RESIGNED, "since": LAST_DAY} | changes
     app.members.change_state(ChangeState(**values))  # type: ignore[arg-type]
 
@@ -48,7 +48,7 @@ def leave(app: Application, member: int, **changes: object) -> None:
 @pytest.mark.parametrize(
     "record",
     [
-        leave,
+        change_state,
         lambda app, member: app.members.bulk_change(
             BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY)
         ),
@@ -63,37 +63,44 @@ def test_a_resignation_for_the_end_of_the_year_takes_effect_on_its_day(
     assert (membership.state, membership.left_on) == (State.ACTIVE, LAST_DAY)
     assert membership.scheduled_state is not None
     assert app.members.apply_scheduled_states() == 0
-    assert state_of(app, member) is State.ACTIVE
+    assert load_state(app, member) is State.ACTIVE
+
     clock.instant = datetime(2028, 1, 3, 9, tzinfo=ZoneInfo("Europe/Paris"))
     assert app.members.apply_scheduled_states() == 1
     assert app.members.apply_scheduled_states() == 0
-    assert state_of(app, member) is State.RESIGNED
+    assert load_state(app, member) is State.RESIGNED
+
     left = app.members.member(member).membership
     assert left is not None
     assert (left.state_since, left.left_on, left.scheduled_state) == (LAST_DAY, LAST_DAY, None)
 
 
-def test_what_is_to_come_is_replaced_taken_back_and_undone(app: Application, member: int) -> None:
-    leave(app, member)
-    leave(app, member, since=date(2027, 9, 30))
+def test_a_scheduled_resignation_can_be_moved_withdrawn_and_restored_by_undo(app: Application, member: int) -> None:
+    change_state(app, member)
+    change_state(app, member, since=date(2027, 9, 30))
     membership = app.members.member(member).membership
     assert membership is not None
     assert membership.left_on == date(2027, 9, 30)
     assert [row.state for row in membership.states] == [State.RESIGNED, State.ACTIVE]
-    leave(app, member, state=State.ACTIVE)
-    kept = app.members.member(member).membership
-    assert kept is not None
-    assert (kept.state, kept.left_on, kept.scheduled_state) == (State.ACTIVE, None, None)
+
+    change_state(app, member, state=State.ACTIVE)
+    withdrawn = app.members.member(member).membership
+    assert withdrawn is not None
+    assert (withdrawn.state, withdrawn.left_on, withdrawn.scheduled_state) == (State.ACTIVE, None, None)
+
     app.undo()
-    again = app.members.member(member).membership
-    assert again is not None
-    assert again.scheduled_state is not None
+    restored = app.members.member(member).membership
+    assert restored is not None
+    assert restored.scheduled_state is not None
+
+
+def test_a_resignation_decades_ahead_is_refused(app: Application, member: int) -> None:
     with pytest.raises(InvalidDateError, match="2072"):
-        leave(app, member, since=date(2072, 12, 31))
+        change_state(app, member, since=date(2072, 12, 31))
 
 
-def call(app: Application, year: int) -> int:
-    """Call 50 € from everybody for a year; how many dues."""
+def call_fifty_euros(app: Application, year: int) -> int:
+    """Call 50 € from every member for the calendar year ``year``, and return the number of dues."""
     category = app.members.categories()[0].id
     line = ScaleLineRow(category_id=category, amount=Decimal(50))
     scale = app.dues.save_scale(SaveScale(name=str(year), effective_on=date(year, 1, 1), lines=(line,)))
@@ -109,84 +116,92 @@ def call(app: Application, year: int) -> int:
     )
 
 
-def test_who_leaves_before_a_year_is_not_called_for_it(app: Application, member: int) -> None:
-    stays = app.members.add_member(AddMember(name="Cobalt", category_id=app.members.categories()[0].id))
-    leave(app, member)
-    call(app, 2028)
+def test_a_member_who_leaves_before_a_season_is_not_called_for_it(app: Application, member: int) -> None:
+    staying_member = app.members.add_member(AddMember(name="Cobalt", category_id=app.members.categories()[0].id))
+    change_state(app, member)
+    call_fifty_euros(app, 2028)
     called = {row.party_id for row in app.dues.campaign_detail(2028).rows}
-    assert called == {stays}
+    assert called == {staying_member}
 
 
-def test_what_a_deceased_member_owes_is_cancelled_when_asked(app: Application, member: int) -> None:
-    call(app, 2027)
+def test_a_deceased_members_debt_is_cancelled_if_the_user_agrees(app: Application, member: int) -> None:
+    call_fifty_euros(app, 2027)
     with answering(lambda _question: True):
-        leave(app, member, state=State.DECEASED, since=TODAY)
+        change_state(app, member, state=State.DECEASED, since=TODAY)
     row = next(row for row in app.overview.rows() if row.id == member)
     assert (row.balance, row.status.value) == (Decimal(0), "deceased")
+
     app.undo()
     row = next(row for row in app.overview.rows() if row.id == member)
     assert (row.balance, row.state) == (Decimal(50), State.ACTIVE)
 
 
-def test_a_death_is_not_recorded_ahead(app: Application, member: int) -> None:
+def test_a_death_in_the_future_is_refused(app: Application, member: int) -> None:
     with pytest.raises(WrongStateError, match="31/12/2027"):
-        leave(app, member, state=State.DECEASED)
+        change_state(app, member, state=State.DECEASED)
 
 
 def test_a_person_dies_and_an_organisation_is_dissolved(app: Application, member: int) -> None:
     assert State.DECEASED in list_next_states(PartyKind.PERSON, State.ACTIVE)
     assert State.DISSOLVED not in list_next_states(PartyKind.PERSON, State.ACTIVE)
     assert State.DECEASED not in list_next_states(PartyKind.ORGANISATION, State.ACTIVE)
-    leave(app, member, state=State.DISSOLVED, since=TODAY)
-    assert state_of(app, member) is State.DECEASED
+    change_state(app, member, state=State.DISSOLVED, since=TODAY)
+    assert load_state(app, member) is State.DECEASED
     assert next(row for row in app.overview.rows() if row.id == member).status.value == "deceased"
 
 
-def visit(app: Application, clock: FixedClock, year: int, month: int, day: int) -> None:
+def open_on(app: Application, clock: FixedClock, year: int, month: int, day: int) -> None:
     """Do what opening the file does on a date."""
     clock.instant = datetime(year, month, day, 9, tzinfo=ZoneInfo("Europe/Paris"))
     app.members.apply_scheduled_states()
 
 
-def test_clock_set_right_again_gives_the_membership_back(app: Application, member: int, clock: FixedClock) -> None:
-    leave(app, member)
+def test_correcting_a_clock_that_was_ahead_restores_the_membership(
+    app: Application, member: int, clock: FixedClock
+) -> None:
+    change_state(app, member)
     before = app.members.member(member).membership
     history = app.history()
-    visit(app, clock, 2028, 6, 1)
-    assert state_of(app, member) is State.RESIGNED
-    visit(app, clock, 2027, 6, 2)
+
+    open_on(app, clock, 2028, 6, 1)
+    assert load_state(app, member) is State.RESIGNED
+
+    open_on(app, clock, 2027, 6, 2)
     after = app.members.member(member).membership
     assert before is not None
     assert after is not None
     assert replace(after, version=before.version) == before
     assert app.history() == history
+
     changes: list[object] = []
     app.changes.subscribe(changes.append)
-    visit(app, clock, 2027, 12, 30)
-    assert (state_of(app, member), changes) == (State.ACTIVE, [])
+    open_on(app, clock, 2027, 12, 30)
+    assert (load_state(app, member), changes) == (State.ACTIVE, [])
+
     app.undo()
     app.redo()
-    visit(app, clock, 2027, 12, 31)
-    assert state_of(app, member) is State.RESIGNED
+    open_on(app, clock, 2027, 12, 31)
+    assert load_state(app, member) is State.RESIGNED
 
 
-def test_membership_changed_under_the_wrong_clock_is_given_back_too(
+def test_a_membership_edited_while_the_clock_was_ahead_is_restored_with_its_edit(
     app: Application, member: int, clock: FixedClock
 ) -> None:
     other = app.members.save_category(SaveCategory(name="Bienfaiteur"))
-    leave(app, member)
-    visit(app, clock, 2028, 6, 1)
+    change_state(app, member)
+    open_on(app, clock, 2028, 6, 1)
     with app.store.write("Changed") as unit:
         unit.session.query(Membership).one().category_id = other
-    visit(app, clock, 2027, 6, 2)
+
+    open_on(app, clock, 2027, 6, 2)
     membership = app.members.member(member).membership
     assert membership is not None
     assert (membership.state, membership.left_on, membership.category_id) == (State.ACTIVE, LAST_DAY, other)
     assert membership.scheduled_state is not None
 
 
-def test_clock_that_is_behind_brings_nobody_back(app: Application, member: int, clock: FixedClock) -> None:
-    leave(app, member)
-    visit(app, clock, 2028, 1, 3)
-    visit(app, clock, 2021, 1, 1)
-    assert state_of(app, member) is State.RESIGNED
+def test_a_clock_set_years_back_does_not_undo_a_resignation(app: Application, member: int, clock: FixedClock) -> None:
+    change_state(app, member)
+    open_on(app, clock, 2028, 1, 3)
+    open_on(app, clock, 2021, 1, 1)
+    assert load_state(app, member) is State.RESIGNED

@@ -1,4 +1,4 @@
-"""Names written in one cell, told into their parts."""
+"""Test splitting a name that is written in one cell."""
 
 from __future__ import annotations
 
@@ -36,7 +36,9 @@ pytestmark = pytest.mark.quick
         ("DE LA TOUR, Anne", ("", "Anne", "DE LA TOUR", "")),
     ],
 )
-def test_the_parts_of_a_name_in_one_cell_are_told(text: str, parts: tuple[str, str, str, str]) -> None:
+def test_a_full_name_is_split_into_civility_first_name_last_name_and_function(
+    text: str, parts: tuple[str, str, str, str]
+) -> None:
     assert split_full_name(text) == parts
 
 
@@ -73,12 +75,14 @@ def test_the_family_name_comes_first_where_the_column_says_so(text: str, first: 
         ("Anne Le Goff", "", "Anne", "Le Goff"),
     ],
 )
-def test_what_is_known_tells_the_family_name(text: str, organisation: str, first: str, last: str) -> None:
+def test_the_organisations_name_and_known_first_names_identify_the_last_name(
+    text: str, organisation: str, first: str, last: str
+) -> None:
     parts = split_full_name(text, organisation=organisation)
     assert (parts.first_name, parts.last_name) == (first, last)
 
 
-def test_most_names_of_a_column_tell_the_order_of_the_others() -> None:
+def test_the_name_order_of_a_column_follows_most_of_its_names() -> None:
     names = ["Zyta Quorin", "Guérin P.", "Moreau Jean-Luc", "Claire Aubert"]
     assert detect_name_order(names).family_first
     assert not detect_name_order([*names, "Paul CARON", "Anne Roux"], is_listed=True).family_first

@@ -1,4 +1,4 @@
-"""The import wizard: a file is chosen, its columns told, its lines looked at, then written and undone."""
+"""Test the import wizard: choosing a file, mapping its columns, reviewing its lines, importing and undoing."""
 
 from __future__ import annotations
 
@@ -79,13 +79,13 @@ def source(tmp_path: Path) -> Path:
     return csv_file(tmp_path / "liste.csv", ROWS)
 
 
-def _open(qtbot: QtBot, window: QWidget, context: UiContext, source: Path | None) -> MemberImportWizard:
+def _open_wizard(qtbot: QtBot, window: QWidget, context: UiContext, source: Path | None) -> MemberImportWizard:
     wizard = open_member_import(window, context, source)
     context.runner.wait_idle()
     return wizard
 
 
-def _step(wizard: MemberImportWizard) -> int:
+def _get_step(wizard: MemberImportWizard) -> int:
     return wizard.steps.currentIndex()
 
 
@@ -93,59 +93,65 @@ def _step(wizard: MemberImportWizard) -> int:
 def test_a_list_is_imported_in_three_steps(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, source: Path
 ) -> None:
-    wizard = _open(qtbot, window, context, source)
-    assert _step(wizard) == COLUMNS
+    wizard = _open_wizard(qtbot, window, context, source)
+    assert _get_step(wizard) == COLUMNS
     assert [combo.key() for combo in wizard.columns_step.review.choosers] == ["extra", "postcode", "city", "email"]
+
     _choose_field(wizard, 0, "name")
     wizard.next.click()
     context.runner.wait_idle()
-    assert _step(wizard) == REVIEW
+    assert _get_step(wizard) == REVIEW
+
     report = wizard.review_step.report
     assert report is not None
     assert [line.status for line in report.lines] == [LineStatus.NEW, LineStatus.DOUBTFUL, LineStatus.REFUSED]
-    assert (wizard.next.text(), "1 ligne «\u00a0À choisir\u00a0»" in wizard.undecided_label.text()) == (
-        "Importer 1 adhérent",
-        True,
-    )
+    assert wizard.next.text() == "Importer 1 adhérent"
+    assert "1 ligne «\u00a0À choisir\u00a0»" in wizard.undecided_label.text()
+
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
     assert (wizard.next.text(), wizard.undecided_label.text()) == ("Importer 2 adhérents", "")
+
     wizard.next.click()
     context.runner.wait_idle()
     assert not wizard.isVisible()
     assert len(names(app)) == 2
+
     app.undo()
     assert names(app) == []
 
 
-def test_a_list_that_is_understood_is_shown_at_once_as_it_will_be(
+def test_a_list_with_known_headers_skips_the_columns_step(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     rows = (("Société", *ROWS[0][1:]), *ROWS[1:])
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "liste.csv", rows))
-    assert _step(wizard) == REVIEW
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "liste.csv", rows))
+    assert _get_step(wizard) == REVIEW
     assert wizard.focusWidget() is wizard.review_step.view
     first = wizard.review_step.view.current_row()
     assert first is not None
     assert first.line.status is LineStatus.DOUBTFUL
     assert format_line_outcome(first.line) == "À choisir"
+
     qtbot.keyClick(wizard.review_step.view, "1")
     assert wizard.review_step.choices() == {3: MemberImportAction.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
+
     wizard.next.click()
     context.runner.wait_idle()
     assert names(app) == ["Menuiserie Océane"]
 
 
-def test_cells_copied_in_a_spreadsheet_or_on_a_web_page_are_a_list(
+def test_cells_pasted_from_a_spreadsheet_or_a_web_page_are_imported(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application
 ) -> None:
     QGuiApplication.clipboard().setText("Société\tVille\nMenuiserie Océane\tLa Rochelle\n")
-    wizard = _open(qtbot, window, context, None)
+    wizard = _open_wizard(qtbot, window, context, None)
     qtbot.waitUntil(wizard.isActiveWindow)
     qtbot.keyClick(wizard, "v", Qt.KeyboardModifier.ControlModifier)
     context.runner.wait_idle()
-    assert _step(wizard) == REVIEW
+    assert _get_step(wizard) == REVIEW
+
     data = QMimeData()
     data.setHtml("<table><tr><th>Société<th>Ville<tr><td>Garage de l'Étoile<td>Niort</table>")
     QGuiApplication.clipboard().setMimeData(data)
@@ -157,7 +163,7 @@ def test_cells_copied_in_a_spreadsheet_or_on_a_web_page_are_a_list(
 
 
 @pytest.mark.parametrize(
-    ("copied", "read"),
+    ("copied", "expected_names"),
     [
         ("Outillage Perrin\tPerrin\tLouis\tlouis@example.org\n", ["Outillage Perrin"]),
         ('Claire Roy <c@example.org>; "MOREL, Antoine" <a@example.org>', ["Claire Roy", "Antoine MOREL"]),
@@ -165,14 +171,15 @@ def test_cells_copied_in_a_spreadsheet_or_on_a_web_page_are_a_list(
         ("Nos adhérents\n• Cycles Morin – Roanne\n• Mairie de Firminy", ["Cycles Morin", "Mairie de Firminy"]),
     ],
 )
-def test_one_row_the_recipients_of_a_message_and_lines_behind_bullets_are_lists(
-    qtbot: QtBot, window: QWidget, context: UiContext, copied: str, read: list[str]
+def test_a_pasted_row_recipient_list_or_bulleted_list_is_read_as_members(
+    qtbot: QtBot, window: QWidget, context: UiContext, copied: str, expected_names: list[str]
 ) -> None:
     QGuiApplication.clipboard().setText(copied)
-    wizard = _open(qtbot, window, context, None)
+    wizard = _open_wizard(qtbot, window, context, None)
     wizard.paste()
     context.runner.wait_idle()
-    assert [row.line.name for row in wizard.review_step.model.rows] == read
+    assert [row.line.name for row in wizard.review_step.model.rows] == expected_names
+
     columns = wizard.columns_step
     columns.show()
     columns.show_source(context.opened.imports.read_source(b"Nom;Ville\nAlpha;Pau\n"))  # as another sheet is
@@ -180,27 +187,28 @@ def test_one_row_the_recipients_of_a_message_and_lines_behind_bullets_are_lists(
     wizard.reject()
 
 
-def test_a_word_on_the_clipboard_is_no_list(qtbot: QtBot, window: QWidget, context: UiContext) -> None:
+def test_pasting_a_single_word_shows_a_hint(qtbot: QtBot, window: QWidget, context: UiContext) -> None:
     QGuiApplication.clipboard().setText("bonjour")
-    wizard = _open(qtbot, window, context, None)
+    wizard = _open_wizard(qtbot, window, context, None)
     wizard.paste()
     assert "Copiez" in wizard.problem.text.text()
     wizard.reject()
 
 
-def test_what_was_said_before_the_import_does_not_cover_its_undo(
+def test_the_notes_of_the_review_are_not_repeated_as_notices_after_the_import(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     rows = (*ROWS[:1], ("Menuiserie Océane", "17000", "La Rochelle", "contact@menuiserie.fr", "trop", "trop"))
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "large.csv", rows))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "large.csv", rows))
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
     assert wizard.review_step.report is not None
-    assert wizard.review_step.report.notes, "the line with too many cells is told"
+    assert wizard.review_step.report.notes, "the line with too many cells gives a note"
+
     messages: list[str] = []
     monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
-    wizard.run_import()
+    wizard.next.click()
     context.runner.wait_idle()
     assert len(names(app)) == 1
     assert messages == []
@@ -212,34 +220,37 @@ def _choose_field(wizard: MemberImportWizard, column: int, key: str) -> None:
     combo.activated.emit(combo.currentIndex())
 
 
-def test_a_file_without_a_column_of_names_says_so_and_stays(
+def test_a_file_without_a_name_column_stays_on_the_columns_step_with_an_error(
     qtbot: QtBot, window: QWidget, context: UiContext, source: Path
 ) -> None:
-    wizard = _open(qtbot, window, context, source)
+    wizard = _open_wizard(qtbot, window, context, source)
     wizard.next.click()
     context.runner.wait_idle()
-    assert _step(wizard) == COLUMNS
+    assert _get_step(wizard) == COLUMNS
     assert "Machin" in wizard.problem.text.text()
     wizard.reject()
 
 
-def test_a_doubtful_line_is_left_out_with_the_keyboard_or_the_mouse(
+def test_a_doubtful_line_is_skipped_with_the_space_bar_on_its_card(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, source: Path
 ) -> None:
-    wizard = _open(qtbot, window, context, source)
+    wizard = _open_wizard(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
+
     review = wizard.review_step
     current = review.view.current_row()
     assert current is not None
     assert current.line.status is LineStatus.DOUBTFUL
     assert review.panel.card(MemberImportAction.MERGE) is None
+
     review.panel.card(MemberImportAction.SKIP).setFocus()
     qtbot.keyClick(review.panel.card(MemberImportAction.SKIP), Qt.Key.Key_Space)
     assert review.choices() == {3: MemberImportAction.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
-    wizard.run_import()
+
+    wizard.next.click()
     context.runner.wait_idle()
     assert names(app) == ["Menuiserie Océane"]
 
@@ -249,22 +260,25 @@ def test_changes_are_shown_before_and_after(
 ) -> None:
     first = csv_file(tmp_path / "a.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Angoulême")))
     app.imports.import_file(first)
+
     later = csv_file(tmp_path / "b.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Soyaux")))
-    wizard = _open(qtbot, window, context, later)
+    wizard = _open_wizard(qtbot, window, context, later)
     wizard.check_lines()
     context.runner.wait_idle()
+
     texts = [label.text() for label in wizard.review_step.panel._texts.findChildren(type(wizard.title))]
     assert texts == ["Ville", "Soyaux", "avant\u00a0: Angoulême"]
     wizard.reject()
 
 
-def test_what_becomes_of_a_new_member_is_shown_too(
+def test_the_review_panel_shows_the_values_of_a_new_member(
     qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
 ) -> None:
     rows = (("Société", "Resp.", "Mail", "Cotis."), ("Moreau Frères", "Moreau J.-L.", "a@m.fr; b@m.fr", "900"))
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     wizard.check_lines()
     context.runner.wait_idle()
+
     review = wizard.review_step
     texts = [label.text() for label in review.panel._texts.findChildren(type(wizard.title))]
     summary = dict(zip(texts[::2], texts[1::2], strict=True))
@@ -274,7 +288,7 @@ def test_what_becomes_of_a_new_member_is_shown_too(
     wizard.reject()
 
 
-def test_what_a_merge_changes_is_shown_before_it_is_done(
+def test_choosing_to_merge_a_line_previews_its_changes(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     headers = ("Société", "CP", "Ville", "Courriel")
@@ -282,19 +296,22 @@ def test_what_a_merge_changes_is_shown_before_it_is_done(
         csv_file(tmp_path / "a.csv", (headers, ("Alpha Conseil", "16000", "Angoulême", "vieux@alpha.fr")))
     )
     later = (headers, ("Alfa Conseil", "16000", "Angoulême", "neuf@alpha.fr"))
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "b.csv", later))
+
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "b.csv", later))
     wizard.check_lines()
     context.runner.wait_idle()
+
     review = wizard.review_step
     merge = review.panel.card(MemberImportAction.MERGE)
     assert merge.accessibleName() == "1 · Alpha Conseil"
     assert "sur sa fiche\u00a0: vieux@alpha.fr" in merge.accessibleDescription()
 
     def panel_texts() -> list[str]:
-        blocks = [review.panel._list.itemAt(at).widget() for at in range(review.panel._list.count())]
+        blocks = [review.panel._list.itemAt(index).widget() for index in range(review.panel._list.count())]
         return [label.text() for block in blocks for label in block.findChildren(type(wizard.title))]
 
     assert "avant\u00a0: vieux@alpha.fr" not in panel_texts()
+
     merge.setFocus()
     qtbot.keyClick(merge, Qt.Key.Key_Space)
     context.runner.wait_idle()
@@ -303,29 +320,33 @@ def test_what_a_merge_changes_is_shown_before_it_is_done(
     current = review.view.current_row()
     assert current is not None
     assert "vieux@alpha.fr → neuf@alpha.fr" in current.line.summary
+
     review.panel.card(MemberImportAction.CREATE).click()
     context.runner.wait_idle()
     assert "avant\u00a0: vieux@alpha.fr" not in panel_texts()
     wizard.reject()
 
 
-def test_what_was_decided_outlives_a_look_at_the_columns(
+def test_a_choice_is_kept_after_going_back_to_the_columns(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     existing_name = "Agglomération de communes du Haut-Estuaire"
     headers = ("Société", "CP", "Ville")
     app.imports.import_file(csv_file(tmp_path / "a.csv", (headers, (existing_name, "16000", "Angoulême"))))
     later = csv_file(tmp_path / "b.csv", (headers, (f"{existing_name}s", "16000", "Angoulême")))
-    wizard = _open(qtbot, window, context, later)
+
+    wizard = _open_wizard(qtbot, window, context, later)
     wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
     card = review.panel.card(MemberImportAction.MERGE)
     assert card.width() <= review.panel.parentWidget().width(), "a long name widens nothing"
+
     qtbot.keyClick(review.view, Qt.Key.Key_3)
     context.runner.wait_idle()
-    wizard.go_back()
-    wizard.go_next()
+
+    wizard.back.click()
+    wizard.next.click()
     context.runner.wait_idle()
     assert review.choices() == {2: MemberImportAction.SKIP}
     assert review.view.current_row().line.choice is MemberImportAction.SKIP  # type: ignore[union-attr]
@@ -333,7 +354,7 @@ def test_what_was_decided_outlives_a_look_at_the_columns(
 
 
 def test_the_chips_filter_the_lines(qtbot: QtBot, window: QWidget, context: UiContext, source: Path) -> None:
-    wizard = _open(qtbot, window, context, source)
+    wizard = _open_wizard(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
@@ -342,10 +363,10 @@ def test_the_chips_filter_the_lines(qtbot: QtBot, window: QWidget, context: UiCo
     wizard.reject()
 
 
-def test_the_file_is_read_again_as_the_user_says(
+def test_unticking_the_header_box_reads_the_first_row_as_data(
     qtbot: QtBot, window: QWidget, context: UiContext, source: Path
 ) -> None:
-    wizard = _open(qtbot, window, context, source)
+    wizard = _open_wizard(qtbot, window, context, source)
     wizard.columns_step.has_header.click()
     context.runner.wait_idle()
     assert wizard.source is not None
@@ -354,26 +375,26 @@ def test_the_file_is_read_again_as_the_user_says(
     wizard.reject()
 
 
-def test_a_wrong_file_is_refused_where_it_was_chosen(
+def test_an_unreadable_file_is_refused_on_the_file_step(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     broken = tmp_path / "liste.pdf"
     broken.write_bytes(b"%PDF-1.4 something")
     context.ask_open = lambda *_args, **_more: broken
-    wizard = _open(qtbot, window, context, None)
+    wizard = _open_wizard(qtbot, window, context, None)
     wizard.file_step.button.click()
     context.runner.wait_idle()
-    assert _step(wizard) == FILE
+    assert _get_step(wizard) == FILE
     assert "PDF" in wizard.problem.text.text()
     assert names(app) == []
     wizard.reject()
 
 
-def test_a_column_may_hold_one_contact_more_than_are_offered(
+def test_a_column_for_a_sixth_contact_is_offered_that_field_but_not_a_seventh(
     qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
 ) -> None:
     file = csv_file(tmp_path / "six.csv", (("Nom de l’organisation", "Contact 6 – nom"), ("Océane", "Aubert")))
-    wizard = _open(qtbot, window, context, file)
+    wizard = _open_wizard(qtbot, window, context, file)
     combo = wizard.columns_step.review.choosers[1]
     assert (combo.key(), combo.currentText()) == ("contact.6.last_name", "Contact 6 – nom de famille")
     assert combo.findText("Contact 7 – nom de famille") == -1
@@ -381,7 +402,7 @@ def test_a_column_may_hold_one_contact_more_than_are_offered(
 
 
 def test_a_dropped_file_is_read(qtbot: QtBot, window: QWidget, context: UiContext, source: Path) -> None:
-    wizard = _open(qtbot, window, context, None)
+    wizard = _open_wizard(qtbot, window, context, None)
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(source))])
     wizard.dropEvent(
@@ -394,7 +415,7 @@ def test_a_dropped_file_is_read(qtbot: QtBot, window: QWidget, context: UiContex
         )
     )
     context.runner.wait_idle()
-    assert _step(wizard) == COLUMNS
+    assert _get_step(wizard) == COLUMNS
     wizard.reject()
 
 
@@ -403,7 +424,7 @@ def test_a_second_contact_is_added_and_leaves_nothing_to_check(
 ) -> None:
     source = tmp_path / "contacts.csv"
     source.write_text("Raison sociale;Prénom;Nom;Ville\nZénith;Marie;Dupont;Niort\nZénith;Paul;Martin;Niort", "utf-8")
-    wizard = _open(qtbot, window, context, source)
+    wizard = _open_wizard(qtbot, window, context, source)
     wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
@@ -418,7 +439,7 @@ def test_the_report_can_be_saved(
 ) -> None:
     target = tmp_path / "rapport.csv"
     context.ask_save = lambda *_args, **_more: target
-    wizard = _open(qtbot, window, context, source)
+    wizard = _open_wizard(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
@@ -430,15 +451,13 @@ def test_the_report_can_be_saved(
     wizard.reject()
 
 
-def test_going_back_keeps_the_columns_that_were_told(
-    qtbot: QtBot, window: QWidget, context: UiContext, source: Path
-) -> None:
-    wizard = _open(qtbot, window, context, source)
+def test_going_back_keeps_the_column_mapping(qtbot: QtBot, window: QWidget, context: UiContext, source: Path) -> None:
+    wizard = _open_wizard(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
     wizard.back.click()
-    assert _step(wizard) == COLUMNS
+    assert _get_step(wizard) == COLUMNS
     assert wizard.columns_step.mapping().keys[0] == "name"
     wizard.reject()
 
@@ -456,10 +475,12 @@ def test_every_step_is_named_and_nothing_is_cut(
 ) -> None:
     app_theme.choose(scheme=scheme)
     window.resize(*size)
-    wizard = _open(qtbot, window, context, source)
+
+    wizard = _open_wizard(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
+
     for step in (FILE, COLUMNS, REVIEW):
         wizard._show_step(step)
         QCoreApplication.processEvents()
@@ -469,36 +490,39 @@ def test_every_step_is_named_and_nothing_is_cut(
     wizard.reject()
 
 
-def test_one_key_makes_payments_of_what_a_list_says_was_paid(
+def test_return_on_the_payment_question_imports_the_paid_column_as_payments(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     _call_dues(app)
     path = csv_file(tmp_path / "a.csv", (("Société", "Payé"), ("Les Roseaux", "oui"), ("Les Aulnes", "non")))
-    wizard = _open(qtbot, window, context, path)
+    wizard = _open_wizard(qtbot, window, context, path)
     question = wizard.review_step.question
     assert "un adhérent" in question.text.text()
     assert wizard.focusWidget() is question.buttons[True]
+
     qtbot.keyClick(question.buttons[True], Qt.Key.Key_Return)
     context.runner.wait_idle()
     assert not question.is_open
     assert wizard.focusWidget() is wizard.review_step.view
     assert "30,00" in wizard.review_step.model.shown_rows()[0].line.summary
+
     qtbot.keyClick(wizard.review_step.view, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     context.runner.wait_idle()
     assert [row.name for row in app.dues.payments()] == ["Les Roseaux"]
+
     app.undo()
     assert app.dues.payments() == ()
 
 
-def test_another_key_keeps_it_as_it_is_written(
+def test_delete_on_the_payment_question_imports_no_payment(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     _call_dues(app)
     path = csv_file(tmp_path / "a.csv", (("Société", "Payé"), ("Les Roseaux", "oui"), ("Les Aulnes", "non")))
-    wizard = _open(qtbot, window, context, path)
+    wizard = _open_wizard(qtbot, window, context, path)
     qtbot.keyClick(wizard.review_step.question.buttons[True], Qt.Key.Key_Delete)
     context.runner.wait_idle()
-    wizard.run_import()
+    wizard.next.click()
     context.runner.wait_idle()
     assert app.dues.payments() == ()
 
@@ -507,71 +531,77 @@ def test_any_line_can_be_left_out(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     path = csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"), ("Les Aulnes", "Saintes")))
-    wizard = _open(qtbot, window, context, path)
+    wizard = _open_wizard(qtbot, window, context, path)
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
     assert wizard.next.text() == "Importer 1 adhérent"
-    wizard.run_import()
+    wizard.next.click()
     context.runner.wait_idle()
     assert names(app) == ["Les Aulnes"]
 
 
-def test_a_line_that_nobody_decided_of_makes_nobody_and_that_is_said(
+def test_an_undecided_line_is_not_imported_and_a_notice_says_so(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:])))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:])))
     messages: list[str] = []
     monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
-    wizard.run_import()
+    wizard.next.click()
     context.runner.wait_idle()
     assert names(app) == ["Menuiserie Océane"]
     assert messages == ["1 ligne « À choisir » n’est pas importée."]
 
 
-def test_what_was_decided_outlives_echap_and_the_keys_of_a_french_keyboard_decide(
+def test_a_choice_made_with_a_french_keyboard_key_is_kept_after_closing_the_wizard(
     qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
 ) -> None:
     path = csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:]))
-    wizard = _open(qtbot, window, context, path)
+    wizard = _open_wizard(qtbot, window, context, path)
     qtbot.waitUntil(wizard.isActiveWindow)
+
     QTest.simulateEvent(wizard.windowHandle(), True, Qt.Key.Key_Eacute, Qt.KeyboardModifier.NoModifier, "é", False)
     context.runner.wait_idle()
     wizard.reject()
-    again = _open(qtbot, window, context, path)
+
+    again = _open_wizard(qtbot, window, context, path)
     assert again.review_step.choices() == {3: MemberImportAction.CREATE}
     again.reject()
 
 
-def test_one_key_makes_a_member_of_what_looked_like_a_title(
+def test_a_line_read_as_a_title_can_be_made_a_member_with_one_key(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     rows = (("Nom", "Prénom", "Ville"), ("Adam", "Lucie", "Niort"), ("Duval", "", ""), ("Cler", "Tom", "Niort"))
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     wizard.review_step.view.select_id(3)
     qtbot.keyClick(wizard.review_step.view, "1")
     context.runner.wait_idle()
-    wizard.run_import()
+    wizard.next.click()
     context.runner.wait_idle()
     assert names(app) == ["Lucie Adam", "Tom Cler", "Duval"]
 
 
-def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
+def test_a_column_is_mapped_to_an_existing_or_a_new_custom_field(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     app.members.save_custom_field(SaveCustomField(name="Taille du maillot"))
     rows = (("Société", "T-shirt", "Stand"), ("Les Roseaux", "M", "B12"))
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     assert "T-shirt, Stand" in wizard.review_step.notes.text.text()
-    wizard.go_back()
+
+    wizard.back.click()
     _choose_field(wizard, 1, "own:Taille du maillot")
     _choose_field(wizard, 2, "extra")
-    for _left in (COLUMNS, REVIEW):
-        wizard.go_next()
+    for _step_left in (COLUMNS, REVIEW):
+        wizard.next.click()
         context.runner.wait_idle()
+
     assert app.overview.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
     assert [field.title for field in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
+
     later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
     assert later.mapping.custom_columns == {1: "Taille du maillot"}
+
     app.undo()
     assert [field.title for field in app.members.extra_fields()][-1] == "Taille du maillot"
 
@@ -581,14 +611,15 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
 ) -> None:
     _call_dues(app)
     rows = (("Société", "Ville", "Payé"), ("Les Roseaux", "Niort", "oui"))
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     question = wizard.review_step.question
     year = app.association.period().label
     assert (
         question.source.text() == f"Total de 30,00\u00a0€ pour {year}, d’après ce qui est noté dans «\u00a0Payé\u00a0»."
     )
+
     wizard.review_step.view.setFocus()
-    wizard.run_import()
+    wizard.next.click()
     context.runner.wait_idle()
     assert wizard.isVisible()
     assert wizard.focusWidget() is question.buttons[True]
@@ -596,11 +627,12 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
 
 
 def _call_dues(app: Application) -> None:
-    """30 € of the running year, called from two members."""
+    """Import two members and call 30 € from each for the current season."""
     app.store.clock = FixedClock(datetime(2026, 3, 10, 10, tzinfo=UTC))  # from October on, the season is asked
     members = [("Les Roseaux",), ("Les Aulnes",)]
     path = csv_file(app.store.file.parent / "membres.csv", (("Société",), *members))  # type: ignore[union-attr]
     app.imports.import_file(path)
+
     category = app.members.categories()[0]
     line = ScaleLineRow(category_id=category.id, category=category.name, from_headcount=0, amount=Decimal(30))
     draft = app.dues.campaign_draft()
@@ -608,14 +640,15 @@ def _call_dues(app: Application) -> None:
     app.dues.call_dues(copy_fields(CallDues, draft, scale_id=scale))
 
 
-def test_entree_presses_the_button_that_has_the_focus(
+def test_return_presses_the_button_that_has_the_focus(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
-    asked: list[str] = []
-    context.ask_open = lambda _parent, title, *_more: asked.append(title)
-    wizard = _open(qtbot, window, context, None)
+    dialog_titles: list[str] = []
+    context.ask_open = lambda _parent, title, *_more: dialog_titles.append(title)
+    wizard = _open_wizard(qtbot, window, context, None)
     qtbot.keyClick(wizard.file_step.button, Qt.Key.Key_Return)
-    assert asked
+    assert dialog_titles
+
     wizard.read(csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"))))
     context.runner.wait_idle()
     wizard.cancel_button.setFocus()
@@ -633,16 +666,20 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     club.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=UTC))
     create_club(club, JUDO_RATES)
     context = make_context(window, app_theme, club)
-    wizard = _open(qtbot, window, context, write_workbook(tmp_path / "judo.xlsx", JUDO))
+
+    wizard = _open_wizard(qtbot, window, context, write_workbook(tmp_path / "judo.xlsx", JUDO))
     review = wizard.review_step
     assert review.question.text.text() == "Les 6 paiements seront importés."
     assert [box.isChecked() for box in review.proposals.boxes.values()] == [False, False]
     assert_accessible(wizard)
+
     choices = wizard.columns_step.review.choosers[0]
     offered = " ".join(choices.itemText(index) for index in range(choices.count())).lower()
     assert not [word for word in ("organisation", "siret", "effectif", "collège", "facturation") if word in offered]
+
     wizard.next.click()
     assert "Baby judo" in wizard.problem.text.text()
+
     qtbot.keyClicks(review.rates.rows[0].amount, "80")
     review.proposals.accept_all.click()
     review.question.paid_on.setText("01/12/2026")
@@ -650,6 +687,7 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     wizard.next.click()
     context.runner.wait_idle()
     context.runner.close()
+
     payments = {payment.name: payment for payment in club.dues.payments()}
     assert (payments["Noé FAURE"].amount, payments["Noé FAURE"].paid_on.month) == (80, 12)
     assert [rate.name for rate in club.dues.rates()][-1] == "Baby judo"
@@ -661,14 +699,18 @@ def test_only_unknown_values_are_asked_before_the_import(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     rows = [("Nom", "Prénom", "Désinscrit"), ("Aubert", "Alice", "non"), ("Caron", "Chloé", "oui")]
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "liste.csv", [*rows, ("Faure", "Fanny", "à voir")]))
-    wizard.run_import()
+    wizard = _open_wizard(
+        qtbot, window, context, csv_file(tmp_path / "liste.csv", [*rows, ("Faure", "Fanny", "à voir")])
+    )
+    wizard.next.click()
     context.runner.wait_idle()
     assert (names(app), len(wizard.review_step.values.choosers)) == ([], 1)
+
     for chooser in wizard.review_step.values.choosers.values():
         chooser.setCurrentIndex(1)
     context.runner.wait_idle()
-    wizard.run_import()
+
+    wizard.next.click()
     context.runner.wait_idle()
     assert [len(app.members.member(row.id).consents) for row in app.overview.rows()] == [0, 1, 1]
 
@@ -677,7 +719,7 @@ def test_list_that_looks_like_a_statement_can_be_imported_anyway(
     qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
 ) -> None:
     file = csv_file(tmp_path / "a.csv", (("Date", "Nom", "Solde"), ("02/01/2026", "Tannerie du Port", "30")))
-    wizard = _open(qtbot, window, context, file)
+    wizard = _open_wizard(qtbot, window, context, file)
     assert ("relevé" in wizard.suggestion.text.text(), wizard.anyway.isVisible()) == (True, True)
     assert_no_cut_text(wizard)
     wizard.anyway.click()
@@ -696,25 +738,31 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     create_club(club)
     rows = [("Nom", "Prénom", "Tarif", "Payé"), ("Roux", "Léa", "Réduit", "25")]
     club.imports.import_file(csv_file(tmp_path / "a.csv", rows))
+
     context = make_context(window, app_theme, club)
     rows = [("Nom", "Prénom", "Tarif", "Activités"), ("Roux", "Léa", "Normal", "Piano")]
-    wizard = _open(qtbot, window, context, csv_file(tmp_path / "b.csv", rows))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "b.csv", rows))
     questions = wizard.review_step.season
+
     wizard.next.click()
     assert "saison" in wizard.problem.text.text()
+
     questions.season.answer.set_value(year)
     wizard.next.click()
     assert "Piano" in wizard.problem.text.text()
+
     wizard.review_step.rates.rows[0].amount.setText("150")
     context.runner.wait_idle()
     assert ("190,00" in questions.protected.text.text()) is (year == 2026)
     assert_accessible(wizard)
+
     questions.protected.answer.set_value(year == 2026)
     wizard.review_step.owing.everybody.answer.set_value(True)
     context.runner.wait_idle()
     wizard.next.click()
     context.runner.wait_idle()
     context.runner.close()
+
     with club.store.read() as unit:
         assert {due.year: due.amount for due in load_called_dues(unit.session, [2026, 2027]).values()} == expected
     club.close()
@@ -730,8 +778,9 @@ def test_a_list_that_only_refunds_an_order_can_be_imported(
     file = tmp_path / "export.csv"
     file.write_bytes(build_members_list(order._replace(status="Remboursé")))
     context = make_context(window, app_theme, club)
+
     try:
-        wizard = _open(qtbot, window, context, file)
+        wizard = _open_wizard(qtbot, window, context, file)
         assert wizard.next.text() == "Importer les commandes"
         wizard.next.click()
         context.runner.wait_idle()
@@ -750,8 +799,9 @@ def test_the_preview_counts_the_proposed_price_of_a_new_activity(
     file = tmp_path / "export.csv"
     file.write_bytes(build_members_list(SampleOrder(9001, club.today, member.name, [member])))
     context = make_context(window, app_theme, club)
+
     try:
-        wizard = _open(qtbot, window, context, file)
+        wizard = _open_wizard(qtbot, window, context, file)
         context.runner.wait_idle()
         assert wizard.review_step.report.lines[0].warnings == ()
         wizard.next.click()
@@ -770,8 +820,9 @@ def test_a_low_order_becomes_the_price_when_the_user_says_so(
     file = tmp_path / "export.csv"
     file.write_bytes(build_members_list(SampleOrder(9001, club.today, "Anne Blanc", members)))
     context = make_context(window, app_theme, club)
+
     try:
-        wizard = _open(qtbot, window, context, file)
+        wizard = _open_wizard(qtbot, window, context, file)
         context.runner.wait_idle()
         wizard.review_step.deposits.fields["Normal"].setCurrentIndex(1)
         context.runner.wait_idle()
@@ -801,7 +852,7 @@ def _read_totals(wizard: MemberImportWizard) -> str:
 
 
 def test_a_list_without_payments_asks_who_still_owes(qtbot: QtBot, window: QWidget, club_context: UiContext) -> None:
-    wizard = _open(qtbot, window, club_context, PAHEKO_MEMBERS)
+    wizard = _open_wizard(qtbot, window, club_context, PAHEKO_MEMBERS)
     review = wizard.review_step
     assert _read_totals(wizard) == "62 adhérents · 4 960,00 € demandés · 0,00 € reçus"
     wizard.next.click()
@@ -814,7 +865,7 @@ def test_a_list_without_payments_asks_who_still_owes(qtbot: QtBot, window: QWidg
 
     # The ticks outlive closing the dialog.
     wizard.reject()
-    wizard = _open(qtbot, window, club_context, PAHEKO_MEMBERS)
+    wizard = _open_wizard(qtbot, window, club_context, PAHEKO_MEMBERS)
     QCoreApplication.processEvents()
     wizard.review_step.switch.click()
     assert _read_totals(wizard) == "62 adhérents · 80,00 € demandés · 0,00 € reçus"
@@ -828,7 +879,7 @@ def test_the_totals_follow_a_skipped_line(
     qtbot: QtBot, window: QWidget, club_context: UiContext, tmp_path: Path
 ) -> None:
     rows = (("Nom", "Prénom", "Tarif", "Payé"), ("Roux", "Léa", "Jeune", "50"), ("Blanc", "Luc", "Adulte", "40"))
-    wizard = _open(qtbot, window, club_context, csv_file(tmp_path / "liste.csv", rows))
+    wizard = _open_wizard(qtbot, window, club_context, csv_file(tmp_path / "liste.csv", rows))
     assert _read_totals(wizard) == "2 adhérents · 130,00 € demandés · 90,00 € reçus"
     assert not wizard.review_step.owing.isVisible()
 
@@ -844,13 +895,13 @@ def test_new_club_imports_its_workbook_with_the_proposed_answers(
     club = Application(Store.create(tmp_path / "club.secretariat"))
     create_club(club, ())
     context = make_context(window, app_theme, club)
-    wizard = _open(qtbot, window, context, GYM)
+    wizard = _open_wizard(qtbot, window, context, GYM)
     assert [box.text().split()[0] for box in wizard.review_step.columns.boxes.values() if box.isChecked()] == ["Cours"]
 
     wizard.next.click()
     context.runner.wait_idle()
     assert sum(payment.amount for payment in club.dues.payments()) == Decimal("11302.50")
-    assert sum(row.asked for row in club.dues.season_list(2026).rows) == Decimal("15372.50")
+    assert sum(row.dialog_titles for row in club.dues.season_list(2026).rows) == Decimal("15372.50")
     context.runner.close()
     club.close_without_backup()
 
@@ -861,7 +912,9 @@ def test_amount_that_may_be_due_or_paid_waits_for_an_answer(
     club = Application(Store.create(tmp_path / "club.secretariat"))
     create_club(club)
     context = make_context(window, app_theme, club)
-    wizard = _open(qtbot, window, context, write_workbook(tmp_path / "a.xlsx", "Nom|Prénom|Cotisation\nRoy|Eva|40"))
+    wizard = _open_wizard(
+        qtbot, window, context, write_workbook(tmp_path / "a.xlsx", "Nom|Prénom|Cotisation\nRoy|Eva|40")
+    )
     wizard.next.click()
     context.runner.wait_idle()
     assert names(club) == []
@@ -884,7 +937,7 @@ def test_sheets_of_classes_are_read_together_on_request(
     create_club(club, ())
     context = make_context(window, app_theme, club)
     for clicks, count in ((1, 32), (1, 32), (2, 14)):
-        wizard = _open(qtbot, window, context, GYM.with_name("yoga.xlsx"))
+        wizard = _open_wizard(qtbot, window, context, GYM.with_name("yoga.xlsx"))
         assert _read_totals(wizard).startswith("14 adhérents")
         for _click in range(clicks):
             wizard.review_step.sheets_button.click()
@@ -896,7 +949,7 @@ def test_sheets_of_classes_are_read_together_on_request(
         wizard.next.click()
         context.runner.wait_idle()
         wizard.reject()
-        assert sum(row.asked for row in club.dues.season_list(2026).rows) == 6935
+        assert sum(row.dialog_titles for row in club.dues.season_list(2026).rows) == 6935
         assert sum(payment.amount for payment in club.dues.payments()) == 6070
         assert sorted(due.balance for due in club.dues.debts()) == [25, 65, 65, 100, 130, 130, 130, 220]
     context.runner.close()
