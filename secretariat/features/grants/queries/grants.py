@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -58,6 +59,7 @@ IS_FUNDABLE = Task.party_id.is_(None) & (
     | Task.id.in_(select(Grant.action_id).union(select(ExpenseShare.action_id), select(ActionBudget.action_id)))
 )
 """Selects the tasks that a grant may fund. A task about a member is left out, because it is erased with the member."""
+_DE_MINIMIS_YEARS = 3
 
 
 def load_grant_currency(session: Session) -> Currency:
@@ -66,7 +68,10 @@ def load_grant_currency(session: Session) -> Currency:
 
 
 def load_activity_season(session: Session, row: GrantRow) -> int:
-    """Load the season whose activity report goes with a grant's last financial year: the one that covers most of it."""
+    """Load the starting year of the season that covers most of a grant's last financial year.
+
+    The activity report of that season goes with the grant.
+    """
     association = load_association(session)
     year = row.financial_years.find(row.closed_on)
     middle = year.starts_on + (year.ends_on - year.starts_on) / 2
@@ -78,6 +83,7 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
     query = select(Grant, Funder.name, Task.text).select_from(Grant).join(Funder).join(Task)
     if not (records := session.execute(query).all()):
         return ()
+
     steps = defaultdict(list)
     grant_currency = load_grant_currency(session)
     for step in session.scalars(select(GrantStep).order_by(GrantStep.id)):
@@ -85,6 +91,7 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
     awards = book.load_awards(session)
     payments = book.load_grant_payments(session)
     years = load_association_detail(session).financial_years
+
     rows = []
     for grant, funder, action in records:
         period = compute_grant_period(years, grant.year_from, grant.year_to)
@@ -118,6 +125,7 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
                 needs_convention=False,
             )
         )
+
     return tuple(sorted((replace(row, needs_convention=_needs_agreement(row, rows)) for row in rows), key=_sort_key))
 
 
@@ -126,28 +134,38 @@ def _iter_steps(
 ) -> Iterator[GrantStepRow]:
     """Yield a grant's payments, each with the step that planned it, then its other steps.
 
-    A payment is the planned advance of its amount, else the balance if it is the last of a grant that is paid. What
-    is still planned for such a grant is left out.
+    The payments still planned for a grant that is paid in full are left out.
     """
     pending = sorted(steps, key=lambda step: step.due_on or date.max)
     for payment in payments:
-        advances = (
-            step
-            for step in pending
-            if (step.kind, step.amount) == (GrantStepKind.ADVANCE, payment.amount)
-            and step.last_transaction_id < payment.id
-        )
         is_last = is_paid and payment is payments[-1]
-        balance = next((step for step in pending if is_last and step.kind is GrantStepKind.BALANCE), None)
-        plan = balance or next(advances, None)
-        row = GrantStepRow(kind=GrantStepKind.BALANCE if is_last and len(payments) > 1 else GrantStepKind.ADVANCE)
-        if plan is not None:
+        plan = _find_planned_step(pending, payment, is_last=is_last)
+        if plan is None:
+            row = GrantStepRow(kind=GrantStepKind.BALANCE if is_last and len(payments) > 1 else GrantStepKind.ADVANCE)
+        else:
             pending.remove(plan)
             row = _build_step_row(plan)
         yield replace(
             row, done_on=payment.on, amount=payment.amount, transaction_id=payment.id, account_id=payment.account_id
         )
-    yield from (_build_step_row(step) for step in pending if not (is_paid and step.kind in PAYMENT_STEPS))
+
+    for step in pending:
+        if not (is_paid and step.kind in PAYMENT_STEPS):
+            yield _build_step_row(step)
+
+
+def _find_planned_step(pending: Sequence[GrantStep], payment: GrantIncomeRow, *, is_last: bool) -> GrantStep | None:
+    """Return the balance for the last payment of a paid grant, else an advance of its amount planned before it."""
+    if is_last:
+        for step in pending:
+            if step.kind is GrantStepKind.BALANCE:
+                return step
+
+    for step in pending:
+        is_same_advance = step.kind is GrantStepKind.ADVANCE and step.amount == payment.amount
+        if is_same_advance and step.last_transaction_id < payment.id:
+            return step
+    return None
 
 
 def _build_step_row(step: GrantStep) -> GrantStepRow:
@@ -164,11 +182,13 @@ def _build_step_row(step: GrantStep) -> GrantStepRow:
 
 
 def _needs_agreement(row: GrantRow, rows: list[GrantRow]) -> bool:
+    """Return whether the public money from a grant's funder exceeds the threshold in one of its years."""
     funder_grants = [
         other
         for other in rows
         if other.funder_id == row.funder_id and other.aid.is_counted and (other.granted or other is row)
     ]
+
     limit = shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency)
     years = range(row.year_from, row.year_to + 1)
     return row.aid.is_counted and any(
@@ -198,18 +218,19 @@ def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], perio
     counted_ids = {row.id for row in rows if row.aid.is_counted}
     received = sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id in counted_ids)
     budget = max(received, book.load_year_expenses(session, period))
+
+    def exceeds(amount: Decimal, threshold: int) -> bool:
+        return amount > shares_and_funding_limits.convert_threshold(threshold, grant_currency)
+
     return GrantYearTotal(
         year=period.key,
         label=period.label,
         received=received,
         loose=sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id is None),
-        needs_auditor=received
-        > shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, grant_currency),
-        tells_salaries=received
-        > shares_and_funding_limits.convert_threshold(shares_and_funding_limits.SALARIES_THRESHOLD, grant_currency)
-        and budget
-        > shares_and_funding_limits.convert_threshold(
-            shares_and_funding_limits.SALARIES_BUDGET_THRESHOLD, grant_currency
+        needs_auditor=exceeds(received, shares_and_funding_limits.AUDITOR_THRESHOLD),
+        tells_salaries=(
+            exceeds(received, shares_and_funding_limits.SALARIES_THRESHOLD)
+            and exceeds(budget, shares_and_funding_limits.SALARIES_BUDGET_THRESHOLD)
         ),
     )
 
@@ -247,49 +268,61 @@ _VOID_MEETING_STATES = (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
 
 
 def get_grant_row(rows: tuple[GrantRow, ...], subsidy_id: int) -> GrantRow:
-    """Return the grant with this id among ``rows``. Raises an error if there is none."""
+    """Return the grant with this id among ``rows``. Raises ``NotFoundError`` if there is none."""
     if (row := next((candidate for candidate in rows if candidate.id == subsidy_id), None)) is None:
         raise NotFoundError(N_("There is no grant {number}. Check the number in the list."), number=subsidy_id)
     return row
 
 
 def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDetail:
-    """Load a grant with its expenses, co-funders, files and answers. Raises an error if it is missing."""
+    """Load a grant with its expenses, co-funders, files and answers. Raises ``NotFoundError`` if it is missing."""
     rows = load_grants(session, today)
     row = get_grant_row(rows, subsidy_id)
     not_refused = [other for other in rows if not other.refusal]
-    contributions = (
-        (other, round_half_up(other.prorate(row.year_from, row.year_to, other.funding), row.currency))
-        for other in not_refused
-        if other.action_id == row.action_id and other is not row and other.aid is not AidType.IN_KIND
-    )
+
     costs, other_costs = book.load_costs(session, row)
     lines = book.load_statement_lines(session, row, costs)
     files = session.scalars(select(GrantFile).where(GrantFile.subsidy_id == row.id).order_by(GrantFile.id))
     last_budget = select(ActionBudget.id).filter_by(action_id=row.action_id, year=row.previous_year)
-    de_minimis_amounts = (
-        other.amount
-        for other in not_refused
-        if other.aid is AidType.DE_MINIMIS and 0 <= row.year_from - other.year_from < 3
-    )
+
     return GrantDetail(
         row=row,
         costs=costs,
         other_costs=other_costs,
         lines=lines,
         receipts=book.load_receipts(session, row),
-        co_funding=tuple(contribution for contribution in contributions if contribution[1]),
+        co_funding=tuple(_iter_co_funding(row, not_refused)),
         unreported=tuple(
             other
             for other in rows
             if other.funder_id == row.funder_id and other is not row and other.standing is GrantStatus.TO_RENDER
         ),
-        de_minimis=sum_optional_amounts(de_minimis_amounts) if row.aid is AidType.DE_MINIMIS else ZERO,
+        de_minimis=_sum_de_minimis(row, not_refused),
         files=tuple(copy_fields(GrantFileRow, file) for file in files),
         answers=_load_answers(session, row.id),
         vote=next((vote for vote in load_accounts_votes(session) if vote.ends_on == row.closed_on), None),
         can_carry=not any(line.planned for line in lines) and session.scalar(last_budget.limit(1)) is not None,
         party_id=session.scalar(select(Party.id).join(Membership).where(Party.folded_name == row.funder).limit(1)),
+    )
+
+
+def _iter_co_funding(row: GrantRow, grants: Sequence[GrantRow]) -> Iterator[tuple[GrantRow, Decimal]]:
+    """Yield the other grants in money for the same action, each with its part within a grant's years."""
+    for other in grants:
+        if other.action_id != row.action_id or other is row or other.aid is AidType.IN_KIND:
+            continue
+        if part := round_half_up(other.prorate(row.year_from, row.year_to, other.funding), row.currency):
+            yield other, part
+
+
+def _sum_de_minimis(row: GrantRow, grants: Sequence[GrantRow]) -> Decimal:
+    """Add up the de minimis aid of the three years up to a grant's first; zero if the grant is another aid."""
+    if row.aid is not AidType.DE_MINIMIS:
+        return ZERO
+    return sum_optional_amounts(
+        other.amount
+        for other in grants
+        if other.aid is AidType.DE_MINIMIS and 0 <= row.year_from - other.year_from < _DE_MINIMIS_YEARS
     )
 
 
@@ -317,13 +350,12 @@ def load_accounts_votes(session: Session) -> list[AccountsVote]:
         .where(Meeting.state.not_in(_VOID_MEETING_STATES))
         .order_by(Meeting.held_on.desc(), Meeting.id.desc())
     )
+
     years = load_association_detail(session).financial_years
     votes = []
     for meeting, title, state in session.execute(query).all():
-        is_held = meeting.state is MeetingState.CLOSED or meeting.minutes_state not in (
-            MinutesState.NONE,
-            MinutesState.DRAFT,
-        )
+        has_final_minutes = meeting.minutes_state not in (MinutesState.NONE, MinutesState.DRAFT)
+        is_held = meeting.state is MeetingState.CLOSED or has_final_minutes
         is_approved = state is ResolutionState.ADOPTED or (is_held and state is None)
         if is_approved or not is_held:
             year = find_accounts_year(title, years, meeting.held_on)
