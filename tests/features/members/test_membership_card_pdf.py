@@ -1,4 +1,4 @@
-"""Membership cards: what they say, where, and that their codes can be read."""
+"""Test the PDF of membership cards: their text, their layout, and that their QR codes can be read."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ LONG_NAMES = [
 ]
 
 
-def _pdf(cards: list, issuer: CardIssuer = ISSUER, **options) -> bytes:  # type: ignore[no-untyped-def,type-arg]
+def _build_pdf(cards: list, issuer: CardIssuer = ISSUER, **options) -> bytes:  # type: ignore[no-untyped-def,type-arg]
     file = io.BytesIO()
     write_cards(file, issuer, cards, invariant=True, **options)
     return file.getvalue()
@@ -37,24 +37,25 @@ def _pdf(cards: list, issuer: CardIssuer = ISSUER, **options) -> bytes:  # type:
 
 def test_each_code_of_a_sheet_can_be_read() -> None:
     cards = [card(n) for n in range(1, 24)]
-    data = _pdf(cards, CardIssuer(name="Arvenne Numérique", is_demonstration=True))
+    data = _build_pdf(cards, CardIssuer(name="Arvenne Numérique", is_demonstration=True))
     read = [code.text for page in range(3) for code in zxingcpp.read_barcodes(render_grey_page(data, page))]
-    assert sorted(read) == [one.token for one in cards]
+    assert sorted(read) == [membership_card.token for membership_card in cards]
 
 
 @settings(max_examples=60, deadline=None)
 @given(st.text(min_size=1, max_size=82))
-def test_a_code_is_that_of_the_library(token: str) -> None:
+def test_a_qr_code_equals_the_one_that_segno_draws(token: str) -> None:
     size, bitmap = qr_code(token)
     stride = (size + 7) // 8
-    rows = (bitmap[at : at + stride] for at in range(0, len(bitmap), stride))
+    rows = (bitmap[offset : offset + stride] for offset in range(0, len(bitmap), stride))
     drawn = ["".join(f"{byte:08b}" for byte in row)[:size] for row in rows]
+
     code = segno.make_qr(token.encode(), error="m", mode="byte", boost_error=False, mask=0)
     assert drawn == ["".join(str(module & 1) for module in row) for row in code.matrix]
 
 
 def test_a_code_is_sixteen_millimetres_with_a_quiet_margin() -> None:
-    page = render_grey_page(_pdf([card()]))
+    page = render_grey_page(_build_pdf([card()]))
     box = find_printed_bounds(page, 78, 40, 99.9, 67)
     assert box == pytest.approx((79, 46.5, 95, 62.5), abs=0.25)
 
@@ -62,15 +63,15 @@ def test_a_code_is_sixteen_millimetres_with_a_quiet_margin() -> None:
 @pytest.mark.parametrize("name", LONG_NAMES)
 @pytest.mark.parametrize("sheet", ["C32011", "PLAIN", "L4785"])
 def test_a_long_name_is_never_cut_nor_over_the_code(name: str, sheet: str) -> None:
-    one = card(name=name)
-    data = _pdf([one], sheet=sheet)
+    membership_card = card(name=name)
+    data = _build_pdf([membership_card], sheet=sheet)
     assert "".join(name.split()) in "".join(texts(data)[0].split())
-    assert [code.text for code in zxingcpp.read_barcodes(render_grey_page(data))] == [one.token]
+    assert [code.text for code in zxingcpp.read_barcodes(render_grey_page(data))] == [membership_card.token]
 
 
 @pytest.mark.parametrize("name", ["Abeille Data", *LONG_NAMES])
 def test_nothing_comes_nearer_than_five_millimetres_to_the_edge(name: str) -> None:
-    data = _pdf([card(name=name, holder="Jean-Philippe-Emmanuel de La Rochefoucauld-Montbel de Saint-Aulaire")])
+    data = _build_pdf([card(name=name, holder="Jean-Philippe-Emmanuel de La Rochefoucauld-Montbel de Saint-Aulaire")])
     box = find_printed_bounds(render_grey_page(data), 15.5, 14, 99.5, 67)
     assert box is not None
     left, top, right, bottom = box
@@ -81,53 +82,55 @@ def test_nothing_comes_nearer_than_five_millimetres_to_the_edge(name: str) -> No
 
 
 def test_cut_marks_stay_outside_the_cells() -> None:
-    page = render_grey_page(_pdf([card()], start_cell=10))
+    page = render_grey_page(_build_pdf([card()], start_cell=10))
     for column in (15, 110):
         assert find_printed_bounds(page, column + 0.5, 14, column + 84.5, 229) is None
     assert find_printed_bounds(page, 0, 10, 14, 70) is not None
 
 
 def test_cards_begin_at_the_chosen_cell_and_follow_the_offset() -> None:
-    page = render_grey_page(_pdf([card()], start_cell=4, offset_mm=(2.0, -1.0)))
+    page = render_grey_page(_build_pdf([card()], start_cell=4, offset_mm=(2.0, -1.0)))
     box = find_printed_bounds(page, 113, 68, 198, 120)
     assert box is not None
     assert box[:2] == pytest.approx((117.0, 71.5), abs=0.3)
 
 
 def test_all_fonts_are_embedded_and_none_is_standard() -> None:
-    used_fonts = list(fonts(_pdf([card(name="Abeille Ωμέγα أسماء")])))
+    used_fonts = list(fonts(_build_pdf([card(name="Abeille Ωμέγα أسماء")])))
     assert used_fonts
     assert all(is_embedded for _name, is_embedded in used_fonts)
     assert {name.split("+")[1].split("-")[0] for name, _ in used_fonts} == {"Inter", "DejaVuSans"}
 
 
-def test_a_name_that_inter_cannot_write_is_still_text() -> None:
-    assert "أسماء" in texts(_pdf([card(name="أسماء")]))[0]
+def test_a_name_that_the_inter_font_lacks_is_still_extractable_text() -> None:
+    assert "أسماء" in texts(_build_pdf([card(name="أسماء")]))[0]
 
 
 def test_letters_that_no_font_has_are_seen_as_boxes_not_left_out() -> None:
     written, blank = (
-        find_printed_bounds(render_grey_page(_pdf([card(name=name, holder="")])), 19, 31, 100, 39)
+        find_printed_bounds(render_grey_page(_build_pdf([card(name=name, holder="")])), 19, 31, 100, 39)
         for name in ("株式会社", "")
     )
+
     assert blank is None
     assert written is not None
     assert written[2] - written[0] > 8
-    assert "□□□□" in texts(_pdf([card(name="株式会社", holder="")]))[0], "a sign, not the hole of a font (PDF/UA)"
+    assert "□□□□" in texts(_build_pdf([card(name="株式会社", holder="")]))[0], "a sign, not the hole of a font (PDF/UA)"
 
 
 def test_an_emoji_that_no_font_has_is_left_out_of_the_paper() -> None:
-    given = _pdf([card(name="🎉", holder="")])
-    assert find_printed_bounds(render_grey_page(given), 19, 31, 100, 39) is None
-    with_one, without = (
-        find_printed_bounds(render_grey_page(_pdf([card(name=name, holder="")])), 19, 31, 100, 39)
+    emoji_only = _build_pdf([card(name="🎉", holder="")])
+    assert find_printed_bounds(render_grey_page(emoji_only), 19, 31, 100, 39) is None
+
+    with_emoji, without = (
+        find_printed_bounds(render_grey_page(_build_pdf([card(name=name, holder="")])), 19, 31, 100, 39)
         for name in ("A🎉B", "AB")
     )
-    assert with_one == without
+    assert with_emoji == without
 
 
-def test_a_card_reads_in_order() -> None:
-    text = flat(texts(_pdf([card()]))[0])
+def test_the_text_of_a_card_is_in_reading_order() -> None:
+    text = flat(texts(_build_pdf([card()]))[0])
     words = [
         "Arvenne Numérique",
         "2027",
@@ -144,19 +147,19 @@ def test_a_card_reads_in_order() -> None:
 
 def test_a_demonstration_says_so_on_each_card() -> None:
     issuer = CardIssuer(name="Arvenne Numérique", is_demonstration=True)
-    assert texts(_pdf([card(1), card(2)], issuer))[0].count("DÉMONSTRATION") == 2
-    assert "DÉMONSTRATION" not in texts(_pdf([card()]))[0]
+    assert texts(_build_pdf([card(1), card(2)], issuer))[0].count("DÉMONSTRATION") == 2
+    assert "DÉMONSTRATION" not in texts(_build_pdf([card()]))[0]
 
 
 def test_a_logo_replaces_the_initials() -> None:
-    with_logo = _pdf([card()], CardIssuer(name="Arvenne Numérique", logo=picture()))
+    with_logo = _build_pdf([card()], CardIssuer(name="Arvenne Numérique", logo=picture()))
     assert "AN" not in texts(with_logo)[0].split()
-    assert "AN" in texts(_pdf([card()]))[0].split()
+    assert "AN" in texts(_build_pdf([card()]))[0].split()
 
 
 def test_an_unreadable_logo_is_refused() -> None:
     with pytest.raises(UnreadableImageError):
-        _pdf([card()], CardIssuer(name="Arvenne Numérique", logo=b"not a picture"))
+        _build_pdf([card()], CardIssuer(name="Arvenne Numérique", logo=b"not a picture"))
 
 
 def test_no_card_at_all_is_refused(tmp_path: Path) -> None:
@@ -165,7 +168,7 @@ def test_no_card_at_all_is_refused(tmp_path: Path) -> None:
     assert list(tmp_path.iterdir()) == []
 
 
-def test_stopping_leaves_nothing(tmp_path: Path) -> None:
+def test_cancelling_leaves_no_file(tmp_path: Path) -> None:
     progress = Progress()
 
     def cards():  # type: ignore[no-untyped-def]
@@ -181,7 +184,7 @@ def test_stopping_leaves_nothing(tmp_path: Path) -> None:
 
 def test_the_same_cards_give_the_same_bytes() -> None:
     cards = [card(n) for n in range(12)]
-    assert _pdf(cards) == _pdf(cards)
+    assert _build_pdf(cards) == _build_pdf(cards)
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Membership cards: one per active member, or one per contact, each with a code that verifies."""
+"""Test that each active member, or each contact, gets one card with a code that verifies."""
 
 from __future__ import annotations
 
@@ -38,6 +38,7 @@ def test_each_active_member_has_one_card_for_the_present_year(app: Application) 
         "Société Perdue",
         "Tramontane",
     ] or len(draft.cards) == 6
+
     card = build_membership_card(draft, next(row for row in draft.cards if row.name == "Abeille Data"))
     assert (card.holder, card.year_label, card.valid_until_text) == (
         "Claire Aubert",
@@ -98,6 +99,7 @@ def test_cards_go_to_those_enrolled_or_else_to_all_and_always_to_ticked_members(
     anne = add_person(app, "Anne Roy")
     luc = add_person(app, "Luc Bon")
     assert [card.party_id for card in app.cards.draft(year=2027).cards] == [luc, anne]
+
     app.dues.enrol([anne], 2027)
     assert [card.party_id for card in app.cards.draft(year=2027).cards] == [anne]
     assert app.cards.draft(year=2027, listed_ids=[luc]).cards == ()
@@ -118,9 +120,11 @@ def activity_ids(app: Application) -> tuple[int, ...]:
 def test_card_follows_a_field_that_is_renamed_or_removed(app: Application, activity_ids: tuple[int, ...]) -> None:
     add_person(app, "Anne Roy", extra={"Licence": "BC1"}, activity_ids=activity_ids)
     add_person(app, "Luc Bon")
+
     (field,) = app.members.custom_fields()
     app.members.save_custom_field(SaveCustomField(id=field.id, version=field.version, name="FFBB"))
     assert [card.details for card in app.cards.draft().cards] == [(), ("Piano, Solfège", "FFBB\u00a0: BC1")]
+
     app.members.remove_custom_field(field.id)
     assert app.cards.draft().cards[1].details == ("Piano, Solfège",)
 
@@ -135,19 +139,17 @@ def test_ten_cards_with_photos_and_fields_keep_readable_codes(
         party_id = add_person(app, name, extra=extra, activity_ids=activity_ids[: rank % 3])
         if rank % 2 == 0:
             app.photos.set_photo(party_id, draw_portrait(f"hsl({rank * 36}, 60%, 35%)"))
+
     draft = app.cards.draft()
     tokens = sorted(build_membership_card(draft, row).token for row in draft.cards)
     assert len(tokens) == 10
+
     for sheet in ("C32011", "L4785", "PLAIN"):
         file = tmp_path / f"{sheet}.pdf"
         app.cards.print_cards(draft, file, sheet=sheet)
         assert sorted(code.text for code in zxingcpp.read_barcodes(render_grey_page(file.read_bytes()))) == tokens
         assert "BC104278" in text_of(file)
+
         with pypdfium2.PdfDocument(file) as document:
-            assert (
-                sum(
-                    isinstance(part, pypdfium2.PdfImage) and part.get_px_size() == (280, 360)
-                    for part in document[0].get_objects()
-                )
-                == 5
-            )
+            images = [part for part in document[0].get_objects() if isinstance(part, pypdfium2.PdfImage)]
+            assert sum(image.get_px_size() == (280, 360) for image in images) == 5

@@ -1,4 +1,4 @@
-"""One comparison of names, wherever somebody is looked for: « ndiaye » is « N’Diaye »."""
+"""Test that every search compares names in the same way, so that « ndiaye » finds « N’Diaye »."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def app_with_members(app: Application, tmp_path: Path) -> Application:
     return app
 
 
-def _finder(app: Application, text: str) -> list[str]:
+def _search_voters(app: Application, text: str) -> list[str]:
     electors = [
         Elector(
             party_id=row.id,
@@ -48,19 +48,19 @@ def _finder(app: Application, text: str) -> list[str]:
     return [elector.name for elector in VoterSearchIndex(electors).find(text)]
 
 
-def _everywhere(app: Application, text: str) -> list[str]:
+def _search_everywhere(app: Application, text: str) -> list[str]:
     return [answer.entry.title for answer in app.search.find(text).results]
 
 
 SEARCHES: dict[str, Callable[[Application, str], list[str]]] = {
     "the list": lambda app, text: [row.name for row in app.overview.rows() if matches_search_key(text, row.search_key)],
-    "the search everywhere": _everywhere,
-    "the door of an event": lambda app, text: [row.name for row in app.events.search_people(text)],
-    "the door of an assembly": _finder,
+    "the search everywhere": _search_everywhere,
+    "check-in at an event": lambda app, text: [row.name for row in app.events.search_people(text)],
+    "check-in at an assembly": _search_voters,
     "the payment of a due": lambda app, text: [
         row.name for row in app.dues.payers() if matches_search_key(text, row.search_key)
     ],
-    "the warning of twins": lambda app, text: [row.name for row in app.members.find_similar(text)],
+    "the duplicate warning": lambda app, text: [row.name for row in app.members.find_similar(text)],
 }
 
 
@@ -69,12 +69,14 @@ def test_a_name_is_found_without_its_apostrophe_hyphen_and_spaces(
     app_with_members: Application, search_name: str
 ) -> None:
     for (first, last), typed in zip(WRITTEN, TYPED, strict=True):
-        text = f"{first} {typed}" if search_name == "the warning of twins" else typed.lower()
+        text = f"{first} {typed}" if search_name == "the duplicate warning" else typed.lower()
         assert SEARCHES[search_name](app_with_members, text) == [f"{first} {last}"], typed
         assert SEARCHES[search_name](app_with_members, f"{first} {last}") == [f"{first} {last}"], last
 
 
-def test_an_import_takes_the_same_names_for_the_same_members(app_with_members: Application, tmp_path: Path) -> None:
+def test_an_import_recognises_names_without_their_apostrophe_hyphen_and_spaces(
+    app_with_members: Application, tmp_path: Path
+) -> None:
     rows = [HEADERS, *([typed, first, "79000"] for (first, _last), typed in zip(WRITTEN, TYPED, strict=True))]
     report = app_with_members.imports.import_file(csv_file(tmp_path / "again.csv", rows))
     assert counts(report) == {str(LineStatus.UNCHANGED): len(WRITTEN)}
@@ -84,18 +86,20 @@ def test_an_import_takes_the_same_names_for_the_same_members(app_with_members: A
 def test_a_name_brought_back_by_undo_is_found_as_before(app_with_members: Application) -> None:
     row = next(row for row in app_with_members.overview.rows() if row.name == "Yann Le Goff")
     app_with_members.members.delete_members([row.id])
-    assert _everywhere(app_with_members, "legoff") == []
+    assert _search_everywhere(app_with_members, "legoff") == []
     app_with_members.undo()
-    assert _everywhere(app_with_members, "legoff") == ["Yann Le Goff"]
+    assert _search_everywhere(app_with_members, "legoff") == ["Yann Le Goff"]
 
 
-def test_a_plural_makes_no_other_category(app: Application, tmp_path: Path) -> None:
-    """Members of honour, who pay nothing, stayed so only when the file wrote the category as the program."""
+def test_an_import_matches_a_category_whatever_its_plural_case_and_apostrophe(app: Application, tmp_path: Path) -> None:
     app.members.save_category(SaveCategory(name="Membre d’honneur", is_honorary=True))
     written = ("Membres d’honneur", "Membre d'honneur", "MEMBRES D HONNEUR")
-    rows = [["Raison sociale", "Catégorie"], *([f"Sage {at}", name] for at, name in enumerate(written))]
-    for _time in range(2):
-        report = app.imports.import_file(csv_file(tmp_path / f"{_time}.csv", [*rows, *[["", ""]] * _time]))
+    rows = [["Raison sociale", "Catégorie"], *([f"Sage {index}", name] for index, name in enumerate(written))]
+
+    for blank_count in range(2):
+        blank_rows = [["", ""]] * blank_count
+        report = app.imports.import_file(csv_file(tmp_path / f"{blank_count}.csv", [*rows, *blank_rows]))
+
     assert counts(report) == {str(LineStatus.UNCHANGED): len(written)}
     assert {row.category for row in app.overview.rows()} == {"Membre d’honneur"}
 
@@ -108,6 +112,6 @@ def test_the_search_everywhere_finds_a_town_and_a_number_as_people_type_them(app
     ]
     app.imports.import_file(csv_file(tmp_path / "towns.csv", rows))
     for typed in ("chatellerault", "Châtellerault", "42", "0042"):
-        assert _everywhere(app, typed) == ["Quai Libre"], typed
+        assert _search_everywhere(app, typed) == ["Quai Libre"], typed
     for typed in ("la couronne", "a-7", "A7"):
-        assert _everywhere(app, typed) == ["Abeille IA"], typed
+        assert _search_everywhere(app, typed) == ["Abeille IA"], typed

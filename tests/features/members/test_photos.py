@@ -1,4 +1,4 @@
-"""Members' photographs: how they are stored, imported, merged, exported and erased."""
+"""Test storing, importing, merging, exporting and erasing members' photos."""
 
 import io
 import json
@@ -49,7 +49,9 @@ def test_photo_is_stored_upright_cropped_and_without_metadata(app: Application, 
     exif[ExifTags.Base.Orientation] = 6
     exif[ExifTags.Base.Artist] = "Secret"
     sideways.save(tmp_path / "phone.jpg", exif=exif, comment="Secret")
+
     app.photos.set_photo(anne, tmp_path / "phone.jpg")
+
     (photo,) = load_stored_files(app)
     assert b"Secret" not in photo
     stored = Image.open(io.BytesIO(photo)).convert("L")
@@ -90,9 +92,11 @@ def test_folder_gives_only_the_photos_whose_owner_is_certain(app: Application, a
     for name in ("1.PNG", "LE_GOFF_Jean-Noe\u0308l.jpg", "0004 - Luc Bon.png", "._1.png", "Thumbs.db", *doubtful):
         (tmp_path / name).write_bytes(draw_portrait())
     (tmp_path / "Paul Fabre.heic").write_bytes(b"unreadable")
+
     report = app.photos.import_folder(tmp_path)
     assert [bool(load_photo(app, party_id)) for party_id in party_ids] == [True, True, False, True, False, False]
     assert {problem.split("\u00a0")[1] for problem in report.problems} == {*doubtful, "Paul Fabre.heic"}
+
     assert app.photos.import_folder(tmp_path) == report
     app.undo()
     assert not any(load_photo(app, party_id) for party_id in party_ids)
@@ -105,6 +109,7 @@ def test_command_imports_a_folder_and_names_what_it_left_out(run: Run, tmp_path:
     run("--db", file, "members", "import", tmp_path / "liste.csv")
     for name in ("Anne Roy.png", "Inconnu.png"):
         (tmp_path / name).write_bytes(draw_portrait())
+
     result = run("--db", file, "members", "photos", tmp_path)
     assert "1 photo importée" in result.out
     assert "Inconnu.png" in result.err
@@ -115,6 +120,7 @@ def test_merge_takes_the_only_photo_and_unmerge_returns_it(app: Application, ann
     (photo,) = give_photos(app, twin, "red")
     merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=twin))
     assert load_photo(app, anne) == photo
+
     app.merge.unmerge(merge_id)
     assert [load_photo(app, anne), load_photo(app, twin)] == [b"", photo]
 
@@ -122,27 +128,32 @@ def test_merge_takes_the_only_photo_and_unmerge_returns_it(app: Application, ann
 def test_copy_of_personal_data_holds_present_and_former_photos(app: Application, anne: int, tmp_path: Path) -> None:
     photos = give_photos(app, anne, "red", "green")
     give_photos(app, add_person(app, "Luc Bon"), "black")
+
     app.privacy.write_dossier(anne, tmp_path / "anne.json")
     rows = json.loads((tmp_path / "anne.json").read_bytes())["data"]["member_photo"]["rows"]
     assert [b64decode(row["jpeg_base64"]) for row in rows] == photos
+
     app.privacy.write_dossier(anne, tmp_path / "anne.pdf")
     with pypdfium2.PdfDocument(tmp_path / "anne.pdf") as document:
         assert sum(isinstance(part, pypdfium2.PdfImage) for page in document for part in page.get_objects()) == 2
 
 
 @pytest.mark.both_databases
-def test_erasure_takes_replaced_undone_and_merged_photos_and_no_others(app: Application, anne: int) -> None:
+def test_erasure_deletes_replaced_undone_and_merged_photos_and_no_others(app: Application, anne: int) -> None:
     others = give_photos(app, add_person(app, "Luc Bon"), "black", "white")
     photos = give_photos(app, anne, "red", "green", "blue")
     app.undo()
+
     twin = add_person(app, "Anne Roi")
     give_photos(app, twin, "yellow", "pink")
     app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=twin))
     assert load_photo(app, anne) == photos[1]
+
     record_departure(app, anne, writes_off=True)
     plan = app.privacy.plan_erasure([anne])
     assert "Photo" in plan.erased
     assert plan.unread_files == ()
+
     app.privacy.anonymise([anne])
     assert load_stored_files(app) == set(others)
 
@@ -151,8 +162,10 @@ def test_photo_of_a_deleted_member_returns_on_undo_until_it_is_erased(app: Appli
     (photo,) = give_photos(app, anne, "red")
     app.members.delete_members([anne])
     assert not load_photo(app, anne)
+
     app.undo()
     assert load_photo(app, anne) == photo
+
     app.members.delete_members([anne])
     app.privacy.anonymise([person.id for person in app.privacy.people()])
     assert load_stored_files(app) == set()

@@ -63,7 +63,7 @@ def test_activities_change_on_their_dates_whatever_the_order_of_entry(club: Danc
     assert read_bea(club, date(2027, 1, 15)).activity_ids == {club.licence, club.eveil}
 
 
-def test_what_was_expected_from_a_member_to_renew_outlives_later_changes(club: DanceClub) -> None:
+def test_the_expected_renewal_amount_on_a_past_day_ignores_later_changes(club: DanceClub) -> None:
     day = date(2027, 9, 10)
     club.go_to(day)
     give_discount(club.app, club.bea, Discount(amount=Decimal(10)))

@@ -1,4 +1,4 @@
-"""A field that the association adds is typed, listed, filtered and exported like every other one."""
+"""Test that a custom field is edited, listed, filtered and exported like any other field."""
 
 # ruff: noqa: F811  (fixtures are asked for by name)
 
@@ -22,6 +22,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle as settle_window
 
 pytestmark = pytest.mark.leaves_home
+# For each field: its kind, what is typed in the form, and the stored value.
 FIELDS = {
     "Parcours": (ExtraKind.TEXT, "Reprise", "Reprise"),
     "Surface": (ExtraKind.NUMBER, "1250,5", 1250.5),
@@ -32,36 +33,43 @@ FIELDS = {
 
 
 def add_fields(app: Application, page: MembersPage, qtbot: Any) -> None:
-    for at, (name, (kind, _typed, _value)) in enumerate(FIELDS.items()):
-        app.members.save_custom_field(SaveCustomField(name=name, kind=kind, choices=("Bois", "Métal"), position=at))
+    for position, (name, (kind, _typed, _value)) in enumerate(FIELDS.items()):
+        command = SaveCustomField(name=name, kind=kind, choices=("Bois", "Métal"), position=position)
+        app.members.save_custom_field(command)
     settle(page, qtbot)
 
 
-def test_each_kind_is_typed_shown_again_and_emptied(page: MembersPage, app: Application, qtbot: Any) -> None:
+def test_a_field_of_each_kind_is_filled_saved_again_unchanged_and_emptied(
+    page: MembersPage, app: Application, qtbot: Any
+) -> None:
     add_fields(app, page, qtbot)
     row = page.view.current_row()
     assert row is not None
-    for shown in (True, False):
+
+    for is_filled in (True, False):
         page.edit_record()
         settle(page, qtbot)
         editor = page.editing.editor
         assert editor is not None
-        typed = {f"extra.{name}": typed if shown else "" for name, (_kind, typed, _value) in FIELDS.items()}
+        typed = {f"extra.{name}": typed if is_filled else "" for name, (_kind, typed, _value) in FIELDS.items()}
         editor.form.restore_draft(typed)
         editor.submit()
         settle(page, qtbot)
+
         assert page.editing.editor is None
-        expected = {name: value for name, (_kind, _typed, value) in FIELDS.items()} if shown else {}
-        held = app.members.member(row.id).extra
-        assert {name: value for name, value in held.items() if name in FIELDS} == expected
-        page.edit_record()  # shown again, and left as it is
+        expected = {name: value for name, (_kind, _typed, value) in FIELDS.items()} if is_filled else {}
+        stored = app.members.member(row.id).extra
+        assert {name: value for name, value in stored.items() if name in FIELDS} == expected
+
+        # Saving the form again without a change keeps the values.
+        page.edit_record()
         settle(page, qtbot)
         page.editing.editor.submit()  # type: ignore[union-attr]
         settle(page, qtbot)
-        assert app.members.member(row.id).extra == held
+        assert app.members.member(row.id).extra == stored
 
 
-def test_it_is_a_column_that_stays_and_a_filter(
+def test_a_custom_field_can_be_filtered_on_and_its_column_is_remembered(
     page: MembersPage, app: Application, app_theme: Theme, qtbot: Any
 ) -> None:
     add_fields(app, page, qtbot)
@@ -69,6 +77,7 @@ def test_it_is_a_column_that_stays_and_a_filter(
     assert row is not None
     page.view.column_layout.set_shown("extra.Filière", True)
     page.view.columns_changed.emit()
+
     page.edit_record()
     settle(page, qtbot)
     editor = page.editing.editor
@@ -76,17 +85,19 @@ def test_it_is_a_column_that_stays_and_a_filter(
     editor.form.restore_draft({"extra.Filière": "Bois"})
     editor.submit()
     settle(page, qtbot)
+
     page.filtering.set_field_filter("extra.Filière", "Bois")
     assert [member.id for member in page.view.shown_rows()] == [row.id]
     shown = build_exportable_list(page.view)
     assert shown.columns[-1].text(shown.rows[0]) == "Bois"
+
     page.view.rows_model().sort_by("extra.Surface")
     page.filtering.clear()
-    again = open_page(
+    reopened = open_page(
         app, app_theme, qtbot, page.context.settings if isinstance(page.context.settings, Settings) else None
     )
-    assert "extra.Filière" in [column.key for column in again.view.shown_columns()]
-    again.context.runner.close()
+    assert "extra.Filière" in [column.key for column in reopened.view.shown_columns()]
+    reopened.context.runner.close()
 
 
 def test_a_filter_on_a_field_that_is_removed_is_no_longer_in_force(
@@ -94,13 +105,16 @@ def test_a_filter_on_a_field_that_is_removed_is_no_longer_in_force(
 ) -> None:
     everybody = len(page.view.shown_rows())
     add_fields(app, page, qtbot)
+
     page.edit_record()
     settle(page, qtbot)
     page.editing.editor.form.restore_draft({"extra.Filière": "Bois"})  # type: ignore[union-attr]
     page.editing.editor.submit()  # type: ignore[union-attr]
     settle(page, qtbot)
+
     page.filtering.set_field_filter("extra.Filière", "Bois")
     assert len(page.view.shown_rows()) == 1
+
     field = next(field for field in app.members.custom_fields() if field.name == "Filière")
     app.members.remove_custom_field(field.id)
     settle(page, qtbot)
@@ -108,7 +122,7 @@ def test_a_filter_on_a_field_that_is_removed_is_no_longer_in_force(
     assert len(page.view.shown_rows()) == everybody
 
 
-def test_a_field_is_added_in_the_settings_and_stands_on_the_record_at_once(
+def test_a_field_added_in_the_settings_shows_in_the_list_and_the_form_at_once(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.show_tab("members")
@@ -117,20 +131,25 @@ def test_a_field_is_added_in_the_settings_and_stands_on_the_record_at_once(
     section = dialog.section("own_fields")
     assert isinstance(section, CustomFieldsSection)
     settle_window(demo_window)
+
     section.fields.add()
     card = section.fields.cards[-1]
     assert isinstance(card, CustomFieldCard)
     assert not card.form.fields["choices"].isVisible()
+
     user.type("Filière")
     card.kind.set_value(ExtraKind.CHOICE)
     assert card.form.fields["choices"].isVisible()
+
     card.save()
     assert card.form.invalid_keys() == ("choices",)
+
     card.form.set_values({"choices": ("Bois", "Métal")})
     card.save()
     settle_window(demo_window)
     assert [field.name for field in demo_window.context.app.members.custom_fields()] == ["Filière"]  # type: ignore[union-attr]
     dialog.reject()
+
     page = demo_window.page("members")
     assert isinstance(page, MembersPage)
     assert "extra.Filière" in [column.key for column in page.model.columns]
