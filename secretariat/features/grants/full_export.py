@@ -21,7 +21,7 @@ def _export_grants(archive: ExportArchive) -> None:
             N_("Year"): lambda row: row.years,
             N_("Type"): lambda row: row.aid,
             N_("Reference"): lambda row: row.reference,
-            N_("Step"): lambda row: row.current or format_grant_status(row)[0],
+            N_("Step"): lambda row: row.current or format_grant_status(row).text,
             N_("Amount asked"): lambda row: row.asked,
             N_("Granted"): lambda row: row.granted,
             N_("Received"): lambda row: row.received,

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -119,7 +119,8 @@ class GrantServiceBase(BaseService):
         return get_grant_row(load_grants(unit.session, self._today(unit)), subsidy_id)
 
     def _load_editable_row(self, unit: ReadUnit, subsidy_id: int) -> GrantRow:
-        if (row := self._load_row(unit, subsidy_id)).standing is GrantStatus.SETTLED:
+        row = self._load_row(unit, subsidy_id)
+        if row.standing is GrantStatus.SETTLED:
             raise GrantSettledError(N_("This grant is closed. To edit it, first clear the date its report was sent."))
         return row
 
@@ -132,7 +133,9 @@ class GrantServiceBase(BaseService):
             if other.id != subsidy_id and other.step(GrantStepKind.REPORT).done_on
         ]
         claims_before = [(row, _load_claims(unit, row)) for row in reported]
+
         yield
+
         for row, before in claims_before:
             after = _load_claims(unit, row)
             if any(after.get(id_, 0) < claim for id_, claim in before.items()):
@@ -160,19 +163,24 @@ _MAX_LISTED = 3
 
 
 class ExpenseActions(GrantServiceBase):
-    """Manage an action's budget and its shares of the book's expenses, in which double claims can be detected."""
+    """Manage an action's budget and its shares of the ledger's expenses, in which double claims can be detected."""
 
     def save_budget(self, command: SaveActionBudget) -> None:
-        """Set the budget of a grant's action for a year. Raises ``ValidationError`` or ``GrantSettledError``."""
+        """Set the budget of a grant's action for a financial year.
+
+        Raises ``ValidationError`` or ``GrantSettledError``.
+        """
         with self._store.write() as unit:
             row = self._load_editable_row(unit, command.subsidy_id)
             unit.label(N_("“{title}”: budget recorded"), title=row.title)
             _check_year(row, command.year)
+
             for category_id, amount in command.amounts.items():
                 try:
                     check_amount(amount or ZERO, row.currency)
                 except UserError as error:
                     raise ValidationError({str(category_id): error}) from error
+
             unit.touch(unit.load(Grant, row.id, command.version))
             set_budget(unit, row.action_id, command.year, command.amounts)
 
@@ -183,38 +191,43 @@ class ExpenseActions(GrantServiceBase):
                 raise UserError(N_("There is nothing left to copy from the previous year’s budget."))
 
     def share_expenses(self, command: ShareExpenses) -> None:
-        """Charge expenses of the book to actions; allowed in a locked period, whose accounts it leaves alone.
+        """Charge expenses of the ledger to actions. This is allowed in a locked period, since no account changes.
 
         Raises ``UserError``, ``ValidationError`` or ``GrantSettledError``.
         """
         with self._store.write() as unit, self._protect_reported_shares(unit, command.subsidy_id):
             row = self._load_editable_row(unit, command.subsidy_id)
             unit.label(N_("“{title}”: expenses recorded"), title=row.title)
-            years = {cost.id: cost.year for costs in book.load_costs(unit.session, row) for cost in costs}
+            charged, others = book.load_costs(unit.session, row)
+            years = {cost.id: cost.year for cost in (*charged, *others)}
+
             if not command.expense_ids:
                 raise UserError(N_("Tick at least one expense."))
             if not years.keys() >= set(command.expense_ids):
                 raise UserError(N_("This expense is no longer in {years}. Check the list again."), years=row.years)
+
             percents = _resolve_shares(unit, row, command.shares)
             for expense_id in command.expense_ids:
                 unit.touch(unit.load(Transaction, expense_id, command.version))
                 _set_shares(unit, expense_id, years[expense_id], percents, replaces=command.replaces)
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
-        """Take an expense off a grant's action; its transaction stays in the book."""
+        """Take an expense off a grant's action; its transaction stays in the ledger. Raises ``GrantSettledError``."""
         with self._store.write() as unit, self._protect_reported_shares(unit, subsidy_id):
             row = self._load_editable_row(unit, subsidy_id)
             session = unit.session
             unit.label(N_("“{title}”: expense removed"), title=row.title)
+
             for file in session.scalars(select(GrantFile).filter_by(expense_id=expense_id, subsidy_id=row.id)).all():
                 file.expense_id = None
+
             shares = select(ExpenseShare).filter_by(expense_id=expense_id, action_id=row.action_id)
             for share in session.scalars(shares).all():
                 unit.delete(share)
             unit.touch(unit.get(Transaction, expense_id))
 
     def propose_expense_columns(self, file: Path, progress: Progress | None = None) -> ColumnProposal:
-        """Read a spreadsheet of expenses, and return its columns for review."""
+        """Read a spreadsheet of expenses, and return its columns for review. Raises ``UnreadableFileError``."""
         from secretariat.features.grants.expense_import import propose_expense_columns
         from secretariat.formats.sandboxed_readers import open_table
 
@@ -231,7 +244,7 @@ class ExpenseActions(GrantServiceBase):
     ) -> int:
         """Import all or none of the expenses in a spreadsheet, and return their number.
 
-        A line that is not in the book is paid from ``account_id``, by default the bank. The grant's action gets the
+        A line that is not in the ledger is paid from ``account_id``, by default the bank. The grant's action gets the
         percentage that other actions leave, and the planned amounts as its budget. Raises ``UserError`` or
         ``InfrastructureError``, and can be cancelled.
         """
@@ -248,19 +261,22 @@ class ExpenseActions(GrantServiceBase):
             cells = [table_row.cells for table_row in table.rows]
             lines = parse_expense_table(table.headers, cells, row, table.title, pointed)
             matcher = ExpenseMatcher(unit, row, lines, account_id)
+
             fully_allocated = []
-            budgets: dict[tuple[int, int], Decimal] = {}
+            budgets: dict[tuple[int, int], Decimal] = {}  # by (year, category id)
             for line in lines:
                 percents = {cost.id: _get_free_percent(cost) for cost in matcher.get_matches(line)}
                 if percents and not any(percents.values()):
                     fully_allocated.append(line.label)
                     continue
+
                 for expense_id in matcher.record(line):
                     if percent := percents.get(expense_id, 100):
                         _set_shares(unit, expense_id, line.year, {row.action_id: percent}, replaces=False)
                 if line.planned is not None:
                     key = line.year, matcher.get_category_id(line)
                     budgets[key] = budgets.get(key, ZERO) + line.planned
+
             replaced = [*matcher.replaced, *_iter_replaced_budgets(unit, row, budgets)]
             for (year, category_id), amount in budgets.items():
                 set_budget(unit, row.action_id, year, {category_id: amount})
@@ -282,20 +298,23 @@ def _get_free_percent(cost: GrantExpenseRow) -> int:
 
 def _resolve_shares(unit: WriteUnit, row: GrantRow, shares: Sequence[tuple[str, int]]) -> dict[int, int]:
     """Return percentages by action id. Raises ``ValidationError`` if the grant's action has none."""
-    percents = {
-        row.action_id if name_key(name) == name_key(row.action) else get_or_create_action(unit, name).id: percent
-        for name, percent in shares
-    }
+    percents = {}
+    for name, percent in shares:
+        is_grant_action = name_key(name) == name_key(row.action)
+        action_id = row.action_id if is_grant_action else get_or_create_action(unit, name).id
+        percents[action_id] = percent
+
     if row.action_id not in percents:
         raise _build_field_error("shares", N_("Enter the share of “{action}”."), action=row.action)
     return percents
 
 
 def _set_shares(unit: WriteUnit, expense_id: int, year: int, percents: Mapping[int, int], *, replaces: bool) -> None:
-    """Save shares by action id. All shares of an expense are for one year, so ``year`` serves only the first."""
+    """Save shares by action id. All shares of an expense have one year, so ``year`` applies only if it has none yet."""
     shares = unit.session.scalars(select(ExpenseShare).filter_by(expense_id=expense_id)).all()
     existing = {share.action_id: share for share in shares}
     year = shares[0].year if shares else year
+
     for action_id, percent in percents.items():
         share = existing.pop(action_id, None) or ExpenseShare(expense_id=expense_id, action_id=action_id, year=year)
         share.percent = percent
@@ -308,7 +327,8 @@ def _set_shares(unit: WriteUnit, expense_id: int, year: int, percents: Mapping[i
 def _iter_replaced_budgets(unit: WriteUnit, row: GrantRow, budgets: Mapping[tuple[int, int], Decimal]) -> Iterator[str]:
     for line in book.load_statement_lines(unit.session, row, ()):
         for year, amount in line.budgets.items():
-            old, new = (format_money(value, row.currency) for value in (amount, budgets.get((year, line.id), amount)))
+            old = format_money(amount, row.currency)
+            new = format_money(budgets.get((year, line.id), amount), row.currency)
             if old != new:
                 yield _("{label} (planned: {old} → {new})", label=line.label, old=old, new=new)
 
@@ -326,6 +346,7 @@ def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], repla
     unit.session.flush()
     labels = _format_short_list(fully_allocated)
     amounts = _format_short_list(replaced)
+
     if replaced and fully_allocated:
         message = N_("Amounts replaced ({count}): {amounts}. Skipped, as fully charged to other actions: {labels}")
         unit.label(message, count=len(replaced), amounts=amounts, labels=labels)
@@ -339,6 +360,13 @@ def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], repla
         )
     elif not unit.row_changes:
         raise UserError(N_("The expenses in “{file}” were already imported. Nothing was changed."), file=file.name)
+
+
+class _DossierSource(NamedTuple):
+    kind: GrantDocumentKind
+    name: str
+    content: bytes
+    is_generated: bool = False
 
 
 class GrantDossierActions(GrantServiceBase):
@@ -355,7 +383,10 @@ class GrantDossierActions(GrantServiceBase):
         )
 
     def dossier(self, subsidy_id: int, step: GrantStepKind | None = None) -> GrantDossier:
-        """Load the document checklist of a grant's application or report; by default the current one."""
+        """Load the document checklist of a grant's application or report; by default the current one.
+
+        Raises ``NotFoundError`` for an unknown grant.
+        """
         with self._store.read() as unit:
             detail = load_grant_detail(unit.session, subsidy_id, self._today(unit))
             return dossier_readiness.load_grant_dossier(
@@ -371,13 +402,13 @@ class GrantDossierActions(GrantServiceBase):
             unit.label(N_("“{title}”: answers recorded"), title=self._load_editable_row(unit, command.subsidy_id).title)
             grant = unit.load(Grant, command.subsidy_id, command.version)
             answers = {**grant.answers, **command.answers}
+
             if story := command.answers.get(STORY_KEY):
                 detail = load_grant_detail(unit.session, grant.id, self._today(unit))
                 season = load_activity_season(unit.session, detail.row)
                 proposed = draft_grant_narrative(detail, self._load_activity(unit.session, season))
-                answers[REVIEWED_COST_KEY] = (
-                    PROPOSED if story.split() == proposed.split() else f"{detail.actual_cost:.2f}"
-                )
+                is_unedited = story.split() == proposed.split()
+                answers[REVIEWED_COST_KEY] = PROPOSED if is_unedited else f"{detail.actual_cost:.2f}"
             grant.answers = answers
 
     def set_required_documents(
@@ -429,12 +460,16 @@ class GrantDossierActions(GrantServiceBase):
             raise UserError(N_("This type of document is not part of this grant file. Choose another type."))
         if len(files) > 1 and document_kind not in MULTI_FILE_KINDS:
             raise UserError(N_("This document takes a single file. Choose one, or add them as “Other document”."))
+
         with self._store.write() as unit:
             unit.label(N_("“{title}”: files added"), title=self._load_row(unit, subsidy_id).title)
             if expense_id is not None:
-                unit.get(Transaction, expense_id)
-            if not self._store_files(unit, subsidy_id, step, document_kind, files, expense_id) and files:
-                raise UserError(N_("“{file}” is already in this grant file."), file=files[0][0])
+                unit.get(Transaction, expense_id)  # fails if it has been deleted
+
+            new_count = self._store_files(unit, subsidy_id, step, document_kind, files, expense_id)
+            if files and not new_count:
+                first_name, _content = files[0]
+                raise UserError(N_("“{file}” is already in this grant file."), file=first_name)
 
     def _store_files(
         self,
@@ -445,14 +480,18 @@ class GrantDossierActions(GrantServiceBase):
         files: Sequence[tuple[str, bytes]],
         expense_id: int | None = None,
     ) -> int:
-
+        """Store the files that are new, and return their number. For a kind with one file, they replace the old one."""
         existing = unit.session.scalars(
             select(GrantFile).filter_by(subsidy_id=subsidy_id, step=step, paper=document_kind)
         ).all()
         new = {sha256(content).hexdigest(): (name, content) for name, content in files}
+
         for old in existing:
-            if new.pop(old.digest, None) is None and document_kind not in MULTI_FILE_KINDS:
+            if old.digest in new:
+                del new[old.digest]
+            elif document_kind not in MULTI_FILE_KINDS:
                 unit.delete(old)
+
         for name, content in new.values():
             media_type = guess_media_type(name)
             unit.add(
@@ -477,10 +516,8 @@ class GrantDossierActions(GrantServiceBase):
         """Remove a file from a grant. Raises ``UserError`` for the copy of a dossier that was sent."""
         with self._store.write() as unit:
             file = unit.get(GrantFile, file_id)
-            if (
-                file.paper is GrantDocumentKind.DOSSIER
-                and self._load_row(unit, file.subsidy_id).step(file.step).done_on
-            ):
+            is_saved_copy = file.paper is GrantDocumentKind.DOSSIER
+            if is_saved_copy and self._load_row(unit, file.subsidy_id).step(file.step).done_on:
                 raise UserError(N_("This grant file was sent and can no longer be changed."))
             unit.label(N_("“{file}” removed from the grant"), file=file.name)
             unit.delete(file)
@@ -505,35 +542,39 @@ class GrantDossierActions(GrantServiceBase):
         """
         from secretariat.pdf.enclosures import count_pdf_pages, is_pdf, sanitize_pdf
 
-        sources: list[tuple[GrantDocumentKind, str, bytes, bool]] = []
         with self._store.read() as unit:
-            session = unit.session
-            writer = self._build_writer(unit.session, dossier)
-            for document in (candidate for candidate in dossier.documents if candidate.is_available):
-                if document.files:
-                    sources += (
-                        (document.kind, name, load_attachment_content(session, digest), False)
-                        for name, digest in document.files
-                    )
-                elif document.kind is not GrantDocumentKind.ACTIVITY:
-                    sources.append(
-                        (document.kind, document.title, writer.render_document(document.kind, document.title), True)
-                    )
-                elif frozen := render_frozen_report(session, dossier.year):
-                    sources.append((document.kind, *frozen, False))
+            sources = list(self._iter_sources(unit.session, dossier))
+
         files = []
         for index, (document_kind, name, content, is_generated) in enumerate(sources):
             if progress is not None:
                 progress.update(index, len(sources))
+
             if is_generated:
                 safe = content
             elif is_pdf(content):
                 safe = sanitize_pdf(content)
             else:
                 safe = b""
+
             pages = count_pdf_pages(safe) if safe else 0
             files.append(DossierFile(kind=document_kind, name=name, content=content, preview_pdf=safe, pages=pages))
         return tuple(files)
+
+    def _iter_sources(self, session: Session, dossier: GrantDossier) -> Iterator[_DossierSource]:
+        writer = self._build_writer(session, dossier)
+        for document in dossier.documents:
+            if not document.is_available:
+                continue
+
+            if document.files:
+                for name, digest in document.files:
+                    yield _DossierSource(document.kind, name, load_attachment_content(session, digest))
+            elif document.kind is not GrantDocumentKind.ACTIVITY:
+                content = writer.render_document(document.kind, document.title)
+                yield _DossierSource(document.kind, document.title, content, is_generated=True)
+            elif frozen := render_frozen_report(session, dossier.year):
+                yield _DossierSource(document.kind, *frozen)
 
     @document_language()
     def save_dossier(
@@ -549,6 +590,7 @@ class GrantDossierActions(GrantServiceBase):
         dossier = self.dossier(subsidy_id, step)
         if not dossier.required_documents:
             raise UserError(N_("Tick at least one document."))
+
         files = self.collect_dossier_files(dossier, progress)
         if target.suffix.lower() == ".pdf":
             with self._store.read() as unit:
@@ -557,12 +599,10 @@ class GrantDossierActions(GrantServiceBase):
         else:
             content, pending = build_dossier_zip(dossier, files)
         write_untrusted_file(target, content)
+
         row = dossier.detail.row
-        if (
-            self._store.can_write(Permission.MONEY)
-            and not row.step(dossier.step).done_on
-            and len(content) <= MAX_ATTACHMENT_SIZE
-        ):
+        is_sent = row.step(dossier.step).done_on
+        if self._store.can_write(Permission.MONEY) and not is_sent and len(content) <= MAX_ATTACHMENT_SIZE:
             with self._store.write(N_("“{title}”: grant file saved"), title=row.title) as unit:
                 self._store_files(unit, row.id, dossier.step, GrantDocumentKind.DOSSIER, [(target.name, content)])
         return pending
@@ -580,7 +620,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             return load_grants_overview(unit.session, self._today(unit))
 
     def detail(self, subsidy_id: int) -> GrantDetail:
-        """Load one grant with its expenses, files and answers."""
+        """Load one grant with its expenses, files and answers. Raises ``NotFoundError``."""
         with self._store.read() as unit:
             return load_grant_detail(unit.session, subsidy_id, self._today(unit))
 
@@ -599,6 +639,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             before = None if command.id is None else self._load_editable_row(unit, command.id)
             if before and before.received and (before.aid is AidType.IN_KIND) != (command.aid is AidType.IN_KIND):
                 raise _build_field_error("aid", N_("Payments were received for this grant. Delete them first."))
+
             saved = _save_grant_record(unit, command)
             row = self._load_row(unit, saved.id)
             set_award(unit, row, row.granted)
@@ -608,7 +649,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
     def renew_grant(self, subsidy_id: int) -> int:
         """Copy a grant application, with its answers and its budget, to the following years.
 
-        Returns the id of the new grant.
+        Returns the id of the new grant. Raises ``UserError`` if that application already exists.
         """
         with self._store.write() as unit:
             old = unit.get(Grant, subsidy_id)
@@ -618,6 +659,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 raise UserError(
                     N_("This application already exists for {year}. Open it from the list."), year=str(next_year)
                 )
+
             question_keys = {question.key for question in QUESTIONS[GrantStepKind.REQUEST] if not question.is_lasting}
             new = unit.add(
                 Grant(
@@ -633,7 +675,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             return new.id
 
     def remove_grant(self, subsidy_id: int) -> None:
-        """Delete a grant with its steps and files, and what the funder owed; the expenses stay in the book.
+        """Delete a grant with its steps and files, and what the funder owed; the expenses stay in the ledger.
 
         Raises ``UserError`` if a payment was received.
         """
@@ -651,7 +693,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
     def set_step_dates(self, command: SetGrantStepDates) -> None:
         """Set the due and sending dates of the application or the financial report.
 
-        Clearing the sending date reopens the step. Raises ``ValidationError``.
+        Clearing the sending date reopens the step. Raises ``ValidationError``, or ``UserError`` for the report of a
+        grant for which nothing is granted yet.
         """
         with self._store.write() as unit:
             row = self._load_row(unit, command.subsidy_id)
@@ -664,7 +707,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         with self._store.write() as unit:
             row = self._load_row(unit, command.subsidy_id)
             if row.granted:
-                self._load_editable_row(unit, row.id)
+                self._load_editable_row(unit, row.id)  # only to refuse a settled grant
+
             if not command.granted and (row.instalments or row.step(GrantStepKind.REPORT).done_on):
                 raise _build_field_error("granted", N_("This grant has payments or a report. Delete them first."))
             check_amounts(unit, command, "granted")
@@ -674,6 +718,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                     N_("You already received {amount}. Correct this amount, or correct the payments first."),
                     amount=format_money(row.received, row.currency),
                 )
+
             grant = self._save_step_dates(unit, row, GrantStepKind.DECISION, command)
             grant.refusal = command.refusal
             set_award(unit, self._load_row(unit, row.id), command.granted)
@@ -699,8 +744,13 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         command: SetGrantStepDates | RecordGrantDecision | RecordGrantAgreement,
     ) -> Grant:
         grant = unit.load(Grant, row.id, command.version)
-        previous_step = GrantStepKind.REQUEST if kind is GrantStepKind.DECISION else GrantStepKind.DECISION
-        _check_step_date(row, command.done_on, None if kind is GrantStepKind.REQUEST else previous_step)
+        previous_step = None
+        if kind is GrantStepKind.DECISION:
+            previous_step = GrantStepKind.REQUEST
+        elif kind is not GrantStepKind.REQUEST:
+            previous_step = GrantStepKind.DECISION
+        _check_step_date(row, command.done_on, previous_step)
+
         step_id = row.step(kind).id
         step = unit.get(GrantStep, step_id) if step_id else GrantStep(subsidy_id=row.id, kind=kind)
         step.due_on = command.due_on
@@ -711,7 +761,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         return grant
 
     def save_instalment(self, command: SaveGrantInstalment) -> None:
-        """Plan a grant payment, or record it in the book once it has a date of receipt.
+        """Plan a grant payment, or record it in the ledger once it has a date of receipt.
 
         A balance below what is left gives up the rest, if every advance came. Raises ``ValidationError``, or
         ``UserError`` if it looks like a duplicate or nothing is granted yet.
@@ -722,28 +772,36 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             row = self._load_row(unit, command.subsidy_id)
             amount = command.amount or ZERO
             on = command.done_on
+
             _check_granted(row)
             check_amounts(unit, command, "amount")
             existing = _find_instalment(row, command.id, command.transaction_id)
             others = [instalment for instalment in row.instalments if instalment is not existing]
             left = row.amount - sum(instalment.amount or 0 for instalment in others if instalment.done_on)
             _check_instalment(unit, row, command, existing, left)
+
             message = N_("“{title}”: payment of {amount} recorded")
             unit.label(message, title=row.title, amount=format_money(amount, row.currency))
             last_id = unit.session.scalar(select(func.max(Transaction.id))) or 0
+
             if row.aid is AidType.IN_KIND:
                 unit.add(_build_or_edit_step(unit, command))
                 return
+
             if on is not None:
+                # What is no longer given up is restored first, so that the payment can settle it.
                 given_up = _choose_given_up(unit, row, command.kind, existing, left - amount)
                 give_up(unit, row, min(row.given_up, given_up), on)
                 transaction_id = record_grant_payment(
                     unit, row, command.transaction_id, command.account_id, amount, on, is_another=command.is_another
                 )
-                last_id = transaction_id - 1
                 give_up(unit, row, given_up, on)
+
+                last_id = transaction_id - 1  # so that this transaction counts as the step's payment
                 if command.kind is GrantStepKind.BALANCE and given_up < left - amount:
                     return  # not the last payment after all, so no planned balance is done
+
+            # An advance that is received without having been planned needs no step.
             if on is None or command.id or command.due_on or command.kind is GrantStepKind.BALANCE:
                 step = _build_or_edit_step(unit, command)
                 step.done_on = None
@@ -760,6 +818,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             received = _find_instalment(row, None, payment_id)
             if received.done_on is None or not row.awaited:
                 return
+
             unit.label(N_("“{title}”: expected amount changed"), title=row.title)
             if step.kind is GrantStepKind.BALANCE:
                 give_up(unit, row, _choose_given_up(unit, row, step.kind, received, row.awaited), received.done_on)
@@ -773,6 +832,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             unit.label(N_("“{title}”: payment removed"), title=row.title)
             if step.id is not None:
                 unit.delete(unit.get(GrantStep, step.id))
+
             if step.transaction_id is not None:
                 transaction = unit.get(Transaction, step.transaction_id)
                 check_changeable(unit, transaction, is_shared=transaction.amount != step.amount)
@@ -787,7 +847,9 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 def _find_instalment(row: GrantRow, step_id: int | None, transaction_id: int | None) -> GrantStepRow:
     """Return a grant's payment by its step or its transaction, else an empty one."""
     for instalment in row.instalments:
-        if instalment.id == step_id if step_id else transaction_id and instalment.transaction_id == transaction_id:
+        if step_id and instalment.id == step_id:
+            return instalment
+        if not step_id and transaction_id and instalment.transaction_id == transaction_id:
             return instalment
     return GrantStepRow(kind=GrantStepKind.ADVANCE)
 
@@ -800,22 +862,27 @@ def _check_instalment(
     allowed_ids = {existing.transaction_id} if existing.transaction_id else {None, *unlinked_ids}
     if command.id != existing.id or command.transaction_id not in allowed_ids:
         raise UserError(N_("This payment no longer exists. Open the grant again."))
+
     balance = row.step(GrantStepKind.BALANCE)
     if command.kind is GrantStepKind.BALANCE and balance in row.instalments and balance is not existing:
         raise _build_field_error("kind", N_("A final payment already exists. Edit it, or record an advance."))
+
     if command.transaction_id is None:
         _check_step_date(row, command.done_on, GrantStepKind.DECISION)
     elif command.done_on is None:
         raise _build_field_error("done_on", N_("Enter the date received, or delete this payment."))
     else:
         _check_step_date(row, command.done_on, None)
+
     if (command.amount or ZERO) > left:
         message = N_("Only {left} remains to be received. Correct this payment or the amount granted.")
         raise _build_field_error("amount", message, left=format_money(left, row.currency))
+
     open_on = load_first_unlocked_date(unit.session)
     if command.done_on and command.done_on != existing.done_on and command.done_on < open_on:
         message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
-        until, first = (format_short_date(day) for day in (open_on - timedelta(days=1), open_on))
+        until = format_short_date(open_on - timedelta(days=1))
+        first = format_short_date(open_on)
         raise _build_field_error("done_on", message, until=until, first=first)
 
 
@@ -825,6 +892,7 @@ def _choose_given_up(
     """Return how much of ``rest``, which a payment leaves unpaid, is no longer awaited, and tell the user."""
     if kind is not GrantStepKind.BALANCE:
         return ZERO if existing.kind is GrantStepKind.BALANCE else min(row.given_up, rest)
+
     advances = [advance for advance in row.advances if advance is not existing]
     is_final = bool(advances) and all(advance.done_on for advance in advances)
     if rest:

@@ -46,6 +46,13 @@ _CONVERTED_THRESHOLD_NOTE = N_(
 )
 
 
+class GrantStatusLabel(NamedTuple):
+    """Hold the short text that gives a grant's status, with its tone."""
+
+    text: str
+    tone: Tone
+
+
 class GrantWarning(NamedTuple):
     """Hold a warning about a grant; ``tone`` is ``bad``, ``warn``, ``info`` or ``neutral``."""
 
@@ -72,9 +79,8 @@ def format_grant_date(day: date, today: date) -> str:
 
 def format_grant_deadline(day: date, today: date) -> str:
     """Format a due date as « no later than… », or « overdue since… » once it has passed."""
-    return (_("overdue since {day}") if day < today else _("no later than {day}")).format(
-        day=format_grant_date(day, today)
-    )
+    template = _("overdue since {day}") if day < today else _("no later than {day}")
+    return template.format(day=format_grant_date(day, today))
 
 
 def format_deadline_task(deadline: GrantDeadline) -> str:
@@ -82,23 +88,28 @@ def format_deadline_task(deadline: GrantDeadline) -> str:
     return _(_TASK_LABELS[deadline.kind], title=deadline.grant.title)
 
 
-def format_grant_status(row: GrantRow) -> tuple[str, Tone]:
-    """Return (short status label, tone) for a grant."""
+def format_grant_status(row: GrantRow) -> GrantStatusLabel:
+    """Say where a grant stands, in a tone that rises as the deadline of its current step comes near."""
     kind = row.current
-    today = row.today
+    if row.refusal:
+        return GrantStatusLabel(_("refused by the funder"), "neutral")
     if kind is None:
-        return (_("refused by the funder"), "neutral") if row.refusal else (_("settled in full"), "ok")
+        return GrantStatusLabel(_("settled in full"), "ok")
+
     due = next((deadline for deadline in row.deadlines if deadline.kind is kind), None)
-    if due is None or due.days_left > NEAR_DAYS:
-        tone: Tone = "neutral"
-    elif due.days_left < 0:
-        tone = "bad"
-    else:
-        tone = "warn"
+    is_near = due is not None and due.days_left <= NEAR_DAYS
     if due is not None and row.standing is GrantStatus.TO_RENDER:
-        return format_grant_deadline(due.due_on, today), "bad" if due.days_left <= NEAR_DAYS else "warn"
+        return GrantStatusLabel(format_grant_deadline(due.due_on, row.today), "bad" if is_near else "warn")
     if due is not None and kind is GrantStepKind.DECISION and due.days_left >= 0:
-        return _("decision in {month}", month=locale_formatting.format_month_year(due.due_on)), "neutral"
+        month = locale_formatting.format_month_year(due.due_on)
+        return GrantStatusLabel(_("decision in {month}", month=month), "neutral")
+
+    tone: Tone = "neutral"
+    if due is not None and due.days_left < 0:
+        tone = "bad"
+    elif is_near or kind is GrantStepKind.CONVENTION:
+        tone = "warn"
+
     labels = {
         GrantStepKind.REQUEST: _("application to finish"),
         GrantStepKind.DECISION: _("decision awaited"),
@@ -107,7 +118,7 @@ def format_grant_status(row: GrantRow) -> tuple[str, Tone]:
         GrantStepKind.REPORT: _("report due in {month}", month=locale_formatting.format_month_year(row.report_due_on)),
         GrantStepKind.BALANCE: _("final payment awaited"),
     }
-    return labels[kind], "warn" if kind is GrantStepKind.CONVENTION and tone == "neutral" else tone
+    return GrantStatusLabel(labels[kind], tone)
 
 
 def format_grant_subtitle(row: GrantRow) -> str:
@@ -116,10 +127,13 @@ def format_grant_subtitle(row: GrantRow) -> str:
     Example: « Région Arvenne · 120 000 € · convention 2026-118 du 12 mars 2026 ».
     """
     amount = format_grant_amount(row.amount, row.currency)
+    if not row.granted:
+        amount = _("{amount} requested", amount=amount)
+    elif row.granted != row.asked:
+        amount = _("{amount} of {asked} requested", amount=amount, asked=format_grant_amount(row.asked, row.currency))
+
+    parts = [row.funder, amount]
     signed_on = row.step(GrantStepKind.CONVENTION).done_on
-    parts = [row.funder, amount if row.granted else _("{amount} requested", amount=amount)]
-    if row.granted and row.granted != row.asked:
-        parts[1] = _("{amount} of {asked} requested", amount=amount, asked=format_grant_amount(row.asked, row.currency))
     if signed_on is not None:
         template = _("agreement {reference} of {day}") if row.reference else _("agreement of {day}")
         parts.append(template.format(reference=row.reference, day=locale_formatting.format_date(signed_on)))
@@ -135,6 +149,7 @@ def format_funder_share(detail: GrantDetail) -> str:
     row = detail.row
     if not detail.cost or detail.left_to_justify:
         return ""
+
     share = format_whole_percent(
         shares_and_funding_limits.whole_percent(row.funding, detail.cost + (row.volunteering or 0))
     )
@@ -149,41 +164,39 @@ def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency
     """Format the difference between actual and planned cost: « −1 800 € · −20 % »."""
     gap = actual - planned
     plus = "+" if gap > 0 else ""
-    part = shares_and_funding_limits.ratio(gap, planned)
-    return (
-        plus
-        + format_grant_amount(gap, currency)
-        + ("" if part is None else f" · {plus}{locale_formatting.format_percent(part)}")
-    )
+    text = plus + format_grant_amount(gap, currency)
+    if (part := shares_and_funding_limits.ratio(gap, planned)) is not None:
+        text += f" · {plus}{locale_formatting.format_percent(part)}"
+    return text
 
 
 def format_report_deadline(detail: GrantDetail) -> str:
     """Explain the financial report's due date and the time left after the vote on the accounts."""
     row = detail.row
-    vote = detail.vote
     is_custom_date = row.report_due_on != compute_report_due_date(row.closed_on)
     if is_custom_date:
         reason = _("This date is set by the agreement.")
     else:
         reason = _("Six months after the end of the financial year.")
+    return f"{reason} {_describe_accounts_vote(detail)}"
+
+
+def _describe_accounts_vote(detail: GrantDetail) -> str:
+    vote = detail.vote
     if vote is None:
-        return reason + " " + _("No assembly has these accounts on its agenda yet.")
-    day = format_grant_date(vote.held_on, row.today)
-    days_left = (row.report_due_on - vote.held_on).days
-    if vote.is_approved or days_left < 0:
-        vote_text = (
-            _("The accounts were voted on {day}.") if vote.is_approved else _("The accounts will be voted on {day}.")
-        )
-        return reason + " " + vote_text.format(day=day)
-    return (
-        reason
-        + " "
-        + ngettext(
-            "The accounts will be voted on {day}, leaving {count} day.",
-            "The accounts will be voted on {day}, leaving {count} days.",
-            days_left,
-            day=day,
-        )
+        return _("No assembly has these accounts on its agenda yet.")
+
+    day = format_grant_date(vote.held_on, detail.row.today)
+    days_left = (detail.row.report_due_on - vote.held_on).days
+    if vote.is_approved:
+        return _("The accounts were voted on {day}.", day=day)
+    if days_left < 0:
+        return _("The accounts will be voted on {day}.", day=day)
+    return ngettext(
+        "The accounts will be voted on {day}, leaving {count} day.",
+        "The accounts will be voted on {day}, leaving {count} days.",
+        days_left,
+        day=day,
     )
 
 
@@ -209,26 +222,8 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     row = detail.row
     format_sum = partial(format_grant_amount, currency=detail.row.currency)
     if detail.claimed_twice:
-        lines = [
-            _(
-                "{label}: {amount} too much ({shares})",
-                label=cost.label,
-                amount=format_sum(cost.twice),
-                shares=", ".join(f"{share.action} {format_whole_percent(share.percent)}" for share in cost.shares),
-            )
-            for cost in detail.costs
-            if cost.twice
-        ]
-        if detail.funded_twice:
-            payers = [
-                f"{funding_row.funder} {format_sum(part)}"
-                for funding_row, part in ((row, row.funding), *detail.co_funding)
-            ]
-            lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=format_sum(detail.cost)))
-        yield GrantWarning(
-            "bad", _("{amount} is claimed twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
-        )
-    account = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
+        yield _build_double_claim_warning(detail)
+
     if detail.left_to_justify:
         text = _("{amount} of expenses still to be justified", amount=format_sum(detail.left_to_justify))
         spent = format_sum(detail.actual_cost)
@@ -243,8 +238,35 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     elif detail.withheld:
         template = _("The amount still to be received drops to {amount}")
         yield _build_ceiling_warning(detail, "warn", template, row.awaited - detail.withheld)
-    if account.over_ceiling > detail.over_ceiling:
-        yield _build_ceiling_warning(account, "info", _("Based on spending so far, the limit is exceeded by {amount}"))
+
+    as_reported = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
+    if as_reported.over_ceiling > detail.over_ceiling:
+        template = _("Based on spending so far, the limit is exceeded by {amount}")
+        yield _build_ceiling_warning(as_reported, "info", template)
+
+
+def _build_double_claim_warning(detail: GrantDetail) -> GrantWarning:
+    row = detail.row
+    format_sum = partial(format_grant_amount, currency=row.currency)
+    lines = []
+    for cost in detail.costs:
+        if cost.twice:
+            shares = ", ".join(f"{share.action} {format_whole_percent(share.percent)}" for share in cost.shares)
+            lines.append(
+                _(
+                    "{label}: {amount} too much ({shares})",
+                    label=cost.label,
+                    amount=format_sum(cost.twice),
+                    shares=shares,
+                )
+            )
+
+    if detail.funded_twice:
+        payers = [f"{grant.funder} {format_sum(part)}" for grant, part in ((row, row.funding), *detail.co_funding)]
+        lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=format_sum(detail.cost)))
+    return GrantWarning(
+        "bad", _("{amount} is claimed twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
+    )
 
 
 def _build_ceiling_warning(
@@ -265,36 +287,44 @@ def _build_ceiling_warning(
 def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     """Yield all warnings about a grant's figures and dates, the most serious first."""
     row = detail.row
-    vote = detail.vote
-    format_sum = partial(format_grant_amount, currency=detail.row.currency)
     if row.refusal:
         yield GrantWarning("neutral", _("Refused by the funder: {reason}", reason=row.refusal))
         return
+
     yield from iter_funding_warnings(detail)
     if detail.withheld:
         yield GrantWarning(
             "info",
-            _("The accounts still include the full grant of {amount}", amount=format_sum(row.funding)),
+            _(
+                "The accounts still include the full grant of {amount}",
+                amount=format_grant_amount(row.funding, row.currency),
+            ),
             _("If the funder pays less, click “Decision” and correct the amount granted."),
         )
-    if row.is_over:
-        return
+
+    if not row.is_over:
+        yield from _iter_report_warnings(detail)
+        yield from _iter_threshold_warnings(detail)
+
+
+def _iter_report_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
+    row = detail.row
+    vote = detail.vote
     is_report_pending = row.granted and not row.step(GrantStepKind.REPORT).done_on
-    if (
-        is_report_pending
-        and vote
-        and not vote.is_approved
-        and (late := compute_assembly_delay(vote.held_on, row.report_due_on))
-    ):
+    days_late = 0
+    if is_report_pending and vote and not vote.is_approved:
+        days_late = compute_assembly_delay(vote.held_on, row.report_due_on)
+    if days_late:
         yield GrantWarning(
             "warn",
             ngettext(
                 "The assembly is {count} day too late for the report. Inform {funder}",
                 "The assembly is {count} days too late for the report. Inform {funder}",
-                late,
+                days_late,
                 funder=row.funder,
             ),
         )
+
     if row.current is GrantStepKind.REQUEST:
         for other in detail.unreported:
             yield GrantWarning(
@@ -302,44 +332,44 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
                 _("First send the report on “{title}”", title=other.title),
                 _("This report is due before any new application to the same funder."),
             )
+
+
+def _iter_threshold_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
+    row = detail.row
+    format_sum = partial(format_grant_amount, currency=row.currency)
     currency_note = "" if row.currency == EUR else _(_CONVERTED_THRESHOLD_NOTE)
+
     if row.granted and row.needs_convention and not row.step(GrantStepKind.CONVENTION).done_on:
-        threshold_text = format_sum(
-            shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency)
+        threshold = shares_and_funding_limits.convert_threshold(
+            shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency
         )
-        yield GrantWarning(
-            "warn",
-            _("A written agreement is required above {amount} a year from one funder", amount=threshold_text),
-            currency_note,
+        text = _("A written agreement is required above {amount} a year from one funder", amount=format_sum(threshold))
+        yield GrantWarning("warn", text, currency_note)
+
+    limit = shares_and_funding_limits.convert_threshold(shares_and_funding_limits.DE_MINIMIS_THRESHOLD, row.currency)
+    if detail.de_minimis > limit:
+        text = _(
+            "{amount} of de minimis aid over three years (limit: {most})",
+            amount=format_sum(detail.de_minimis),
+            most=format_sum(limit),
         )
-    if detail.de_minimis > (
-        limit := shares_and_funding_limits.convert_threshold(
-            shares_and_funding_limits.DE_MINIMIS_THRESHOLD, row.currency
-        )
-    ):
-        yield GrantWarning(
-            "warn",
-            _(
-                "{amount} of de minimis aid over three years (limit: {most})",
-                amount=format_sum(detail.de_minimis),
-                most=format_sum(limit),
-            ),
-            currency_note,
-        )
+        yield GrantWarning("warn", text, currency_note)
 
 
 def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ...]:
-    """Return sentences on the grants received in a year and the legal duties that the total triggers."""
+    """Return sentences on the grants received in a financial year and the legal duties that the total triggers."""
     threshold_text = format_grant_amount(
         shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, currency), currency
     )
     sentences = [_("{amount} received in {year}", amount=format_grant_amount(year.received, currency), year=year.label)]
+
     if year.needs_auditor:
         sentences.append(_("Above {amount}, an auditor is needed.", amount=threshold_text))
     if year.tells_salaries:
         sentences.append(_("The accounts must disclose the pay of the three most senior executives."))
     if len(sentences) > 1 and currency != EUR:
         sentences.append(_(_CONVERTED_THRESHOLD_NOTE))
+
     if year.loose:
         sentences.append(
             _(
@@ -364,6 +394,7 @@ def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) ->
                 participations=ngettext("{count} participation", "{count} participations", activity.participations),
             )
         )
+
     if detail.actual_cost:
         if detail.planned:
             cost = _("The action cost {kept}, against a budget of {planned}.")

@@ -6,9 +6,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from PySide6.QtCore import QPoint, QSize, Qt
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtWidgets import QMenu, QVBoxLayout, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -72,18 +73,20 @@ def attach_grant_files(
     """
     if not paths and (chosen := context.ask_open(owner, _(document_kind.label))):
         paths = [chosen]
+    if not paths:
+        return
+
     problem: ResultStrip | None = getattr(owner, "problem", None)
-    if paths:
-        service = context.opened.service(GrantsService)
-        if problem is not None:
-            problem.set_result("bad", "")
-        act(
-            context,
-            lambda progress: service.attach_files(detail.row.id, step, document_kind, paths, expense_id, progress),
-            on_refused=(lambda error: problem.set_result("bad", str(error))) if problem else None,
-            title=_("Adding the files"),
-            owner=owner,
-        )
+    service = context.opened.service(GrantsService)
+    if problem is not None:
+        problem.set_result("bad", "")
+    act(
+        context,
+        lambda progress: service.attach_files(detail.row.id, step, document_kind, paths, expense_id, progress),
+        on_refused=(lambda error: problem.set_result("bad", str(error))) if problem else None,
+        title=_("Adding the files"),
+        owner=owner,
+    )
 
 
 def show_document_kind_menu(
@@ -102,13 +105,14 @@ def show_document_kind_menu(
         if document_kind is not GrantDocumentKind.VOUCHERS or not detail.costs:
             menu.addAction(_(document_kind.label)).triggered.connect(lambda _checked=False, add=add: add())
             continue
+
         submenu = PlainMenu(_(document_kind.label), menu)
         menu.addMenu(submenu)
-        for id_, text in (
-            *((cost.id, f"{cost.number} · {cost.label}") for cost in detail.costs),
-            (None, _("Several expenses")),
-        ):
-            submenu.addAction(text).triggered.connect(lambda _checked=False, add=add, id_=id_: add(id_))
+        choices: list[tuple[int | None, str]] = [(cost.id, f"{cost.number} · {cost.label}") for cost in detail.costs]
+        choices.append((None, _("Several expenses")))
+        for expense_id, text in choices:
+            submenu.addAction(text).triggered.connect(lambda _checked=False, add=add, id_=expense_id: add(id_))
+
     menu.popup(position)
     return menu
 
@@ -125,6 +129,7 @@ class GrantFilesDialog(ModalDialog):
         super().__init__(parent, _("Files of this grant"), detail.row.title, size=QSize(820, 480))
         self._context = context
         self._detail = detail
+
         self.model = RowTableModel(
             [
                 TableColumn(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
@@ -144,6 +149,7 @@ class GrantFilesDialog(ModalDialog):
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.body.addWidget(label(_("You can drop one or more files here."), "small"))
         self.body.addWidget(self.problem)
+
         self.attach_button = button(
             _("Add a document"), icon="plus", on=lambda: self._ask_document_kind(()), needs=Permission.MONEY
         )
@@ -152,12 +158,15 @@ class GrantFilesDialog(ModalDialog):
             self.footer.insertWidget(index, footer_button)
         self.open_button = self.add_button(_("Open"), on=self._open)
         self.add_button(_("Close"), on=self.accept)
+
         self.table.activated_row.connect(self._open)
         self.table.remove_requested.connect(self._remove)
         self.table.current_changed.connect(self._update_buttons)
         FileDropOverlay(self, lambda: detail.row.title, self._ask_document_kind)
+
         self._show(detail)
-        (self.table if detail.files else self.attach_button).setFocus()
+        first_focus = self.table if detail.files else self.attach_button
+        first_focus.setFocus()
         LiveQuery(self, context, lambda app: app.service(GrantsService).detail(detail.row.id), self._show)
 
     def _show(self, detail: GrantDetail) -> None:
@@ -211,6 +220,12 @@ _ROW_HEIGHT = 46
 _HEADER_HEIGHT = 32
 
 
+class _SavedDossier(NamedTuple):
+    dossier: GrantDossier
+    file_name: str
+    pending_count: int
+
+
 class GrantDossierDialog(ModalDialog):
     """Preview and save a dossier, without sending it. Calls ``on_sent`` when the user marks it as sent."""
 
@@ -227,6 +242,7 @@ class GrantDossierDialog(ModalDialog):
         until = _("to send by {day}", day=format_long_date(due)) if due else ""
         subtitle_parts = (grant.title, grants_text.format_grant_subtitle(grant), until)
         super().__init__(page, _("Prepare the grant file"), join_details(*subtitle_parts), size=QSize(1224, 720))
+
         self._page = page
         self._context = context
         self._on_sent = on_sent
@@ -236,9 +252,9 @@ class GrantDossierDialog(ModalDialog):
         self._collected_for: GrantDossier | None = None
         self._collect_job: Job | None = None
         self._save_job: Job | None = None
-        # (dossier, file name, number of pending items)
-        self._last_saved: tuple[GrantDossier, str, int] | None = None
+        self._last_saved: _SavedDossier | None = None
         self._file_index = 0  # among the files of the selected document
+
         self._build()
         FileDropOverlay(self, lambda: grant.title, self._ask_file)
         self._show(dossier)
@@ -246,6 +262,20 @@ class GrantDossierDialog(ModalDialog):
         self.finished.connect(self._cancel_collection)
 
     def _build(self) -> None:
+        self.body.addLayout(row((self._build_checklist(), 5), (self._build_preview(), 3), spacing=18), 1)
+        self.body.setContentsMargins(26, 0, 20, 10)
+
+        self.format_selector = SegmentedControl(
+            [(".pdf", _("One PDF")), (".zip", _("A ZIP file"))], name=_("Grant file format")
+        )
+        self.format_selector.choose(".zip")
+        self.size_label = ElidedLabel("", "small")
+        self.footer.insertWidget(0, self.format_selector)
+        self.footer.insertWidget(1, self.size_label)
+        self.complete = self.add_button(format_complete_button_label(self.dossier), icon="edit", on=self._open_answers)
+        self.save_button = self.add_form_buttons(_("Save the grant file"), icon="download", on=self.save)
+
+    def _build_checklist(self) -> QVBoxLayout:
         self.count = label("", "sub")
         self.remark = label("", "small", wrap=True)
         self.problem = ResultStrip("bad")
@@ -257,6 +287,7 @@ class GrantDossierDialog(ModalDialog):
             compact=True,
             needs=Permission.MONEY,
         )
+
         self.table = CheckableTableView(
             RowTableModel(self._build_columns(), parent=self),
             lambda document: document.is_wanted,
@@ -266,41 +297,35 @@ class GrantDossierDialog(ModalDialog):
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.table.ticked.connect(self._set_required)
         self.table.current_changed.connect(self._on_current_changed)
+
         self.caution = ResultStrip("bad")
         self._frame = wrap_in_card(self.table)
         self._frame.setMinimumHeight(theme.current().px(_HEADER_HEIGHT + 2 * _ROW_HEIGHT))
         holder = Panel("surface", margins=(0,), spacing=8)
         holder.add(self.caution, (self._frame, 1000), self.remark, None)
+
         self.saved = ResultStrip("ok")
         self.sent_button = button(_("Mark as sent…"), icon="send", on=self._on_sent_clicked, compact=True)
         self.saved.add_action(self.sent_button)
-        left = column(
+        return column(
             self.problem, self.saved, row(self.count, None, self.add_document_button), (ScrollColumn(holder), 1)
         )
+
+    def _build_preview(self) -> QVBoxLayout:
         self.preview = PdfPreview(self._context.runner, has_bar=False)
         self.preview_title = ElidedLabel("", "small")
         self.preview.page_changed.connect(self._on_page_changed)
         self.supply = button(_("Choose the file…"), icon="upload", on=self._attach_missing_file)
         self.absent = EmptyState("file", "", "", [self.supply])
         self._preview_stack = make_stack(self.preview, make_centred_panel(self.absent, "sunken"))
-        page_buttons = (
-            icon_button(icon, name, on=partial(self._turn_page, by), repeatable=True, compact=True)
-            for icon, name, by in (("left", _("Previous page"), -1), ("right", _("Next page"), 1))
+
+        head = row(
+            label(_("Preview"), "strong"),
+            (self.preview_title, 1),
+            icon_button("left", _("Previous page"), on=partial(self._turn_page, -1), repeatable=True, compact=True),
+            icon_button("right", _("Next page"), on=partial(self._turn_page, 1), repeatable=True, compact=True),
         )
-        right = column(
-            row(label(_("Preview"), "strong"), (self.preview_title, 1), *page_buttons), (self._preview_stack, 1)
-        )
-        self.body.addLayout(row((left, 5), (right, 3), spacing=18), 1)
-        self.body.setContentsMargins(26, 0, 20, 10)
-        self.format_selector = SegmentedControl(
-            [(".pdf", _("One PDF")), (".zip", _("A ZIP file"))], name=_("Grant file format")
-        )
-        self.format_selector.choose(".zip")
-        self.size_label = ElidedLabel("", "small")
-        self.footer.insertWidget(0, self.format_selector)
-        self.footer.insertWidget(1, self.size_label)
-        self.complete = self.add_button(format_complete_button_label(self.dossier), icon="edit", on=self._open_answers)
-        self.save_button = self.add_form_buttons(_("Save the grant file"), icon="download", on=self.save)
+        return column(head, (self._preview_stack, 1))
 
     def _build_columns(self) -> list[TableColumn]:
         fixed = partial(TableColumn, is_sortable=False)  # rows keep the order of the dossier
@@ -327,7 +352,7 @@ class GrantDossierDialog(ModalDialog):
                 title=lambda: pgettext("paper of a dossier", "State"),
                 kind="pill",
                 width=138,
-                text=lambda document: build_readiness_pill(document).text * document.is_wanted,
+                text=lambda document: build_readiness_pill(document).text if document.is_wanted else "",
                 tone=lambda document: build_readiness_pill(document).tone,
                 sign=lambda document: build_readiness_pill(document).sign,
                 tip=lambda document: "\n".join(document.lacks),
@@ -348,6 +373,8 @@ class GrantDossierDialog(ModalDialog):
 
     def _show(self, dossier: GrantDossier) -> None:
         self.dossier = dossier
+
+        # Files are collected for all documents, so ticking one or saving the dossier does not collect them again.
         comparable = replace(
             dossier.without_saved_copy,
             documents=tuple(replace(document, is_wanted=True) for document in dossier.documents),
@@ -365,6 +392,7 @@ class GrantDossierDialog(ModalDialog):
                 on_refused=self._show_error,
                 owner=self,
             )
+
         self._refresh_documents()
         self._show_saved()
 
@@ -389,6 +417,7 @@ class GrantDossierDialog(ModalDialog):
         self._frame.setMaximumHeight(
             look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * max(2, len(dossier.documents)) + 4
         )
+
         ready = sum(document.readiness is DocumentReadiness.READY for document in dossier.required_documents)
         count_text = ngettext(
             "{count} of {all} documents is ready",
@@ -397,25 +426,32 @@ class GrantDossierDialog(ModalDialog):
             all=len(dossier.required_documents),
         )
         self.count.setText(count_text if ready else _("No document is ready yet"))
-        warnings = list_dossier_warnings(dossier)
-        funding_warnings = list(grants_text.iter_funding_warnings(dossier.detail))
-        self.caution.set_result(
-            warnings[0].tone if warnings else "bad",
-            "\n".join(warning.text for warning in warnings),
-            "\n".join(warning.detail for warning in warnings),
-        )
-        cautions = (
-            warning.text
-            for warning in grants_text.iter_grant_warnings(dossier.detail)
-            if warning not in funding_warnings
-        )
-        self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
+        self._show_warnings()
+
         files = [file for document in dossier.required_documents for file in self._get_files(document.kind)]
         length = ngettext("{count} page", "{count} pages", sum(file.pages for file in files))
         self.size_label.setText(
             f"{length}, {format_file_size(sum(len(file.content) for file in files))}" if files else ""
         )
         self.complete.setEnabled(dossier.detail.row.standing is not GrantStatus.SETTLED)
+
+    def _show_warnings(self) -> None:
+        """Show the warnings about the figures that the dossier prints above the list, and all others below it."""
+        dossier = self.dossier
+        warnings = list_dossier_warnings(dossier)
+        self.caution.set_result(
+            warnings[0].tone if warnings else "bad",
+            "\n".join(warning.text for warning in warnings),
+            "\n".join(warning.detail for warning in warnings),
+        )
+
+        funding_warnings = list(grants_text.iter_funding_warnings(dossier.detail))
+        cautions = (
+            warning.text
+            for warning in grants_text.iter_grant_warnings(dossier.detail)
+            if warning not in funding_warnings
+        )
+        self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
 
     def _get_selected_document(self) -> DossierDocumentRow:
         return next(
@@ -435,10 +471,12 @@ class GrantDossierDialog(ModalDialog):
         self._file_index = file_index
         chosen = self._get_selected_document()
         readable = [file for file in self._get_files(document_kind) if file.preview_pdf]
+
         if document_kind is GrantDocumentKind.STORY:
             self.complete.setText(_("Review the narrative"))
         else:
             self.complete.setText(format_complete_button_label(self.dossier))
+
         self.preview_title.setText(chosen.title)
         self._preview_stack.setCurrentIndex(0 if readable or self.files is None else 1)
         if readable:
@@ -499,20 +537,24 @@ class GrantDossierDialog(ModalDialog):
 
     @needs(Permission.MONEY)
     def _open_answers(self) -> None:
-        (open_grant_narrative_form if self.document_kind is GrantDocumentKind.STORY else open_grant_answers_form)(
-            self._page, self.dossier, self
-        )
+        if self.document_kind is GrantDocumentKind.STORY:
+            open_grant_narrative_form(self._page, self.dossier, self)
+        else:
+            open_grant_answers_form(self._page, self.dossier, self)
 
     def save(self) -> None:
         """Ask for a file name and write the dossier. Does nothing while a save is running."""
+        if self._save_job:
+            return
+
         dossier = self.dossier
         suffix = self.format_selector.current()
         title = _("Save the grant file")
         kinds = [("ZIP", "*.zip")] if suffix == ".zip" else [("PDF", "*.pdf")]
-        if self._save_job or not (
-            target := self._context.ask_save(self, title, build_dossier_file_name(dossier, suffix), kinds)
-        ):
+        target = self._context.ask_save(self, title, build_dossier_file_name(dossier, suffix), kinds)
+        if not target:
             return
+
         service = self._context.opened.service(GrantsService)
         self.problem.set_result("bad", "")
         self._save_job = act(
@@ -529,7 +571,7 @@ class GrantDossierDialog(ModalDialog):
         self._save_job = None
 
     def _on_saved(self, dossier: GrantDossier, target: Path, pending: Sequence[str]) -> None:
-        self._last_saved = dossier.without_saved_copy, target.name, len(pending)
+        self._last_saved = _SavedDossier(dossier.without_saved_copy, target.name, len(pending))
         self._show_saved()
         notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)
 
@@ -543,6 +585,7 @@ class GrantDossierDialog(ModalDialog):
             )
             self.sent_button.hide()
             return
+
         message = _("“{name}” saved", name=name)
         grant = self.dossier.detail.row
         pending_text = ngettext(
