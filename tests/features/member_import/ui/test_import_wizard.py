@@ -901,7 +901,7 @@ def test_new_club_imports_its_workbook_with_the_proposed_answers(
     wizard.next.click()
     context.runner.wait_idle()
     assert sum(payment.amount for payment in club.dues.payments()) == Decimal("11302.50")
-    assert sum(row.dialog_titles for row in club.dues.season_list(2026).rows) == Decimal("15372.50")
+    assert sum(row.asked for row in club.dues.season_list(2026).rows) == Decimal("15372.50")
     context.runner.close()
     club.close_without_backup()
 
@@ -949,7 +949,7 @@ def test_sheets_of_classes_are_read_together_on_request(
         wizard.next.click()
         context.runner.wait_idle()
         wizard.reject()
-        assert sum(row.dialog_titles for row in club.dues.season_list(2026).rows) == 6935
+        assert sum(row.asked for row in club.dues.season_list(2026).rows) == 6935
         assert sum(payment.amount for payment in club.dues.payments()) == 6070
         assert sorted(due.balance for due in club.dues.debts()) == [25, 65, 65, 100, 130, 130, 130, 220]
     context.runner.close()
