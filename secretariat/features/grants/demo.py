@@ -22,7 +22,7 @@ from secretariat.features.grants.commands import (
     SetGrantStepDates,
     ShareExpenses,
 )
-from secretariat.features.grants.rules import GAP_KEY_PREFIX, GrantDocumentKind, GrantStepKind
+from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind, build_variance_key
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules.kinds import CategoryKey
@@ -218,7 +218,7 @@ class _DemoGrantBuilder:
 
     def save_report_answers(self, subsidy_id: int) -> None:
         """Fill in the text answers of a grant's financial report."""
-        rent_key = f"{GAP_KEY_PREFIX}{self._category_ids[CategoryKey.RENT]}"
+        rent_key = build_variance_key(self._category_ids[CategoryKey.RENT])
         answers = _REPORT | {rent_key: "Des adhérents ont prêté leurs salles."}
         self.service.save_answers(SaveGrantAnswers(subsidy_id=subsidy_id, answers=answers))
 

@@ -18,12 +18,10 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.committees.rows import OfficerRow
-from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.queries.dossier_readiness import get_dossier_form_number
 from secretariat.features.grants.rows import DossierFile, GrantDossier, sum_optional_amounts
 from secretariat.features.grants.rules import (
-    GAP_KEY_PREFIX,
     MULTI_FILE_KINDS,
     QUESTIONS,
     ZERO,
@@ -31,6 +29,10 @@ from secretariat.features.grants.rules import (
     DocumentReadiness,
     GrantDocumentKind,
     GrantStepKind,
+    build_variance_key,
+    parse_full_time_equivalent,
+    ratio,
+    whole_percent,
 )
 from secretariat.features.grants.text import format_pending_document_line, format_warning_line, list_dossier_warnings
 from secretariat.pdf.enclosures import concatenate_pdfs
@@ -120,7 +122,7 @@ class DossierPdfWriter:
                 continue
 
             if key == "full_time":
-                full_time_count = shares_and_funding_limits.parse_full_time_equivalent(text)
+                full_time_count = parse_full_time_equivalent(text)
                 if full_time_count is not None:
                     text = locale_formatting.format_number(full_time_count)
             rows.append((_(questions[key].label), text))
@@ -147,11 +149,11 @@ class DossierPdfWriter:
         """Yield (label, planned, spent) by category, with a subtotal where a heading of the form has several."""
         for heading, group in groupby(self._detail.lines, lambda line: line.ledger_number[:_HEADING_LENGTH]):
             lines = list(group)
-            yield from ((f"{heading} · {line.label}", line.planned, line.kept) for line in lines)
+            yield from ((f"{heading} · {line.label}", line.planned, line.charged) for line in lines)
             if len(lines) > 1:
                 planned = sum_optional_amounts(line.planned for line in lines)
                 label = _("Subtotal of account {number}", number=heading)
-                yield label, planned, sum_optional_amounts(line.kept for line in lines)
+                yield label, planned, sum_optional_amounts(line.charged for line in lines)
 
     def _build_income_part(self, cost: Decimal) -> SummarySection:
         """Build the income table. The cost that no funder covers counts as own resources.
@@ -172,7 +174,7 @@ class DossierPdfWriter:
             rows.append((_("Volunteering, in kind"), row.volunteering))
 
         total_income = sum_optional_amounts(part for _name, part in rows)
-        share = shares_and_funding_limits.ratio(row.funding, total_income)
+        share = ratio(row.funding, total_income)
         note = _(
             "The grant of {amount} is {share} of total income.",
             amount=self._format_amount(row.funding),
@@ -271,7 +273,7 @@ class DossierPdfWriter:
                 name,
                 self._format_amount(planned),
                 self._format_amount(actual),
-                grants_text.format_whole_percent(shares_and_funding_limits.whole_percent(actual, planned)),
+                grants_text.format_whole_percent(whole_percent(actual, planned)),
                 grants_text.format_budget_variance(planned, actual, self._row.currency),
             )
 
@@ -291,8 +293,8 @@ class DossierPdfWriter:
         rows = []
         for cost in self._detail.costs:
             when = locale_formatting.format_short_date(cost.on) if cost.on else str(cost.year)
-            shares = (f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares)
-            rows.append((str(cost.number), f"{when} · {cost.label}", self._format_amount(cost.paid), ", ".join(shares)))
+            shares = grants_text.format_shares(cost)
+            rows.append((str(cost.number), f"{when} · {cost.label}", self._format_amount(cost.paid), shares))
 
         columns = (
             PdfColumn(title=_("No."), width=0.4),
@@ -305,8 +307,8 @@ class DossierPdfWriter:
     def _build_variance_part(self) -> SummarySection:
         rows = (
             (
-                f"{line.label}\n{grants_text.format_budget_variance(line.planned, line.kept, self._row.currency)}",
-                self._detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}", ""),
+                f"{line.label}\n{grants_text.format_budget_variance(line.planned, line.charged, self._row.currency)}",
+                self._detail.answers.get(build_variance_key(line.id), ""),
             )
             for line in self._detail.lines_to_explain
         )

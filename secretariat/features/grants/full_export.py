@@ -52,7 +52,7 @@ def _add_grant(archive: ExportArchive, detail: GrantDetail) -> None:
         {
             N_("Category"): lambda row: row.label,
             N_("Budget"): lambda row: row.planned,
-            N_("Expenses"): lambda row: row.kept,
+            N_("Expenses"): lambda row: row.charged,
         },
     )
     archive.add_rows(
@@ -63,7 +63,7 @@ def _add_grant(archive: ExportArchive, detail: GrantDetail) -> None:
             N_("Description"): lambda row: row.label,
             N_("Category"): lambda row: row.category,
             N_("Paid"): lambda row: row.paid,
-            N_("Share of the action"): lambda row: row.own.kept,
+            N_("Share of the action"): lambda row: row.action_share.charged,
         },
     )
 

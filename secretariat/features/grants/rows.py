@@ -9,7 +9,6 @@ from decimal import Decimal
 
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.association.rules.financial_years import FinancialYears
-from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rules import (
     AHEAD_DAYS,
     PAYMENT_STEPS,
@@ -19,8 +18,10 @@ from secretariat.features.grants.rules import (
     GrantDocumentKind,
     GrantStatus,
     GrantStepKind,
+    compute_funding_ceiling,
     compute_grant_payment_due_date,
     compute_report_due_date,
+    exceeds_budget_tolerance,
 )
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 
@@ -227,15 +228,15 @@ class GrantIncomeRow:
 class GrantYearTotal:
     """Hold the public money received in a financial year, and the thresholds that it exceeds (SUB-2).
 
-    ``loose`` sums that year's income in the grants category that is tied to no grant. It is reported but not counted.
+    ``unlinked`` sums that year's income in the grants category that is tied to no grant. It is shown but not counted.
     """
 
     year: int
     label: str
     received: Decimal
     needs_auditor: bool
-    tells_salaries: bool
-    loose: Decimal = ZERO
+    must_disclose_salaries: bool
+    unlinked: Decimal = ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -259,21 +260,21 @@ class GrantsOverview:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpenseShareRow:
-    """Hold an action's share of an expense; ``kept`` is the amount charged to the action."""
+    """Hold an action's share of an expense, as a percentage and as an amount."""
 
     action_id: int
     action: str
     percent: int
-    kept: Decimal
+    charged: Decimal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrantExpenseRow:
     """Hold the expenses of one transaction, whose id it has, with all their shares.
 
-    ``own`` is the share of the grant's action, ``twice`` the amount that the shares claim beyond what was paid, and
-    ``number`` the position in the expense table. ``parts`` splits ``paid`` by category id. ``year`` is the financial
-    year that it counts for. ``on`` is None for an expense of an earlier version, which had only a year.
+    ``action_share`` is the share of the grant's action, ``overclaimed`` the amount that the shares claim beyond what
+    was paid, and ``number`` the position in the expense table. ``parts`` splits ``paid`` by category id. ``year`` is
+    the financial year that it counts for. ``on`` is None for an expense of an earlier version, which had only a year.
     """
 
     id: int
@@ -286,8 +287,8 @@ class GrantExpenseRow:
     paid: Decimal
     parts: Mapping[int, Decimal]
     shares: tuple[ExpenseShareRow, ...]
-    own: ExpenseShareRow
-    twice: Decimal
+    action_share: ExpenseShareRow
+    overclaimed: Decimal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -298,7 +299,7 @@ class GrantStatementLine:
     label: str
     ledger_number: str
     budgets: Mapping[int, Decimal]
-    kept: Decimal
+    charged: Decimal
 
     @property
     def planned(self) -> Decimal:
@@ -375,7 +376,7 @@ class GrantDetail:
     @property
     def actual_cost(self) -> Decimal:
         """Return the total of the paid expenses charged to the grant's action."""
-        return sum_optional_amounts(cost.own.kept for cost in self.costs)
+        return sum_optional_amounts(cost.action_share.charged for cost in self.costs)
 
     @property
     def planned(self) -> Decimal:
@@ -422,7 +423,7 @@ class GrantDetail:
     @property
     def ceiling(self) -> Decimal:
         """Return the largest amount that the funder pays for the action's cost."""
-        return shares_and_funding_limits.compute_funding_ceiling(
+        return compute_funding_ceiling(
             self.cost, self.row.volunteering or ZERO, self.row.cap_percent, self.row.currency
         )
 
@@ -452,7 +453,7 @@ class GrantDetail:
     @property
     def claimed_twice(self) -> Decimal:
         """Return the total claimed twice, through shares above 100 % or overlapping funders."""
-        return sum_optional_amounts(cost.twice for cost in self.costs) + self.funded_twice
+        return sum_optional_amounts(cost.overclaimed for cost in self.costs) + self.funded_twice
 
     @property
     def lines_to_explain(self) -> tuple[GrantStatementLine, ...]:
@@ -460,9 +461,7 @@ class GrantDetail:
         if not self.planned:
             return ()
         return tuple(
-            line
-            for line in self.lines
-            if shares_and_funding_limits.exceeds_budget_tolerance(line.planned, line.kept, self.row.gap_percent)
+            line for line in self.lines if exceeds_budget_tolerance(line.planned, line.charged, self.row.gap_percent)
         )
 
 

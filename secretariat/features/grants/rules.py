@@ -204,6 +204,7 @@ QUESTIONS = {
 }
 
 # Further keys of a grant's answers.
+FORM_NUMBER_KEYS = {GrantStepKind.REQUEST: "request_form", GrantStepKind.REPORT: "report_form"}
 STORY_KEY = "story"
 GAP_KEY_PREFIX = "gap:"
 

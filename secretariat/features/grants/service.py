@@ -293,7 +293,7 @@ def _check_year(row: GrantRow, year: int) -> None:
 
 def _get_free_percent(cost: GrantExpenseRow) -> int:
     """Return the share of the grant's action, else the percentage that no action has."""
-    return cost.own.percent or max(0, 100 - sum(share.percent for share in cost.shares))
+    return cost.action_share.percent or max(0, 100 - sum(share.percent for share in cost.shares))
 
 
 def _resolve_shares(unit: WriteUnit, row: GrantRow, shares: Sequence[tuple[str, int]]) -> dict[int, int]:

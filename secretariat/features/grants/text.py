@@ -13,17 +13,20 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.money import EUR, Currency
 from secretariat.core.tones import Tone
-from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rows import (
     DossierDocumentRow,
     GrantDeadline,
     GrantDetail,
     GrantDossier,
+    GrantExpenseRow,
     GrantRow,
     GrantYearTotal,
     YearActivitySummary,
 )
 from secretariat.features.grants.rules import (
+    AGREEMENT_THRESHOLD,
+    AUDITOR_THRESHOLD,
+    DE_MINIMIS_THRESHOLD,
     NEAR_DAYS,
     SPARE_DAYS,
     DocumentReadiness,
@@ -31,6 +34,9 @@ from secretariat.features.grants.rules import (
     GrantStepKind,
     compute_assembly_delay,
     compute_report_due_date,
+    convert_threshold,
+    ratio,
+    whole_percent,
 )
 
 _TASK_LABELS = {
@@ -70,6 +76,11 @@ def format_grant_amount(amount: Decimal, currency: Currency) -> str:
 def format_whole_percent(value: int | None) -> str:
     """Format a whole percentage (« 72 % »), or a placeholder for None."""
     return locale_formatting.NOTHING if value is None else locale_formatting.format_percent(Decimal(value) / 100)
+
+
+def format_shares(cost: GrantExpenseRow) -> str:
+    """List the actions that share an expense, each with its percentage."""
+    return ", ".join(f"{share.action} {format_whole_percent(share.percent)}" for share in cost.shares)
 
 
 def format_grant_date(day: date, today: date) -> str:
@@ -150,9 +161,7 @@ def format_funder_share(detail: GrantDetail) -> str:
     if not detail.cost or detail.left_to_justify:
         return ""
 
-    share = format_whole_percent(
-        shares_and_funding_limits.whole_percent(row.funding, detail.cost + (row.volunteering or 0))
-    )
+    share = format_whole_percent(whole_percent(row.funding, detail.cost + (row.volunteering or 0)))
     text = _("{funder}: {share} (limit: {cap})") if row.cap_percent else _("{funder}: {share} of the cost")
     text = text.format(share=share, funder=row.funder, cap=format_whole_percent(row.cap_percent))
     if detail.actual_cost and detail.cost != detail.actual_cost:
@@ -165,7 +174,7 @@ def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency
     gap = actual - planned
     plus = "+" if gap > 0 else ""
     text = plus + format_grant_amount(gap, currency)
-    if (part := shares_and_funding_limits.ratio(gap, planned)) is not None:
+    if (part := ratio(gap, planned)) is not None:
         text += f" · {plus}{locale_formatting.format_percent(part)}"
     return text
 
@@ -189,9 +198,9 @@ def _describe_accounts_vote(detail: GrantDetail) -> str:
     day = format_grant_date(vote.held_on, detail.row.today)
     days_left = (detail.row.report_due_on - vote.held_on).days
     if vote.is_approved:
-        return _("The accounts were voted on {day}.", day=day)
+        return _("The accounts were voted on {day}.").format(day=day)
     if days_left < 0:
-        return _("The accounts will be voted on {day}.", day=day)
+        return _("The accounts will be voted on {day}.").format(day=day)
     return ngettext(
         "The accounts will be voted on {day}, leaving {count} day.",
         "The accounts will be voted on {day}, leaving {count} days.",
@@ -250,13 +259,13 @@ def _build_double_claim_warning(detail: GrantDetail) -> GrantWarning:
     format_sum = partial(format_grant_amount, currency=row.currency)
     lines = []
     for cost in detail.costs:
-        if cost.twice:
-            shares = ", ".join(f"{share.action} {format_whole_percent(share.percent)}" for share in cost.shares)
+        if cost.overclaimed:
+            shares = format_shares(cost)
             lines.append(
                 _(
                     "{label}: {amount} too much ({shares})",
                     label=cost.label,
-                    amount=format_sum(cost.twice),
+                    amount=format_sum(cost.overclaimed),
                     shares=shares,
                 )
             )
@@ -340,13 +349,11 @@ def _iter_threshold_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     currency_note = "" if row.currency == EUR else _(_CONVERTED_THRESHOLD_NOTE)
 
     if row.granted and row.needs_convention and not row.step(GrantStepKind.CONVENTION).done_on:
-        threshold = shares_and_funding_limits.convert_threshold(
-            shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency
-        )
+        threshold = convert_threshold(AGREEMENT_THRESHOLD, row.currency)
         text = _("A written agreement is required above {amount} a year from one funder", amount=format_sum(threshold))
         yield GrantWarning("warn", text, currency_note)
 
-    limit = shares_and_funding_limits.convert_threshold(shares_and_funding_limits.DE_MINIMIS_THRESHOLD, row.currency)
+    limit = convert_threshold(DE_MINIMIS_THRESHOLD, row.currency)
     if detail.de_minimis > limit:
         text = _(
             "{amount} of de minimis aid over three years (limit: {most})",
@@ -358,23 +365,21 @@ def _iter_threshold_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
 
 def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ...]:
     """Return sentences on the grants received in a financial year and the legal duties that the total triggers."""
-    threshold_text = format_grant_amount(
-        shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, currency), currency
-    )
+    threshold_text = format_grant_amount(convert_threshold(AUDITOR_THRESHOLD, currency), currency)
     sentences = [_("{amount} received in {year}", amount=format_grant_amount(year.received, currency), year=year.label)]
 
     if year.needs_auditor:
         sentences.append(_("Above {amount}, an auditor is needed.", amount=threshold_text))
-    if year.tells_salaries:
+    if year.must_disclose_salaries:
         sentences.append(_("The accounts must disclose the pay of the three most senior executives."))
     if len(sentences) > 1 and currency != EUR:
         sentences.append(_(_CONVERTED_THRESHOLD_NOTE))
 
-    if year.loose:
+    if year.unlinked:
         sentences.append(
             _(
                 "Not included: {amount} of transactions that are not linked to a grant.",
-                amount=format_grant_amount(year.loose, currency),
+                amount=format_grant_amount(year.unlinked, currency),
             )
         )
     return tuple(sentences)

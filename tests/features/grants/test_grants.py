@@ -328,7 +328,7 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
         "Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1", "utf-8"
     )
     assert assert_undoable(app, lambda: app.service(GrantsService).import_expenses(id_, file)) == 2
-    lines = [(line.ledger_number, line.kept, line.planned) for line in app.service(GrantsService).detail(id_).lines]
+    lines = [(line.ledger_number, line.charged, line.planned) for line in app.service(GrantsService).detail(id_).lines]
     assert lines == [("613000", 300, 0), ("641000", Decimal("600.30"), 7)]
     assert "Salaires (montant payé : 1 000,50 € au lieu de 1,00 €)" in plain(
         " ".join(entry.label for entry in app.history(limit=3))

@@ -125,7 +125,7 @@ def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app:
     share(app, fair, 30, rent)
     lock(app)
     assert_undoable(app, lambda: share(app, id_, 50, rent, insurance, late))
-    assert ([line.kept for line in service.detail(id_).lines], service.detail(fair).actual_cost) == ([325, 50], 180)
+    assert ([line.charged for line in service.detail(id_).lines], service.detail(fair).actual_cost) == ([325, 50], 180)
     (proofs,) = (paper for paper in service.dossier(id_).documents if paper.kind is GrantDocumentKind.VOUCHERS)
     assert [name for name, _digest in proofs.files] == ["01-bail.jpg"]
     app.ledger.delete_transactions([late])

@@ -190,11 +190,11 @@ def _build_expense_row(
     percents = [record.percent for record in records]
     shares = tuple(
         ExpenseShareRow(
-            action_id=record.action_id, action=action_names[record.action_id], percent=record.percent, kept=amount
+            action_id=record.action_id, action=action_names[record.action_id], percent=record.percent, charged=amount
         )
         for record, amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
     )
-    empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, kept=ZERO)
+    empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, charged=ZERO)
 
     return GrantExpenseRow(
         id=expense.id,
@@ -207,8 +207,8 @@ def _build_expense_row(
         paid=paid,
         parts=parts,
         shares=shares,
-        own=next((share for share in shares if share.action_id == row.action_id), empty_share),
-        twice=compute_overclaimed_amount(paid, percents, row.currency),
+        action_share=next((share for share in shares if share.action_id == row.action_id), empty_share),
+        overclaimed=compute_overclaimed_amount(paid, percents, row.currency),
     )
 
 
@@ -233,21 +233,21 @@ def load_statement_lines(
     for budget in session.scalars(query.filter_by(action_id=row.action_id)):
         budgets[budget.category_id][budget.year] = budget.amount
 
-    kept: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+    charged: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
     for cost in costs:
         running = accumulate(cost.parts.values(), initial=ZERO)  # rounding running totals loses no cent
-        totals = (round_half_up(total * cost.own.kept / cost.paid, row.currency) for total in running)
+        totals = (round_half_up(total * cost.action_share.charged / cost.paid, row.currency) for total in running)
         for category_id, (before, after) in zip(cost.parts, pairwise(totals), strict=True):
-            kept[category_id] += after - before
+            charged[category_id] += after - before
 
-    used = select(FinanceCategory).where(FinanceCategory.id.in_([*budgets, *kept]))
+    used = select(FinanceCategory).where(FinanceCategory.id.in_([*budgets, *charged]))
     return tuple(
         GrantStatementLine(
             id=category.id,
             label=category.display_name,
             ledger_number=category.ledger_number,
             budgets=budgets[category.id],
-            kept=kept[category.id],
+            charged=charged[category.id],
         )
         for category in session.scalars(used.order_by(FinanceCategory.ledger_number, FinanceCategory.id))
     )

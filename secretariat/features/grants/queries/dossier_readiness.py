@@ -28,6 +28,7 @@ from secretariat.features.grants.queries.grants import (
 from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, YearActivitySummary
 from secretariat.features.grants.rules import (
     DOCUMENTS_BY_STEP,
+    FORM_NUMBER_KEYS,
     PROPOSED,
     QUESTIONS,
     REVIEWED_COST_KEY,
@@ -47,7 +48,6 @@ ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")
 _REUSABLE_KINDS = (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR, GrantDocumentKind.BUDGET)
 _MAX_BUDGET_AGE = timedelta(days=400)  # an older budget belongs to another year
-_FORM_NUMBER_KEYS = {GrantStepKind.REQUEST: "request_form", GrantStepKind.REPORT: "report_form"}
 
 
 class _MeetingFile(NamedTuple):
@@ -90,7 +90,7 @@ def load_grant_dossier(
 
 def get_dossier_form_number(grant_detail: GrantDetail, step: GrantStepKind) -> str:
     """Return the Cerfa form number of a step: the one entered by the user, else the built-in one."""
-    return grant_detail.answers.get(_FORM_NUMBER_KEYS[step]) or get_cerfa_number(step, grant_detail.row.today)
+    return grant_detail.answers.get(FORM_NUMBER_KEYS[step]) or get_cerfa_number(step, grant_detail.row.today)
 
 
 class _DossierDocumentFinder:
@@ -420,7 +420,9 @@ class _DossierDocumentFinder:
         expense_ids = {voucher.expense_id for voucher in vouchers}
         missing: tuple[str, ...] = ()
         if expense_ids <= numbers.keys():
-            missing = tuple(cost.label for cost in grant_detail.costs if cost.own.kept and cost.id not in expense_ids)
+            missing = tuple(
+                cost.label for cost in grant_detail.costs if cost.action_share.charged and cost.id not in expense_ids
+            )
 
         return self._build_row(
             GrantDocumentKind.VOUCHERS,

@@ -19,7 +19,6 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.association.queries import load_association, load_association_detail, load_first_unlocked_date
 from secretariat.features.association.rules import ASSEMBLIES, compute_membership_period
 from secretariat.features.association.rules.financial_years import FinancialYear
-from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.models import ActionBudget, ExpenseShare, Funder, Grant, GrantFile, GrantStep
 from secretariat.features.grants.queries import book
 from secretariat.features.grants.rows import (
@@ -35,14 +34,19 @@ from secretariat.features.grants.rows import (
     sum_optional_amounts,
 )
 from secretariat.features.grants.rules import (
+    AGREEMENT_THRESHOLD,
     AHEAD_DAYS,
+    AUDITOR_THRESHOLD,
     PAYMENT_STEPS,
     QUESTIONS,
+    SALARIES_BUDGET_THRESHOLD,
+    SALARIES_THRESHOLD,
     ZERO,
     AidType,
     GrantStatus,
     GrantStepKind,
     compute_grant_period,
+    convert_threshold,
 )
 from secretariat.features.ledger.queries.accounts import load_account_rows, load_category_rows
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
@@ -189,7 +193,7 @@ def _needs_agreement(row: GrantRow, rows: list[GrantRow]) -> bool:
         if other.funder_id == row.funder_id and other.aid.is_counted and (other.granted or other is row)
     ]
 
-    limit = shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency)
+    limit = convert_threshold(AGREEMENT_THRESHOLD, row.currency)
     years = range(row.year_from, row.year_to + 1)
     return row.aid.is_counted and any(
         sum_optional_amounts(other.prorate(year, year) for other in funder_grants) > limit for year in years
@@ -220,18 +224,15 @@ def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], perio
     budget = max(received, book.load_year_expenses(session, period))
 
     def exceeds(amount: Decimal, threshold: int) -> bool:
-        return amount > shares_and_funding_limits.convert_threshold(threshold, grant_currency)
+        return amount > convert_threshold(threshold, grant_currency)
 
     return GrantYearTotal(
         year=period.key,
         label=period.label,
         received=received,
-        loose=sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id is None),
-        needs_auditor=exceeds(received, shares_and_funding_limits.AUDITOR_THRESHOLD),
-        tells_salaries=(
-            exceeds(received, shares_and_funding_limits.SALARIES_THRESHOLD)
-            and exceeds(budget, shares_and_funding_limits.SALARIES_BUDGET_THRESHOLD)
-        ),
+        unlinked=sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id is None),
+        needs_auditor=exceeds(received, AUDITOR_THRESHOLD),
+        must_disclose_salaries=(exceeds(received, SALARIES_THRESHOLD) and exceeds(budget, SALARIES_BUDGET_THRESHOLD)),
     )
 
 

@@ -54,25 +54,27 @@ class _ExpenseTotalRow(QWidget):
         header = self._table.horizontalHeader()
         cells = CellPainter()
         for index, column in enumerate(self._table.rows_model().columns):
-            if column.key in self.texts and not header.isSectionHidden(index):
-                total = TableColumn(
-                    key=column.key,
-                    title=column.title,
-                    text=lambda text: text,
-                    align=column.alignment,
-                    kind="muted" if column.key == "planned" else "strong",
-                )
-                cells.paint_cell(
-                    painter,
-                    total,
-                    self.texts[column.key],
-                    header.sectionViewportPosition(index),
-                    1,
-                    header.sectionSize(index),
-                    self.height(),
-                    self._table.left_padding(index),
-                    is_ticked=False,
-                )
+            if column.key not in self.texts or header.isSectionHidden(index):
+                continue
+
+            total = TableColumn(
+                key=column.key,
+                title=column.title,
+                text=lambda text: text,
+                align=column.alignment,
+                kind="muted" if column.key == "planned" else "strong",
+            )
+            cells.paint_cell(
+                painter,
+                total,
+                self.texts[column.key],
+                header.sectionViewportPosition(index),
+                1,
+                header.sectionSize(index),
+                self.height(),
+                self._table.left_padding(index),
+                is_ticked=False,
+            )
         painter.end()
 
 
@@ -87,10 +89,12 @@ class _AmountsCard(CardPanel):
         self.title = label(title, "sub")
         self.hint = label(hint, "small", wrap=True)
         self.hint.setContentsMargins(_LEAD, 4, _LEAD, 8)
+
         self.model = RowTableModel(self._build_columns(), parent=self)
         self.table = RowTableView(self.model, row_height=_ROW_HEIGHT, lead=_LEAD, name=title)
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.total = _ExpenseTotalRow(self.table)
+
         self.add(row(self.title, None, *buttons, margins=(_LEAD, 0, 8, 0)), self.hint, self.table, self.total)
         self.table.activated_row.connect(self.edit_requested)
         self.table.edit_requested.connect(self.edit_requested)
@@ -112,6 +116,7 @@ class _AmountsCard(CardPanel):
         amounts = [detail.actual_cost, detail.planned, *(cost.paid for cost in detail.costs)] if detail else []
         metrics = QFontMetrics(theme.with_tabular_figures(look.font("bodym")))
         longest = max((metrics.horizontalAdvance(self._format_amount(amount)) for amount in amounts), default=0)
+
         return TableColumn(
             key=key,
             title=title,
@@ -132,10 +137,12 @@ class _AmountsCard(CardPanel):
         self.table.setFixedHeight(
             look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * min(len(rows), _MAX_VISIBLE_ROWS) + 1
         )
+
         self.total.setFixedHeight(look.px(_ROW_HEIGHT))
         self.total.texts = {"label": _("Total")} | {key: self._format_amount(total) for key, total in totals.items()}
         self.total.setAccessibleName(", ".join(self.total.texts.values()))
         self.total.update()
+
         for widget in (self.table, self.total):
             widget.setVisible(bool(rows))
         self.hint.setVisible(not rows)
@@ -161,7 +168,7 @@ class ActionBudgetCard(_AmountsCard):
         detail = self._detail
         if detail is None or not detail.uses_actual_cost or line not in detail.lines_to_explain:
             return ""
-        return grants_text.format_budget_variance(line.planned, line.kept, detail.row.currency)
+        return grants_text.format_budget_variance(line.planned, line.charged, detail.row.currency)
 
     def _build_columns(self) -> list[TableColumn]:
         return [
@@ -174,7 +181,7 @@ class ActionBudgetCard(_AmountsCard):
                 tip=self._format_variance,
                 tone=lambda line: "warn" if self._format_variance(line) else "",
             ),
-            self._build_amount_column("kept", lambda: _("Actual spending"), lambda line: line.kept, kind="strong"),
+            self._build_amount_column("kept", lambda: _("Actual spending"), lambda line: line.charged, kind="strong"),
         ]
 
     def show_detail(self, detail: GrantDetail, *, is_editable: bool) -> None:
@@ -207,7 +214,7 @@ class GrantExpensesCard(_AmountsCard):
         self.add_button = add_button
         self.import_button = import_button
         self.legend = Legend()
-        self._tokens: dict[int, str] = {}
+        self._colors_by_action: dict[int, str] = {}
         self.add(row(self.legend, margins=(_LEAD, 0, 8, 2)))
         self.table.clicked.connect(self._on_clicked)
 
@@ -219,36 +226,34 @@ class GrantExpensesCard(_AmountsCard):
             TableColumn(
                 key="shares",
                 title=lambda: _("Share of the action"),
-                text=format_shares,
-                tip=format_shares,
+                text=grants_text.format_shares,
+                tip=grants_text.format_shares,
                 paint=self._paint_bar,
                 stretch=1,
                 min_width=110,
                 width=130,
-                sort=lambda cost: cost.own.percent,
+                sort=lambda cost: cost.action_share.percent,
             ),
             self._build_amount_column(
                 "kept",
                 lambda: _("Charged here"),
-                lambda cost: cost.own.kept,
+                lambda cost: cost.action_share.charged,
                 kind="strong",
-                tone=lambda cost: "bad" if cost.twice else "",
+                tone=lambda cost: "bad" if cost.overclaimed else "",
             ),
         ]
 
     def _paint_bar(self, painter: QPainter, cost: GrantExpenseRow, box: QRect) -> None:
         look = theme.current()
         total_percent = sum(share.percent for share in cost.shares)
-        others = (share for share in cost.shares if share is not cost.own)
-        parts = [
-            _build_bar_part(cost.own.percent, "accent"),
-            *(
-                _build_bar_part(share.percent, self._tokens.get(share.action_id, _OTHER_ACTION_COLORS[-1]))
-                for share in others
-            ),
-        ]
+        parts = [_build_bar_part(cost.action_share.percent, "accent")]
+        for share in cost.shares:
+            if share is not cost.action_share:
+                color = self._colors_by_action.get(share.action_id, _OTHER_ACTION_COLORS[-1])
+                parts.append(_build_bar_part(share.percent, color))
         if total_percent < 100:
             parts.append(_build_bar_part(100 - total_percent, "neutral_fill"))
+
         label_width = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - label_width, 10)
         indicator_painting.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
@@ -256,7 +261,7 @@ class GrantExpensesCard(_AmountsCard):
             painter,
             look.font("small"),
             "bad" if total_percent > 100 else "text",
-            grants_text.format_whole_percent(cost.own.percent),
+            grants_text.format_whole_percent(cost.action_share.percent),
             QRect(box.right() - label_width + 10, box.top(), label_width, box.height()),
         )
 
@@ -266,25 +271,23 @@ class GrantExpensesCard(_AmountsCard):
 
     def show_detail(self, detail: GrantDetail, *, is_editable: bool) -> None:
         """Show the expenses of a grant."""
-        names = {
-            share.action_id: share.action for cost in detail.costs for share in cost.shares if share is not cost.own
-        }
-        self._tokens = dict(zip(names, _OTHER_ACTION_COLORS[:_MAX_NAMED_ACTIONS], strict=False))
+        names: dict[int, str] = {}
+        for cost in detail.costs:
+            names |= {share.action_id: share.action for share in cost.shares if share is not cost.action_share}
+        self._colors_by_action = dict(zip(names, _OTHER_ACTION_COLORS[:_MAX_NAMED_ACTIONS], strict=False))
+
         parts = [_build_bar_part(1, "accent", _("this action"))]
-        parts += (_build_bar_part(1, token, _elide(names[id_])) for id_, token in self._tokens.items())
+        parts += (_build_bar_part(1, token, _elide(names[id_])) for id_, token in self._colors_by_action.items())
         if len(names) > _MAX_NAMED_ACTIONS:
             parts.append(_build_bar_part(1, _OTHER_ACTION_COLORS[-1], _("other actions")))
         if any(sum(share.percent for share in cost.shares) < 100 for cost in detail.costs):
             parts.append(_build_bar_part(1, "neutral_fill", _("unallocated")))
         self.legend.set_parts(parts)
+
         self._show_rows(detail, detail.costs, kept=detail.actual_cost)
         self.legend.setVisible(len(parts) > 1)
         self.add_button.setVisible(is_editable)
         self.import_button.setVisible(is_editable)
-
-
-def format_shares(cost: GrantExpenseRow) -> str:
-    return ", ".join(f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares)
 
 
 def _elide(name: str) -> str:

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QTextCursor
@@ -38,12 +38,13 @@ from secretariat.features.grants.rows import (
     GrantStepRow,
 )
 from secretariat.features.grants.rules import (
-    GAP_KEY_PREFIX,
+    FORM_NUMBER_KEYS,
     PAYMENT_STEPS,
     QUESTIONS,
     STORY_KEY,
     AidType,
     GrantStepKind,
+    build_variance_key,
     compute_grant_payment_due_date,
     compute_report_due_date,
     get_cerfa_number,
@@ -51,8 +52,13 @@ from secretariat.features.grants.rules import (
     split_expense,
 )
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.text import format_budget_variance, format_grant_amount, format_whole_percent
-from secretariat.features.grants.ui.expense_table import build_day_column, format_shares
+from secretariat.features.grants.text import (
+    format_budget_variance,
+    format_grant_amount,
+    format_shares,
+    format_whole_percent,
+)
+from secretariat.features.grants.ui.expense_table import build_day_column
 from secretariat.features.ledger.routes import NewTransactionRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
@@ -121,6 +127,7 @@ def open_grant_form(
     service = page.context.opened.service(GrantsService)
     saved = []
     last_year = row.year_to if row and row.year_to != row.year_from else None
+
     form = FormWidget(page.context, "subsidy", row)
     form.add(
         "funder",
@@ -160,6 +167,7 @@ def open_grant_form(
     form.add("year_to", _("Until the year"), CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4), 3, value=last_year)
     if row is not None:
         form.add_choice("aid", _("Type of aid"), row.aid, [(aid, _(aid.label)) for aid in AidType])
+
     dialog = FormDialog(
         page,
         form,
@@ -179,67 +187,80 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
     """Open the form of a grant step other than a payment. ``is_sent`` prefills today's date."""
     service = page.context.opened.service(GrantsService)
     step = row.step(kind)
-    form = FormWidget(page.context)
     done_on = step.done_on or (row.today if is_sent else None)
-    fixed_values: dict[str, Any] = {"subsidy_id": row.id, "version": row.version}
+    form = FormWidget(page.context)
+
     make: Callable[..., object]
     send: Callable[[Any], object]
     if kind is GrantStepKind.DECISION:
+        _add_decision_fields(form, row, step, done_on)
         make = RecordGrantDecision
         send = service.record_decision
-        form.add_date("done_on", _("Notified on"), done_on, tense=DateTense.PAST, span=6)
-        form.add(
-            "granted",
-            _("Amount granted"),
-            MoneyEdit(currency=row.currency),
-            6,
-            value=row.granted,
-            help=_("{amount} requested", amount=format_grant_amount(row.asked, row.currency)),
-        )
-        form.add_text("refusal", _("Reason, if refused"), row.refusal)
-        form.add_date("due_on", _("Answer expected on"), step.due_on, tense=DateTense.COMING, span=6)
+        height = 410
     elif kind is GrantStepKind.CONVENTION:
+        _add_agreement_fields(form, row, step, done_on)
         make = RecordGrantAgreement
         send = service.record_agreement
-        form.add_date("done_on", _("Agreement signed on"), done_on, tense=DateTense.PAST, span=4)
-        form.add_text("reference", _("Agreement number"), row.reference, span=4)
-        form.add_date("due_on", _("To sign by"), step.due_on, tense=DateTense.COMING, span=4)
-        form.add("cap_percent", _("Limit, as % of cost"), CountEdit(PERCENT_ERROR), 4, value=row.cap_percent)
-        form.add(
-            "volunteering", _("Volunteer time accepted"), MoneyEdit(currency=row.currency), 4, value=row.volunteering
-        )
-        form.add(
-            "gap_percent",
-            _("Explain variances above (%)"),
-            CountEdit(PERCENT_ERROR),
-            4,
-            value=row.gap_percent,
-            required=True,
-        )
+        height = 320
     else:
-        make = SetGrantStepDates
+        _add_sending_fields(form, row, step, done_on)
+        make = partial(SetGrantStepDates, kind=kind)
         send = service.set_step_dates
-        fixed_values["kind"] = kind
-        if kind is GrantStepKind.REPORT:
-            legal_hint = _("Legal deadline: {day}", day=format_date(compute_report_due_date(row.closed_on)))
-        else:
-            legal_hint = ""
-        form.add_date("done_on", _("Grant file sent on"), done_on, tense=DateTense.PAST, span=6)
-        form.add_date("due_on", _("To send by"), step.due_on, tense=DateTense.COMING, span=6, help=legal_hint)
+        height = 280
+
     dialog = FormDialog(
         page,
         form,
         title=_(kind.label),
         subtitle=f"{row.title} · {row.funder}",
         verb=_("Save"),
-        make=lambda typed: make(**fixed_values, **typed),
+        make=lambda typed: make(subsidy_id=row.id, version=row.version, **typed),
         send=send,
         draft_name=f"subsidy-step:{row.id}:{kind}",
-        size=QSize(640, {2: 280, 4: 410}.get(len(form.fields), 320)),
+        size=QSize(640, height),
     )
     dialog.begin()
     form.focus("done_on")
     return dialog
+
+
+def _add_decision_fields(form: FormWidget, row: GrantRow, step: GrantStepRow, done_on: date | None) -> None:
+    form.add_date("done_on", _("Notified on"), done_on, tense=DateTense.PAST, span=6)
+    form.add(
+        "granted",
+        _("Amount granted"),
+        MoneyEdit(currency=row.currency),
+        6,
+        value=row.granted,
+        help=_("{amount} requested", amount=format_grant_amount(row.asked, row.currency)),
+    )
+    form.add_text("refusal", _("Reason, if refused"), row.refusal)
+    form.add_date("due_on", _("Answer expected on"), step.due_on, tense=DateTense.COMING, span=6)
+
+
+def _add_agreement_fields(form: FormWidget, row: GrantRow, step: GrantStepRow, done_on: date | None) -> None:
+    form.add_date("done_on", _("Agreement signed on"), done_on, tense=DateTense.PAST, span=4)
+    form.add_text("reference", _("Agreement number"), row.reference, span=4)
+    form.add_date("due_on", _("To sign by"), step.due_on, tense=DateTense.COMING, span=4)
+
+    form.add("cap_percent", _("Limit, as % of cost"), CountEdit(PERCENT_ERROR), 4, value=row.cap_percent)
+    form.add("volunteering", _("Volunteer time accepted"), MoneyEdit(currency=row.currency), 4, value=row.volunteering)
+    form.add(
+        "gap_percent",
+        _("Explain variances above (%)"),
+        CountEdit(PERCENT_ERROR),
+        4,
+        value=row.gap_percent,
+        required=True,
+    )
+
+
+def _add_sending_fields(form: FormWidget, row: GrantRow, step: GrantStepRow, done_on: date | None) -> None:
+    legal_hint = ""
+    if step.kind is GrantStepKind.REPORT:
+        legal_hint = _("Legal deadline: {day}", day=format_date(compute_report_due_date(row.closed_on)))
+    form.add_date("done_on", _("Grant file sent on"), done_on, tense=DateTense.PAST, span=6)
+    form.add_date("due_on", _("To send by"), step.due_on, tense=DateTense.COMING, span=6, help=legal_hint)
 
 
 def _build_account_field(overview: GrantsOverview, account_id: int | None = None) -> AccountComboBox:
@@ -260,6 +281,7 @@ def open_grant_instalment_form(
         legal_hint = _(
             "Unless agreed otherwise, {day}", day=format_short_date(compute_grant_payment_due_date(notified_on))
         )
+
     form = FormWidget(page.context)
     form.add(
         "amount",
@@ -275,6 +297,7 @@ def open_grant_instalment_form(
         form.add_date("done_on", _("Payment received on"), step.done_on, tense=DateTense.PAST, span=6)
     if step.transaction_id is not None:
         form.add("account_id", _("Account"), _build_account_field(overview, step.account_id))
+
     dialog = FormDialog(
         page,
         form,
@@ -293,6 +316,7 @@ def open_grant_instalment_form(
         size=QSize(640, 410),
         draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}:{step.transaction_id or ''}",
     )
+
     if step in row.instalments:
         add_remove_button(page, dialog, _("Delete"), lambda: service.remove_instalment(row.id, step))
     dialog.begin()
@@ -301,7 +325,9 @@ def open_grant_instalment_form(
 
 def _suggest_amount(detail: GrantDetail, step: GrantStepRow) -> Decimal | None:
     is_rest = step.kind is GrantStepKind.BALANCE and not step.done_on and (detail.withheld or not step.amount)
-    return detail.expected_balance or None if is_rest else step.amount
+    if is_rest:
+        return detail.expected_balance or None
+    return step.amount
 
 
 def receive_instalment(page: Page, detail: GrantDetail, step: GrantStepRow) -> None:
@@ -328,10 +354,11 @@ def receive_instalment(page: Page, detail: GrantDetail, step: GrantStepRow) -> N
 
 
 def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantDetail, year: int) -> FormDialog:
-    """Open the form with what a grant's action plans to spend in each category during a year."""
+    """Open the form with what a grant's action plans to spend in each category during a financial year."""
     row = detail.row
     form = FormWidget()
     amounts = {str(line.id): line.budgets.get(year) for line in detail.lines}
+
     for category in overview.categories:
         is_offered = not category.is_hidden and category.key is not CategoryKey.BAD_DEBTS
         if str(category.id) in amounts or (category.kind is CategoryKind.EXPENSE and is_offered):
@@ -342,6 +369,7 @@ def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantD
                 4,
                 value=amounts.get(str(category.id)),
             )
+
     dialog = FormDialog(
         page,
         form,
@@ -402,6 +430,7 @@ def _add_expense_picker(page: Page, dialog: FormDialog, detail: GrantDetail, tic
             kind="amount",
         ),
     ]
+
     model = RowTableModel(columns, search=lambda cost: search_key(cost.label, cost.category), parent=dialog)
     model.replace(detail.other_costs)
     table = CheckableTableView(model, ticked.__contains__, row_height=32, name=_("Choose expenses"))
@@ -432,55 +461,21 @@ def open_expense_shares_form(
     service = page.context.opened.service(GrantsService)
     row = detail.row
     ticked = [cost] if cost else []
-    shares = [share for share in cost.shares if share is not cost.own] if cost else []
-    count = max(2, len(shares) + 1)
-    others = [action for action in actions if action != row.action]
-    form = FormWidget()
+    shares = [share for share in cost.shares if share is not cost.action_share] if cost else []
+    field_keys = [_ShareKeys(f"action{index}", f"percent{index}") for index in range(max(2, len(shares) + 1))]
+    form = _build_shares_form(row, actions, field_keys)
     summary = ResultStrip()
-    form.add(
-        "percent", _("Share of this action, in %"), CountEdit(PERCENT_ERROR), required=True, missing=_(PERCENT_ERROR)
-    )
-    for index in range(count):
-        form.add(
-            f"action{index}",
-            _("Other action"),
-            build_name_completion_field(others, _("Other action")),
-            4,
-            check=build_new_name_check(actions, _("A new action")),
-        )
-        form.add(f"percent{index}", _("Its share, in %"), CountEdit(PERCENT_ERROR), 2)
 
     def update_summary(_key: str = "") -> None:
-        percents = [form.value("percent") or 0, *(form.value(f"percent{index}") or 0 for index in range(count))]
-        paid = sum((expense.paid for expense in ticked), Decimal(0))
-        parts = split_expense(paid, percents, row.currency)
-        if not ticked:
-            empty = _("Your transactions have no other expense for {years}.", years=row.years)
-            summary.set_result("neutral", _("Tick the expenses of this action.") if detail.other_costs else empty)
-        elif sum(percents) > 100:
-            excess = format_grant_amount(sum(parts, -paid), row.currency)
-            message = N_("The total is {share}, so {amount} is claimed twice")
-            summary.set_result("bad", _(message, share=format_whole_percent(sum(percents)), amount=excess))
-        else:
-            summary.set_result(
-                "neutral", _("Charged to this action: {amount}", amount=format_grant_amount(parts[0], row.currency))
-            )
+        percents = [form.value("percent") or 0, *(form.value(keys.percent) or 0 for keys in field_keys)]
+        _show_shares_summary(summary, detail, ticked, percents)
 
     def build_command(values: dict[str, Any]) -> ShareExpenses:
-        percents = [(row.action, values["percent"])]
-        for index in range(count):
-            name = values[f"action{index}"]
-            percent = values[f"percent{index}"]
-            if bool(name) != bool(percent):
-                error = UserError(N_("Enter a name and a share from 1 to 100 for each action."))
-                raise ValidationError({f"percent{index}" if name else f"action{index}": error})
-            if name:
-                percents.append((name, percent))
         return ShareExpenses(
             subsidy_id=row.id,
             expense_ids=tuple(expense.id for expense in ticked),
             version=cost.version if cost else None,
-            shares=tuple(percents),
+            shares=((row.action, values["percent"]), *_read_other_shares(values, field_keys)),
             replaces=cost is not None,
         )
 
@@ -493,21 +488,83 @@ def open_expense_shares_form(
         verb=_("Save"),
         make=build_command,
         send=service.share_expenses,
-        size=QSize(860, 350 + 84 * (count // 3) if cost else 680),
+        size=QSize(860, 350 + 84 * (len(field_keys) // 3) if cost else 680),
         draft_name=f"subsidy-shares:{row.id}:{cost.id if cost else 'new'}",
     )
     dialog.body.insertWidget(1, summary)
-    values: dict[str, Any] = {"percent": cost.own.percent if cost else 100}
-    for index, share in enumerate(shares):
-        values |= {f"action{index}": share.action, f"percent{index}": share.percent}
     if cost is None:
         _add_expense_picker(page, dialog, detail, ticked)
     else:
         add_remove_button(page, dialog, _("Remove from this action"), lambda: service.remove_expense(row.id, cost.id))
+
+    values: dict[str, Any] = {"percent": cost.action_share.percent if cost else 100}
+    for keys, share in zip(field_keys, shares, strict=False):
+        values |= {keys.action: share.action, keys.percent: share.percent}
     dialog.begin(values)
     update_summary()
     form.focus("percent")
     return dialog
+
+
+class _ShareKeys(NamedTuple):
+    """Hold the keys of the two fields of another action's share."""
+
+    action: str
+    percent: str
+
+
+def _build_shares_form(row: GrantRow, actions: Sequence[str], field_keys: Sequence[_ShareKeys]) -> FormWidget:
+    form = FormWidget()
+    form.add(
+        "percent", _("Share of this action, in %"), CountEdit(PERCENT_ERROR), required=True, missing=_(PERCENT_ERROR)
+    )
+
+    others = [action for action in actions if action != row.action]
+    for keys in field_keys:
+        form.add(
+            keys.action,
+            _("Other action"),
+            build_name_completion_field(others, _("Other action")),
+            4,
+            check=build_new_name_check(actions, _("A new action")),
+        )
+        form.add(keys.percent, _("Its share, in %"), CountEdit(PERCENT_ERROR), 2)
+    return form
+
+
+def _read_other_shares(values: Mapping[str, Any], field_keys: Sequence[_ShareKeys]) -> list[tuple[str, int]]:
+    """Return the (action, percentage) pairs that are filled in. Raises ``ValidationError`` for half of one."""
+    shares = []
+    for keys in field_keys:
+        name = values[keys.action]
+        percent = values[keys.percent]
+        if bool(name) != bool(percent):
+            error = UserError(N_("Enter a name and a share from 1 to 100 for each action."))
+            raise ValidationError({keys.percent if name else keys.action: error})
+        if name:
+            shares.append((name, percent))
+    return shares
+
+
+def _show_shares_summary(
+    summary: ResultStrip, detail: GrantDetail, ticked: Sequence[GrantExpenseRow], percents: Sequence[int]
+) -> None:
+    """Show what the first percentage charges to the grant's action, or else what all of them claim twice."""
+    row = detail.row
+    if not ticked:
+        empty = _("Your transactions have no other expense for {years}.", years=row.years)
+        summary.set_result("neutral", _("Tick the expenses of this action.") if detail.other_costs else empty)
+        return
+
+    paid = sum((expense.paid for expense in ticked), Decimal(0))
+    parts = split_expense(paid, percents, row.currency)
+    if sum(percents) > 100:
+        excess = format_grant_amount(sum(parts, -paid), row.currency)
+        message = N_("The total is {share}, so {amount} is claimed twice")
+        summary.set_result("bad", _(message, share=format_whole_percent(sum(percents)), amount=excess))
+    else:
+        charged = format_grant_amount(parts[0], row.currency)
+        summary.set_result("neutral", _("Charged to this action: {amount}", amount=charged))
 
 
 def format_complete_button_label(dossier: GrantDossier) -> str:
@@ -542,15 +599,16 @@ def _open_dialog(
         size=QSize(720, min(640, 290 + 72 * len(form.fields))),
         draft_name=f"subsidy-answers:{row.id}:{STORY_KEY if STORY_KEY in form.fields else dossier.step}",
     )
+
     dialog.begin(dict(initial_values))
     return dialog
 
 
 def _add_variance_fields(form: FormWidget, dossier: GrantDossier) -> None:
     for line in dossier.detail.lines_to_explain:
-        gap = format_budget_variance(line.planned, line.kept, dossier.detail.row.currency)
+        gap = format_budget_variance(line.planned, line.charged, dossier.detail.row.currency)
         form.add(
-            f"{GAP_KEY_PREFIX}{line.id}",
+            build_variance_key(line.id),
             _("{label}: reason for the variance ({gap})", label=line.label, gap=gap),
             QLineEdit(),
         )
@@ -563,8 +621,11 @@ def open_grant_answers_form(page: Page, dossier: GrantDossier, over: ModalDialog
     helps = {
         "full_time": _("A number, or a list of jobs such as “100 % + 80 % 6 months”"),
         "notice": _("Date and method, such as a notice at the office"),
-        f"{dossier.step}_form": _("Only if it is no longer {number}", number=get_cerfa_number(dossier.step, today)),
+        FORM_NUMBER_KEYS[dossier.step]: _(
+            "Only if it is no longer {number}", number=get_cerfa_number(dossier.step, today)
+        ),
     }
+
     form = FormWidget()
     for question in sorted(
         QUESTIONS[dossier.step], key=lambda candidate: not candidate.is_needed or bool(answers.get(candidate.key))
@@ -577,6 +638,7 @@ def open_grant_answers_form(page: Page, dossier: GrantDossier, over: ModalDialog
             check=_build_full_time_hint if question.key == "full_time" else None,
             help=helps.get(question.key, ""),
         )
+
     if dossier.step is GrantStepKind.REPORT:
         _add_variance_fields(form, dossier)
     return _open_dialog(page, dossier, form, format_complete_button_label(dossier), answers, over)

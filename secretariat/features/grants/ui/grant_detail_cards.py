@@ -52,11 +52,15 @@ def _build_dated_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
     step = grant.step(kind)
     today = grant.today
     due_on = grant.report_due_on if kind is GrantStepKind.REPORT and grant.granted else step.due_on
-    detail = locale_formatting.format_short_day_month(step.done_on, today) if step.done_on else ""
-    if not detail and due_on and not grant.is_over:
+
+    detail = ""
+    if step.done_on:
+        detail = locale_formatting.format_short_day_month(step.done_on, today)
+    elif due_on and not grant.is_over:
         detail = _("no later than {day}", day=locale_formatting.format_short_day_month(due_on, today))
-    elif not detail and kind is GrantStepKind.CONVENTION and grant.granted and not grant.needs_convention:
+    elif kind is GrantStepKind.CONVENTION and grant.granted and not grant.needs_convention:
         detail = _("not required")
+
     return ProgressStep(
         key=kind, name=_(kind.label), detail=detail, state=_get_step_state(grant, kind, is_done=bool(step.done_on))
     )
@@ -67,14 +71,18 @@ def _build_payment_step(grant_detail: GrantDetail, kind: GrantStepKind) -> Progr
     instalments = [instalment for instalment in grant.instalments if instalment.kind is kind]
     received = [instalment.amount for instalment in instalments if instalment.done_on and instalment.amount]
     name = _(kind.label)
-    awaited = sum(instalment.amount or 0 for instalment in instalments)
     if len(instalments) > 1:
         name = _("Advances {count} of {all}", count=len(received), all=len(instalments))
+
+    awaited = sum(instalment.amount or 0 for instalment in instalments)
     if kind is GrantStepKind.BALANCE and (grant_detail.withheld or not instalments):
         awaited = grant_detail.expected_balance
     amount = sum(received) or awaited
     detail = grants_text.format_grant_amount(amount, grant.currency) if amount else ""
-    is_done = len(received) == len(instalments) and bool(received or (grant.received and not grant.awaited))
+
+    # A step without any payment is done once the other step has paid the whole grant.
+    is_grant_paid = bool(grant.received) and not grant.awaited
+    is_done = len(received) == len(instalments) if instalments else is_grant_paid
     return ProgressStep(
         key=kind,
         name=name,
@@ -118,28 +126,20 @@ class FundingSourcesCard(CardPanel):
         """Show how the cost is split between the grant, other funders and the association's own funds."""
         grant = detail.row
         grant_amount = grant.received + grant.awaited - detail.withheld if grant.granted else grant.asked
-        parts = [
-            indicator_painting.BarPart(
-                value=float(amount),
-                token=token,
-                text=template.format(amount=grants_text.format_grant_amount(amount, grant.currency)),
-            )
-            for amount, token, template in (
-                (grant.received, "ok_fill", _("{amount} came")),
-                (
-                    grant_amount - grant.received,
-                    "info_fill",
-                    _("{amount} to come") if grant.granted else _("{amount} requested"),
-                ),
-                (detail.co_funding_total, "plum_fill", _("{amount} from other funders")),
-                (
-                    detail.cost - grant_amount - detail.co_funding_total,
-                    "neutral_fill",
-                    _("{amount} from our own funds"),
-                ),
-            )
-            if amount > 0
-        ]
+        to_come = _("{amount} to come") if grant.granted else _("{amount} requested")
+        sources = (
+            (grant.received, "ok_fill", _("{amount} came")),
+            (grant_amount - grant.received, "info_fill", to_come),
+            (detail.co_funding_total, "plum_fill", _("{amount} from other funders")),
+            (detail.cost - grant_amount - detail.co_funding_total, "neutral_fill", _("{amount} from our own funds")),
+        )
+
+        parts = []
+        for amount, token, template in sources:
+            if amount > 0:
+                text = template.format(amount=grants_text.format_grant_amount(amount, grant.currency))
+                parts.append(indicator_painting.BarPart(value=float(amount), token=token, text=text))
+
         self.bar.set_parts(parts, sentence=", ".join(part.text for part in parts))
         self.legend.set_parts(parts)
         self.sentence.setText(grants_text.format_funder_share(detail))
@@ -170,9 +170,9 @@ class GrantDeadlineCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
-        self.day, self.explanation, self.calculation = (
-            label("", role, wrap=True) for role in ("strong", "small", "small")
-        )
+        self.day = label("", "strong", wrap=True)
+        self.explanation = label("", "small", wrap=True)
+        self.calculation = label("", "small", wrap=True)
         self.more = button(_("Show the calculation"), "link", on=self._toggle_calculation, compact=True)
         self.add(row((self.day, 1), self.more), self.explanation, self.calculation)
         self.calculation.hide()
@@ -208,15 +208,17 @@ class GrantDossierCard(CardPanel):
     def show_dossier(self, dossier: GrantDossier) -> None:
         """List the required documents with their readiness, or show the sending date once sent."""
         self._documents = dossier.required_documents
-        connected_count = len(self.entries.lines())
         ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
         self.count.setText(
             ngettext("{count} document of {all}", "{count} documents of {all}", ready, all=len(self._documents))
         )
+
+        # The list reuses its lines, so only the new ones need connecting.
+        connected_count = len(self.entries.lines())
         self.entries.set_entries([_build_entry(document) for document in self._documents])
         for index, entry_line in enumerate(self.entries.lines()[connected_count:], connected_count):
             entry_line.clicked.connect(partial(self._on_entry_clicked, index))
-        sent_on = dossier.detail.row.step(dossier.step).done_on
+
         saved_names = [
             file.name
             for file in dossier.detail.files
@@ -226,13 +228,15 @@ class GrantDossierCard(CardPanel):
             self.copy.setText(_("The file that was sent, “{name}”, is kept in Files.", name=saved_names[-1]))
         else:
             self.copy.setText(_("The grant file has been sent."))
+
+        sent_on = dossier.detail.row.step(dossier.step).done_on
         self.copy.setVisible(sent_on is not None)
         for part in (self.count, self.entries):
             part.setVisible(sent_on is None)
-        text = (
-            _("Grant file sent on {day}", day=locale_formatting.format_date(sent_on)) if sent_on else _("Mark as sent…")
-        )
-        self.sent_button.setText(text)
+        if sent_on:
+            self.sent_button.setText(_("Grant file sent on {day}", day=locale_formatting.format_date(sent_on)))
+        else:
+            self.sent_button.setText(_("Mark as sent…"))
 
     def _on_entry_clicked(self, index: int, _checked: bool = False) -> None:
         self.chosen.emit(self._documents[index].kind)

@@ -20,6 +20,7 @@ from secretariat.core.text_normalization import search_key
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.grants.rows import (
+    GrantDetail,
     GrantDossier,
     GrantExpenseRow,
     GrantIncomeRow,
@@ -29,7 +30,6 @@ from secretariat.features.grants.rows import (
 )
 from secretariat.features.grants.rules import PAYMENT_STEPS, AidType, GrantDocumentKind, GrantStatus, GrantStepKind
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.ui import forms as application_and_step_forms
 from secretariat.features.grants.ui import grant_detail_cards
 from secretariat.features.grants.ui.dossier_dialog import GrantFilesDialog, get_position_below, show_document_kind_menu
 from secretariat.features.grants.ui.expense_table import ActionBudgetCard, GrantExpensesCard
@@ -38,7 +38,11 @@ from secretariat.features.grants.ui.forms import (
     open_expense_import,
     open_expense_shares_form,
     open_grant_answers_form,
+    open_grant_form,
+    open_grant_instalment_form,
     open_grant_narrative_form,
+    open_grant_step_form,
+    receive_instalment,
 )
 from secretariat.ui import theme
 from secretariat.ui.actions import act
@@ -78,11 +82,13 @@ def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
     look = theme.current()
     status_text, tone = grants_text.format_grant_status(grant)
     amount = grants_text.format_grant_amount(grant.amount, grant.currency)
+
     line_height = look.px(16)
     top = box.center().y() - line_height // 2 + 1
     small = look.font("small")
     amount_width = QFontMetrics(small).horizontalAdvance(amount) + 4
     is_refused = grant.standing is GrantStatus.REFUSED
+
     draw_elided_text(
         painter,
         look.font("bodym"),
@@ -90,6 +96,7 @@ def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
         grant.title,
         QRect(box.left(), top - line_height - 2, box.width(), line_height + 2),
     )
+
     draw_elided_text(
         painter, small, "text2", grant.funder, QRect(box.left(), top, box.width() - amount_width - 6, line_height)
     )
@@ -100,6 +107,7 @@ def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
         amount,
         QRect(box.right() - amount_width, top, amount_width, line_height),
     )
+
     draw_elided_text(
         painter,
         look.font("small", 600 if tone == "bad" else 0),
@@ -121,28 +129,27 @@ def _format_row(grant: GrantRow) -> str:
             grant.title,
             grant.funder,
             grants_text.format_grant_amount(grant.amount, grant.currency),
-            grants_text.format_grant_status(grant)[0],
+            grants_text.format_grant_status(grant).text,
         )
     )
 
 
 def _build_export_columns() -> tuple[TableColumn, ...]:
-
-    def build_amount_column(key: str, title: Callable[[], str]) -> TableColumn:
+    def build_amount_column(key: str, title: Callable[[], str], get_amount: Callable[[GrantRow], Any]) -> TableColumn:
         return TableColumn(
             key=key,
             title=title,
             kind="amount",
-            text=lambda grant: format_money(getattr(grant, key), grant.currency),
-            value=lambda grant: getattr(grant, key),
+            text=lambda grant: format_money(get_amount(grant), grant.currency),
+            value=get_amount,
         )
 
     return (
         TableColumn(key="title", title=lambda: _("Title"), width=240),
         TableColumn(key="funder", title=lambda: _("Funder")),
-        build_amount_column("asked", lambda: _("Amount requested")),
-        build_amount_column("granted", lambda: _("Amount granted")),
-        build_amount_column("received", lambda: _("Amount received")),
+        build_amount_column("asked", lambda: _("Amount requested"), lambda grant: grant.asked),
+        build_amount_column("granted", lambda: _("Amount granted"), lambda grant: grant.granted),
+        build_amount_column("received", lambda: _("Amount received"), lambda grant: grant.received),
         TableColumn(
             key="due",
             title=lambda: _("Grant report"),
@@ -152,7 +159,7 @@ def _build_export_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="state",
             title=lambda: _("State"),
-            text=lambda grant: grants_text.format_grant_status(grant)[0],
+            text=lambda grant: grants_text.format_grant_status(grant).text,
             width=160,
         ),
     )
@@ -165,6 +172,7 @@ class GrantList(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.search = SearchField(_("Funder, action…"))
+
         self.model = RowTableModel(
             [
                 TableColumn(
@@ -182,18 +190,22 @@ class GrantList(QFrame):
             group=_get_group,
             parent=self,
         )
+
         self.table = RowTableView(self.model, row_height=61, name=_("Grants"))
         self.table.horizontalHeader().hide()
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.search.connect_table(self.table)
+
         empty_state = EmptyState(
             "search", _("No grant matches"), "", [button(_("Show all grants"), on=self.search.clear)]
         )
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
+
         self.total = label("", "strong", wrap=True)
         self.rules = label("", "small", wrap=True)
         foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
         foot.add(self.total, self.rules)
+
         top = row(self.search, margins=(12,))
         self.setLayout(
             row(
@@ -217,16 +229,21 @@ class GrantList(QFrame):
             overview.totals,
             key=lambda year_total: (
                 year_total.needs_auditor,
-                year_total.tells_salaries,
+                year_total.must_disclose_salaries,
                 year_total.received > 0,
                 year_total is overview.totals[-1],
             ),
         )
+
         first, *rules = grants_text.format_year_total(year, overview.currency)
         self.total.setText(first)
         self.rules.setText(" ".join(rules))
         self.rules.setVisible(bool(rules))
-        summaries = (grants_text.format_year_total(year_total, overview.currency)[0] for year_total in overview.totals)
+
+        summaries = []
+        for year_total in overview.totals:
+            summary, *_rules = grants_text.format_year_total(year_total, overview.currency)
+            summaries.append(summary)
         self.total.setToolTip("\n".join(summaries))
 
 
@@ -247,22 +264,26 @@ class GrantsView(Page):
         self._pending_id: int | None = None
         self._is_narrow = False
         self._is_entered = False
+
         self.list = GrantList()
         self.list.setFixedWidth(theme.current().px(WIDTH))
         self.detail = wrap_layout(
             column(self._build_header(), divider_line(), (ScrollColumn(self._build_body()), 1), spacing=0)
         )
         self._right = make_stack(Panel("window"), self.detail)
+
         self.first_grant_button = button(_("New application"), "primary", icon="plus", on=self.new_record)
         hint = _("Track each grant from application to final payment.")
         empty = make_centred_panel(EmptyState("folder", _("No grants yet"), hint, [self.first_grant_button]), "window")
         self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
+
         self.create_button = button(
             _("New application"), "primary", icon="plus", on=self.new_record, tip="Ctrl+N", needs=Permission.MONEY
         )
         self.header = PageHeader(_("Grants"), export=self.export_rows)
         self.header.add_main_action(self.create_button)
         self.setLayout(column(self.header, (self._stack, 1), spacing=0))
+
         self.list.table.current_changed.connect(self._on_current_changed)
         self.list.table.activated_row.connect(self.open_selected)
         self.list.table.clicked.connect(self._enter_if_narrow)
@@ -276,6 +297,7 @@ class GrantsView(Page):
             QShortcut(
                 QKeySequence(keys), self, self.open_dossier, context=Qt.ShortcutContext.WidgetWithChildrenShortcut
             ).setAutoRepeat(False)
+
         FileDropOverlay(self.detail, lambda: self.row.title if self.row else "", self._on_files_dropped)
         self.live = LiveQuery(self, context, lambda app: app.service(GrantsService).overview(), self._show_overview)
         self.detail_query = LiveQuery(self, context)
@@ -294,6 +316,7 @@ class GrantsView(Page):
             tip=shortcut_hint(_("Prepare the grant file"), "Ctrl+Return"),
         )
         self.more = icon_button("more", _("More actions"), on=self._show_more, kind="secondary")
+
         self.steps = ProgressStepper()
         head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
         titles = column(row(self.title, self.pill, None, spacing=10), self.about, spacing=0)
@@ -308,6 +331,7 @@ class GrantsView(Page):
         self.link_button = button(_("Link to this grant"), "link", on=self._link_income, compact=True)
         self.unlinked_strip.add_action(self.link_button)
         self.renew_button = button("", icon="copy", on=self.repeat_record)
+
         self.costs = GrantExpensesCard(self.edit_expense, self.import_expenses)
         self.payers = grant_detail_cards.FundingSourcesCard()
         self.budget = ActionBudgetCard(self._copy_last_year_budget)
@@ -316,6 +340,7 @@ class GrantsView(Page):
         self.dossier_card = grant_detail_cards.GrantDossierCard(self.open_sent_date_form)
         self._side = wrap_layout(column(self.deadline, self.dossier_card, None, spacing=12))
         self._side.setFixedWidth(theme.current().px(_SIDE_WIDTH))
+
         self._main = column(
             self._warnings_layout,
             self.unlinked_strip,
@@ -336,14 +361,23 @@ class GrantsView(Page):
         """Switch between side-by-side columns and a single column according to the width."""
         super().resizeEvent(event)
         look = theme.current()
-        if (is_narrow := self.width() < look.px(_NARROW_WIDTH)) != self._is_narrow:
-            self._is_narrow = is_narrow
-            for part, width in ((self.list, WIDTH), (self._side, _SIDE_WIDTH)):
-                part.setMinimumWidth(0 if is_narrow else look.px(width))
-                part.setMaximumWidth(_MAX_WIDGET_WIDTH if is_narrow else look.px(width))
-            (self._columns if is_narrow else self._main).removeWidget(self._side)
-            (self._main if is_narrow else self._columns).insertWidget(3 if is_narrow else 1, self._side)
-            self._arrange()
+        is_narrow = self.width() < look.px(_NARROW_WIDTH)
+        if is_narrow == self._is_narrow:
+            return
+
+        self._is_narrow = is_narrow
+        for part, width in ((self.list, WIDTH), (self._side, _SIDE_WIDTH)):
+            part.setMinimumWidth(0 if is_narrow else look.px(width))
+            part.setMaximumWidth(_MAX_WIDGET_WIDTH if is_narrow else look.px(width))
+
+        # The side cards go just above the budget, or back to the right.
+        if is_narrow:
+            self._columns.removeWidget(self._side)
+            self._main.insertWidget(self._main.indexOf(self.budget), self._side)
+        else:
+            self._main.removeWidget(self._side)
+            self._columns.insertWidget(1, self._side)
+        self._arrange()
 
     def _arrange(self) -> None:
         self.back.setVisible(self._is_narrow)
@@ -404,23 +438,10 @@ class GrantsView(Page):
     def _show(self, dossier: GrantDossier) -> None:
         self.dossier = dossier
         detail = dossier.detail
-        grant = dossier.detail.row
-        status_text, tone = grants_text.format_grant_status(grant)
-        if grant.standing is GrantStatus.TO_RENDER:
-            status_text = _("Report due {when}", when=status_text)
-        self.title.setText(grant.title)
-        self.about.setText(grants_text.format_grant_subtitle(grant))
-        self.pill.set_state(
-            status_text[:1].upper() + status_text[1:], tone, {"ok": "done", "neutral": ""}.get(tone, "act")
-        )
-        self.files.setText(_("Files {count}", count=len(detail.files) or "").strip())
-        self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(detail))
-        warnings = list(grants_text.iter_grant_warnings(detail))
-        while len(self.strips) < len(warnings):
-            self.strips.append(ResultStrip())
-            self._warnings_layout.addWidget(self.strips[-1])
-        for index, strip in enumerate(self.strips):
-            strip.set_result(*(warnings[index] if index < len(warnings) else ("info", "")))
+        grant = detail.row
+        self._show_header(detail)
+        self._show_warnings(detail)
+
         self.renew_button.setText(_("Apply again for {year}", year=str(grant.next_year)))
         self.renew_button.setVisible(bool(grant.refusal))
         self.budget.show_detail(detail, is_editable=self._is_editable)
@@ -429,11 +450,37 @@ class GrantsView(Page):
         self.story.show_dossier(dossier, is_editable=self._is_editable)
         self.deadline.show_detail(detail)
         self.dossier_card.show_dossier(dossier)
+
         self.payers.setVisible(not grant.refusal)
         self.story.setVisible(bool(grant.granted))
         self.deadline.setVisible(bool(grant.granted) and not grant.step(GrantStepKind.REPORT).done_on)
         self._show_unlinked_income()
         self._right.setCurrentIndex(1)
+
+    def _show_header(self, detail: GrantDetail) -> None:
+        grant = detail.row
+        self.title.setText(grant.title)
+        self.about.setText(grants_text.format_grant_subtitle(grant))
+
+        status_text, tone = grants_text.format_grant_status(grant)
+        if grant.standing is GrantStatus.TO_RENDER:
+            status_text = _("Report due {when}", when=status_text)
+        sign = {"ok": "done", "neutral": ""}.get(tone, "act")
+        self.pill.set_state(status_text[:1].upper() + status_text[1:], tone, sign)
+
+        self.files.setText(_("Files {count}", count=len(detail.files) or "").strip())
+        self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(detail))
+
+    def _show_warnings(self, detail: GrantDetail) -> None:
+        warnings = list(grants_text.iter_grant_warnings(detail))
+        while len(self.strips) < len(warnings):
+            self.strips.append(ResultStrip())
+            self._warnings_layout.addWidget(self.strips[-1])
+
+        for strip, warning in zip(self.strips, warnings, strict=False):
+            strip.set_result(*warning)
+        for strip in self.strips[len(warnings) :]:
+            strip.set_result("info", "")
 
     @property
     def _is_editable(self) -> bool:
@@ -444,14 +491,10 @@ class GrantsView(Page):
         if (grant := self.row) is None or self.overview is None:
             return None
         since = grant.step(GrantStepKind.DECISION).done_on or grant.today
-        return next(
-            (
-                income
-                for income in self.overview.unlinked_income[::-1]
-                if income.amount <= grant.awaited and income.on >= since
-            ),
-            None,
-        )
+        for income in reversed(self.overview.unlinked_income):
+            if income.amount <= grant.awaited and income.on >= since:
+                return income
+        return None
 
     def _show_unlinked_income(self) -> None:
         if (income := self._find_unlinked_income()) is None or self.row is None:
@@ -519,7 +562,7 @@ class GrantsView(Page):
     def new_record(self) -> None:
         """Open the form for a new grant."""
         if self.overview is not None:
-            application_and_step_forms.open_grant_form(self, self.overview, None, self.show_grant)
+            open_grant_form(self, self.overview, None, self.show_grant)
 
     @needs(Permission.MONEY)
     def edit_record(self) -> None:
@@ -529,7 +572,7 @@ class GrantsView(Page):
         elif self.budget.table.hasFocus():
             self.edit_budget()
         elif self.overview is not None and self._is_editable:
-            application_and_step_forms.open_grant_form(self, self.overview, self.row, self.show_grant)
+            open_grant_form(self, self.overview, self.row, self.show_grant)
 
     @needs(Permission.MONEY)
     def repeat_record(self) -> None:
@@ -567,13 +610,14 @@ class GrantsView(Page):
         if self.dossier is None:
             return
         party_id = self.dossier.detail.party_id
+
         actions = []
         if self._is_editable:
             actions.append((_("Edit the grant"), self.edit_record))
-        actions += [(self.renew_button.text(), self.repeat_record)]
+        actions.append((self.renew_button.text(), self.repeat_record))
         if party_id:
             actions.append((_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id))))
-        actions += [(_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))]
+        actions.append((_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_))))
         self._show_menu(get_position_below(self.more), actions)
 
     @needs(Permission.MONEY)
@@ -585,8 +629,13 @@ class GrantsView(Page):
         if kind not in (GrantStepKind.REQUEST, GrantStepKind.DECISION, GrantStepKind.CONVENTION) and not grant.granted:
             self.context.notify(_("Nothing has been granted yet. Record the funder’s decision first."), kind="refused")
         elif kind not in PAYMENT_STEPS:
-            application_and_step_forms.open_grant_step_form(self, grant, kind)
-        elif len(actions := self._list_instalment_actions(grant, kind)) == 1:
+            open_grant_step_form(self, grant, kind)
+        else:
+            self._choose_instalment_action(grant, kind)
+
+    def _choose_instalment_action(self, grant: GrantRow, kind: GrantStepKind) -> None:
+        actions = self._list_instalment_actions(grant, kind)
+        if len(actions) == 1:
             self._open_instalment(grant.step(kind))
         else:
             self._show_menu(get_position_below(self.steps) + QPoint(self.steps.width() // 2, 0), actions)
@@ -604,36 +653,36 @@ class GrantsView(Page):
 
     def _receive_instalment(self, step: GrantStepRow) -> None:
         if self.dossier is not None:
-            application_and_step_forms.receive_instalment(self, self.dossier.detail, step)
+            receive_instalment(self, self.dossier.detail, step)
 
     @needs(Permission.MONEY)
     def _open_instalment(self, step: GrantStepRow) -> None:
         if self.row is not None and self.dossier is not None and self.overview is not None:
-            application_and_step_forms.open_grant_instalment_form(self, self.overview, self.dossier.detail, step)
+            open_grant_instalment_form(self, self.overview, self.dossier.detail, step)
 
     @needs(Permission.MONEY)
     def _link_income(self) -> None:
-        if (grant := self.row) is not None and (income := self._find_unlinked_income()) is not None:
-            is_last = income.amount == grant.awaited or grant.current is GrantStepKind.BALANCE
-            awaited = next(
-                (advance for advance in grant.advances if not advance.done_on), GrantStepRow(kind=GrantStepKind.ADVANCE)
+        grant = self.row
+        income = self._find_unlinked_income()
+        if grant is None or income is None:
+            return
+
+        if income.amount == grant.awaited or grant.current is GrantStepKind.BALANCE:
+            step = grant.step(GrantStepKind.BALANCE)
+        else:
+            awaited = (advance for advance in grant.advances if not advance.done_on)
+            step = next(awaited, GrantStepRow(kind=GrantStepKind.ADVANCE))
+        self._open_instalment(
+            replace(
+                step, amount=income.amount, done_on=income.on, transaction_id=income.id, account_id=income.account_id
             )
-            step = grant.step(GrantStepKind.BALANCE) if is_last else awaited
-            self._open_instalment(
-                replace(
-                    step,
-                    amount=income.amount,
-                    done_on=income.on,
-                    transaction_id=income.id,
-                    account_id=income.account_id,
-                )
-            )
+        )
 
     @needs(Permission.MONEY)
     def open_sent_date_form(self) -> None:
         """Open the form that records when the dossier was sent, which alone completes the step."""
         if self.row is not None:
-            application_and_step_forms.open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
+            open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
 
     @needs(Permission.MONEY)
     def edit_budget(self, _line: object = None) -> None:
@@ -655,15 +704,12 @@ class GrantsView(Page):
             open_expense_shares_form(self, self.dossier.detail, self.overview.actions, cost)
 
     def _open_document(self, document_kind: GrantDocumentKind) -> None:
-        if self.dossier is not None and self._is_editable and document_kind is GrantDocumentKind.STORY:
-            open_grant_narrative_form(self, self.dossier)
-        elif (
-            self.dossier is not None
-            and self._is_editable
-            and document_kind is GrantDocumentKind.FORM
-            and self.dossier.documents[0].lacks
-        ):
-            open_grant_answers_form(self, self.dossier)
+        """Edit the narrative, or the form while it lacks answers; show any other document in the dossier."""
+        dossier = self.dossier if self._is_editable else None
+        if dossier and document_kind is GrantDocumentKind.STORY:
+            open_grant_narrative_form(self, dossier)
+        elif dossier and document_kind is GrantDocumentKind.FORM and dossier.documents[0].lacks:
+            open_grant_answers_form(self, dossier)
         else:
             self.open_dossier(document_kind)
 
