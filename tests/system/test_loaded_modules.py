@@ -40,9 +40,9 @@ print(json.dumps(run_program(["open", sys.argv[1]], visit_tabs)))
 """
 
 # Tables take the types of their columns from ``rules`` or ``records``, and hooks name their ``routes``.
-_DECLARATIONS = {"models", "rules", "records", "hooks", "commit_hooks", "routes"}
+_DECLARATIONS = {"models", "rules", "hooks", "commit_hooks", "routes"}
 # The reminder to erase personal data also counts the people held by a feature that is off.
-_RETENTION_QUERIES = {"charters.queries", "charters.rows", "gifts.queries", "gifts.rows", "press.queries"}
+_RETENTION_QUERIES = {"charters.queries", "charters.rows", "gifts.queries", "gifts.rows", "press.queries", "press.rows"}
 
 
 @pytest.fixture(scope="module")

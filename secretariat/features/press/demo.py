@@ -14,14 +14,10 @@ from secretariat.demo.schedule import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press import FEATURE
+from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.features.press.letters import PressDocumentsService
-from secretariat.features.press.records import (
-    ContactKind,
-    ReleaseDefaults,
-    SavePressContact,
-    SavePressCoverage,
-    SavePressRelease,
-)
+from secretariat.features.press.rows import ReleaseDefaults
+from secretariat.features.press.rules import ContactKind
 from secretariat.features.press.service import PressService
 from secretariat.hookspecs.demo import DEMO_STEPS
 

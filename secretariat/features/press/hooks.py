@@ -9,7 +9,13 @@ from secretariat.core.i18n import N_
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.press import FEATURE
-from secretariat.features.press.routes import NewPressReleaseRoute, PressRoute, SendPressReleaseRoute
+from secretariat.features.press.routes import (
+    CONTACTS_PART,
+    COVERAGE_PART,
+    NewPressReleaseRoute,
+    PressRoute,
+    SendPressReleaseRoute,
+)
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -60,7 +66,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             title=N_("Press"),
             keywords=N_("journalists media newspapers radio"),
             icon="people",
-            route=PressRoute("contacts"),
+            route=PressRoute(CONTACTS_PART),
         ),
         PaletteCommand(
             title=N_("New press release"),
@@ -72,6 +78,6 @@ def _list_palette_commands() -> list[PaletteCommand]:
             title=N_("Press mentions"),
             keywords=N_("articles press review published coverage"),
             icon="globe",
-            route=PressRoute("coverage"),
+            route=PressRoute(COVERAGE_PART),
         ),
     ]

@@ -31,8 +31,8 @@ from secretariat.features.press.documents import (
     write_release,
 )
 from secretariat.features.press.models import PressRelease
-from secretariat.features.press.records import PressContactRow, PressFigures, ReleaseDefaults, ReleaseRow
 from secretariat.features.press.report_figures import load_press_release_figures
+from secretariat.features.press.rows import PressContactRow, PressFigures, ReleaseDefaults, ReleaseRow
 from secretariat.features.press.text import RELEASE, format_press_figures, format_quote_warning
 from secretariat.pdf.atomic_file_output import Target
 

@@ -13,7 +13,7 @@ from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.press import FEATURE
 from secretariat.features.press.queries import has_release_changed, is_release_unwanted
-from secretariat.features.press.routes import PressRoute
+from secretariat.features.press.routes import CONTACTS_PART, PressRoute
 from secretariat.features.press.service import PressService
 from secretariat.features.press.text import RELEASE
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
-    """Yield the latest releases, on which the template editor shows its preview."""
+    """Yield the letters of the latest releases, as samples of the template."""
     from secretariat.features.press.letters import PressDocumentsService
 
     for release in app.service(PressService).releases()[:MAX_SAMPLE_RECORDS]:
@@ -31,7 +31,7 @@ def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Corresp
 
 def _find_field_route(field: MergeField, _text: Correspondence, _party_id: int) -> Route:
     """Return the list in which the value of a merge field is edited."""
-    return PressRoute("" if field.origin is MergeFieldOrigin.PRESS else "contacts")
+    return PressRoute() if field.origin is MergeFieldOrigin.PRESS else PressRoute(CONTACTS_PART)
 
 
 KINDS = (

@@ -16,7 +16,7 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.press import FEATURE
-from secretariat.features.press.records import ContactKind
+from secretariat.features.press.rules import ContactKind
 from secretariat.hookspecs.people import PERSONAL_DATA
 
 

@@ -19,14 +19,8 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
-from secretariat.features.press.records import (
-    CoverageRow,
-    PressContactRow,
-    ReleaseRow,
-    article_key,
-    is_stale,
-    is_under_embargo,
-)
+from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
+from secretariat.features.press.rules import article_key, is_stale, is_under_embargo
 from secretariat.hookspecs.people import ExternalPerson
 
 

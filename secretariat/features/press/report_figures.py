@@ -13,8 +13,8 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.press import FEATURE
 from secretariat.features.press.queries import load_coverage
-from secretariat.features.press.records import PressFigures
-from secretariat.features.press.routes import PressRoute
+from secretariat.features.press.routes import COVERAGE_PART, PressRoute
+from secretariat.features.press.rows import PressFigures
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.counted_records import load_year_span
 from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext, build_count_figure
@@ -71,6 +71,6 @@ REPORT_CONTRIBUTION = ReportContribution(
         ),
     },
     sources=(count_press,),
-    links={_COVERAGE_LINK: (N_("See the coverage"), lambda _id: PressRoute("coverage"))},
+    links={_COVERAGE_LINK: (N_("See the coverage"), lambda _id: PressRoute(COVERAGE_PART))},
 )
 REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)

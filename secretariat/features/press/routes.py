@@ -7,10 +7,14 @@ from dataclasses import dataclass
 from secretariat.core.roles import Permission
 from secretariat.features.mail.routes import ComposerRoute, MailRoute
 
+RELEASES_PART = "releases"
+CONTACTS_PART = "contacts"
+COVERAGE_PART = "coverage"
+
 
 @dataclass(frozen=True)
 class PressRoute(MailRoute):
-    """Open « Presse » at its releases, contacts or coverage."""
+    """Open « Presse » at one of the parts above; by default, at its releases."""
 
     part: str = ""
 

@@ -17,16 +17,10 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.association.queries import load_association_detail, load_time_zone
 from secretariat.features.mail.models import Mailing
 from secretariat.features.press import queries
+from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
-from secretariat.features.press.records import (
-    CoverageRow,
-    PressContactRow,
-    ReleaseRow,
-    SavePressContact,
-    SavePressCoverage,
-    SavePressRelease,
-    article_key,
-)
+from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
+from secretariat.features.press.rules import article_key
 
 _FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
 

@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.core.text_normalization import drop_repeated_association, name_key
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
-from secretariat.features.press.records import CoverageRow, PressFigures, ReleaseRow
+from secretariat.features.press.rows import CoverageRow, PressFigures, ReleaseRow
 
 RELEASE_PLACEHOLDER = Placeholder(
     mark="[communiqué]", label=N_("The press release"), origin=N_("Taken from the press release")

@@ -13,8 +13,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.press.commands import SavePressCoverage
 from secretariat.features.press.letters import PressDocumentsService
-from secretariat.features.press.records import SavePressCoverage
 from secretariat.features.press.service import PressService
 from secretariat.features.press.text import format_coverage_counts
 from tests.helpers.backdating import on_day

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from secretariat.core.errors import UserError
-from secretariat.features.press.records import article_key, clean_web_address, is_stale
+from secretariat.features.press.rules import article_key, clean_web_address, is_stale
 from secretariat.features.press.text import format_embargo, format_time_in_zone
 
 pytestmark = pytest.mark.quick

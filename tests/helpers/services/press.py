@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.press.records import SavePressContact, SavePressRelease
+from secretariat.features.press.commands import SavePressContact, SavePressRelease
 from secretariat.features.press.service import PressService
 from tests.helpers.services.clock import NOON
 
