@@ -1,4 +1,4 @@
-"""The association's identity, statutes, signatories and wordings."""
+"""Test the association's identity, statutes, signatories and templates."""
 
 from __future__ import annotations
 
@@ -41,20 +41,26 @@ def founded(app: Application) -> Application:
     return app
 
 
-def update(app: Application, **changes: object) -> UpdateAssociation:
+def build_update(app: Application, **changes: object) -> UpdateAssociation:
     detail = app.association.detail()
     return UpdateAssociation(version=detail.version, territory=detail.territory, **changes)  # type: ignore[arg-type]
 
 
-def test_a_new_association_has_a_key_for_its_cards(founded: Application) -> None:
+def test_a_new_association_has_its_name_and_siret_cleaned_and_counts_in_euros(founded: Application) -> None:
     detail = founded.association.detail()
     assert (detail.name, detail.siret, detail.currency) == ("Arvenne Numérique", "12345678200010", "EUR")
-    assert len(bytes.fromhex(detail.card_key)) == 32
+
+
+def test_a_new_association_has_a_key_for_its_cards(founded: Application) -> None:
+    assert len(bytes.fromhex(founded.association.detail().card_key)) == 32
+
+
+def test_creating_the_association_cannot_be_undone(founded: Application) -> None:
     with pytest.raises(NothingToUndoError):
         founded.undo()
 
 
-def test_a_file_holds_one_association(founded: Application) -> None:
+def test_a_second_association_in_the_same_file_is_refused(founded: Application) -> None:
     assert founded.association.exists()
     with pytest.raises(AssociationExistsError):
         founded.association.create_association(CreateAssociation(name="Autre"))
@@ -66,92 +72,105 @@ def test_an_empty_file_says_that_it_holds_no_association(app: Application) -> No
         app.association.detail()
 
 
-def test_every_wrong_field_is_told_at_once() -> None:
+def test_all_invalid_fields_are_reported_together() -> None:
     with pytest.raises(ValidationError) as error:
         CreateAssociation(name=" ", siret="12345678200011", email="nobody", iban="FR00", year_start_month=13)
     assert set(error.value.errors) == {"name", "siret", "email", "iban", "year_start_month"}
 
 
-def test_phones_are_read_in_the_territory() -> None:
+def test_a_local_phone_number_is_parsed_for_the_territory_of_the_association() -> None:
     command = CreateAssociation(
         name="Cluster", territory=Territory.CALEDONIE, currency="XPF", time_zone="Pacific/Noumea", phone="26.12.34"
     )
     assert command.phone == "+687261234"
     with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", phone="26.12.34")
+
+
+def test_an_unknown_time_zone_is_rejected() -> None:
     with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", time_zone="Mars/Olympus")
+
+
+def test_an_unsupported_currency_is_rejected() -> None:
     with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", currency="USD")
 
 
 def test_only_the_given_settings_change(founded: Application) -> None:
-    command = update(
+    command = build_update(
         founded, city="Poitiers", postcode="86 000", year_kind=MembershipYearKind.FIXED, year_start_month=9
     )
     assert_undoable(founded, lambda: founded.association.update_association(command))
+
     detail = founded.association.detail()
     assert (detail.name, detail.city, detail.postcode) == ("Arvenne Numérique", "Poitiers", "86000")
     assert founded.association.period().label == "2026-2027"
 
 
-def test_the_account_may_have_another_name_than_the_association(founded: Application) -> None:
+def test_the_bank_account_holder_may_differ_from_the_name_of_the_association(founded: Application) -> None:
     assert founded.association.detail().account_holder == ""
-    founded.association.update_association(update(founded, account_holder=" ARVENNE  NUM ASSOC "))
+    founded.association.update_association(build_update(founded, account_holder=" ARVENNE  NUM ASSOC "))
     assert founded.association.detail().account_holder == "ARVENNE NUM ASSOC"
 
 
-def test_settings_shown_before_another_change_are_refused(founded: Application) -> None:
-    stale = update(founded, city="Niort")
-    founded.association.update_association(update(founded, city="Poitiers"))
+def test_an_update_based_on_outdated_settings_is_refused(founded: Application) -> None:
+    stale = build_update(founded, city="Niort")
+    founded.association.update_association(build_update(founded, city="Poitiers"))
+
     with other_workstation(founded) as other, pytest.raises(StaleRecordError):
         other.association.update_association(stale)
 
 
 def test_the_currency_changes_only_while_there_is_no_amount(founded: Application) -> None:
-    founded.association.update_association(update(founded, currency="XPF"))
+    founded.association.update_association(build_update(founded, currency="XPF"))
     with founded.store.write("Scale") as unit:
         scale = unit.add(Scale(name="2027", effective_on=date(2027, 1, 1)))
         category = unit.add(Category(name="Entreprises"))
         unit.add(ScaleLine(scale_id=scale.id, category_id=category.id, amount=Decimal(300)))
+
     with pytest.raises(CurrencyInUseError):
-        founded.association.update_association(update(founded, currency="EUR"))
-    founded.association.update_association(update(founded, currency="XPF", city="Nouméa"))
+        founded.association.update_association(build_update(founded, currency="EUR"))
+    founded.association.update_association(build_update(founded, currency="XPF", city="Nouméa"))
 
 
-def test_the_window_of_an_envelope_has_two_sides(founded: Application) -> None:
+def test_the_envelope_window_cannot_be_at_the_top(founded: Application) -> None:
     with pytest.raises(ValidationError):
-        update(founded, window_side="top")
+        build_update(founded, window_side="top")
 
 
 @pytest.mark.parametrize("wrong", [{"reminder_after_days": None}, {"reminder_every_days": 14}, {"reminder_count": 4}])
-def test_reminders_have_a_delay_and_are_neither_too_close_nor_too_many(
+def test_reminders_without_a_delay_too_frequent_or_too_many_are_rejected(
     founded: Application, wrong: dict[str, int | None]
 ) -> None:
     with pytest.raises(ValidationError):
-        update(founded, **wrong)
+        build_update(founded, **wrong)
 
 
 def test_the_logo_is_kept_in_the_file(founded: Application) -> None:
     assert founded.association.logo() is None
     assert_undoable(founded, lambda: founded.association.set_logo(PNG))
     assert founded.association.logo() == PNG
+
     with pytest.raises(InvalidImageError):
         founded.association.set_logo(b"%PDF-1.7")
+
     founded.association.set_logo(None)
     assert founded.association.logo() is None
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-def test_an_image_cut_short_is_refused_before_a_paper_needs_it(founded: Application, kind: str) -> None:
+def test_a_truncated_image_is_refused_as_logo_or_signature(founded: Application, kind: str) -> None:
     whole = image(kind, (300, 200))
     founded.association.set_logo(whole)
     signatory = founded.association.save_signatory(SaveSignatory(name="Nadia Nasri", title="Secrétaire", position=1))
+
     for length in (8, len(whole) // 2, len(whole) - 200):
         with pytest.raises(InvalidImageError):
             founded.association.set_logo(whole[:length])
         with pytest.raises(InvalidImageError):
             founded.association.set_signature(signatory, whole[:length])
+
     assert Image.open(io.BytesIO(founded.association.logo() or b"")).size == (300, 200)
 
 
@@ -169,21 +188,24 @@ def test_statutes_are_dated_and_carry_their_article(founded: Application) -> Non
                 )
             ),
         )
+
     statutes = founded.association.statutes
     assert statutes(MeetingKind.ORDINARY, date(2024, 6, 1)).quorum == Fraction(1, 3)
     assert statutes(MeetingKind.ORDINARY, date(2027, 6, 1)).quorum == Fraction(1, 4)
     assert statutes(MeetingKind.ORDINARY, date(2027, 6, 1)).articles == {"quorum": "art. 12"}
+
     latest = founded.association.statute_rows()[-1]
     assert_undoable(founded, lambda: founded.association.remove_statute(latest.id))
     assert statutes(MeetingKind.ORDINARY, date(2027, 6, 1)).quorum == Fraction(1, 3)
 
 
-def test_the_same_rule_of_the_same_day_is_corrected(founded: Application) -> None:
+def test_setting_a_statute_twice_for_the_same_day_replaces_its_value(founded: Application) -> None:
     def rule(mode: NoticeMode) -> SetStatute:
         return SetStatute(meeting_kind=MeetingKind.BOARD, name="notice_mode", value=mode, effective_on=date(2027, 1, 1))
 
     founded.association.set_statute(rule(NoticeMode.CLEAR))
     founded.association.set_statute(rule(NoticeMode.CALENDAR))
+
     assert [row.value for row in founded.association.statute_rows()] == ["calendar"]
     assert founded.association.statutes(MeetingKind.BOARD, date(2027, 6, 1)).notice_mode is NoticeMode.CALENDAR
 
@@ -202,41 +224,44 @@ def test_the_same_rule_of_the_same_day_is_corrected(founded: Application) -> Non
         ("parity", 1, "name"),
     ],
 )
-def test_a_rule_that_cannot_be_is_refused(name: str, value: object, field: str) -> None:
+def test_an_invalid_statute_value_or_name_is_rejected(name: str, value: object, field: str) -> None:
     with pytest.raises(ValidationError) as error:
         SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=value, effective_on=date(2027, 1, 1))
     assert set(error.value.errors) == {field}
 
 
-def test_there_may_be_no_cap_of_proxies_and_no_quorum() -> None:
+def test_the_proxy_limit_and_the_quorum_accept_none() -> None:
     for name in ("max_proxies", "quorum"):
         command = SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=None, effective_on=date(2027, 1, 1))
         assert command.value is None
 
 
-def test_no_cap_and_no_quorum_are_kept_like_any_rule(founded: Application) -> None:
+def test_no_proxy_limit_and_no_quorum_are_stored_like_any_statute(founded: Application) -> None:
     for name, kind in (("max_proxies", MeetingKind.ORDINARY), ("quorum", MeetingKind.BOARD)):
         for value in ("1/2" if name == "quorum" else 2, None):
             founded.association.set_statute(
                 SetStatute(meeting_kind=kind, name=name, value=value, effective_on=date(2024, 1, 1))
             )
         assert getattr(founded.association.statutes(kind, date(2027, 6, 1)), name) is None
-    none = SetStatute(meeting_kind=MeetingKind.BUREAU, name="quorum", value=None, effective_on=date(2024, 1, 1))
-    assert_undoable(founded, lambda: founded.association.set_statute(none))
+
+    no_quorum = SetStatute(meeting_kind=MeetingKind.BUREAU, name="quorum", value=None, effective_on=date(2024, 1, 1))
+    assert_undoable(founded, lambda: founded.association.set_statute(no_quorum))
     assert [row.value for row in founded.association.statute_rows()] == [None, None, None]
 
 
-def test_signatories_sign_in_their_order(founded: Application) -> None:
+def test_signatories_are_added_reordered_and_removed_in_undoable_steps(founded: Application) -> None:
     service = founded.association
     second = assert_undoable(
         founded, lambda: service.save_signatory(SaveSignatory(name="Nadia Nasri", title="Secrétaire", position=2))
     )
     service.save_signatory(SaveSignatory(name="Julien Marchand", title="Co-président", position=1))
+
     assert_undoable(founded, lambda: service.set_signature(second, PNG))
     assert [(row.name, row.signature) for row in service.signatories()] == [
         ("Julien Marchand", None),
         ("Nadia Nasri", PNG),
     ]
+
     version = service.signatories()[1].version
     assert_undoable(
         founded,
@@ -245,11 +270,16 @@ def test_signatories_sign_in_their_order(founded: Application) -> None:
         ),
     )
     assert service.signatories()[0].title == "Trésorière"
+
     with other_workstation(founded) as other, pytest.raises(StaleRecordError):
         other.association.save_signatory(
             SaveSignatory(id=second, version=version, name="Nadia Nasri", title="Présidente")
         )
+
     assert_undoable(founded, lambda: service.remove_signatory(second))
+
+
+def test_a_signatory_without_a_name_is_rejected() -> None:
     with pytest.raises(ValidationError):
         SaveSignatory(name="", title="Président")
 
@@ -267,6 +297,7 @@ def test_a_changed_template_replaces_the_bundled_one(founded: Application) -> No
     for body in ("Madame, Monsieur,", "Cher adhérent,"):
         assert_undoable(founded, lambda body=body: service.set_template(SetTemplate(name="salutation", body=body)))
     assert service.template("salutation") == "Cher adhérent,"
+
     assert_undoable(founded, lambda: service.set_template(SetTemplate(name="salutation", body=" ")))
     with pytest.raises(NotFoundError):
         service.template("salutation")

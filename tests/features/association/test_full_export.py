@@ -280,6 +280,7 @@ def add_dues(app: Application, folder: Path) -> None:
         encoding="utf-8",
     )
     app.imports.import_file(file)
+
     due_ids = [row.due.id for row in app.dues.season_list().rows if row.due and not row.shared_with]
     app.dues.set_settled_before_import(due_ids, is_settled=True)
     assert load_amounts(app)["total"] == (65, 35, 65)
@@ -314,6 +315,7 @@ def test_list_of_members_imports_back_at_the_proposed_prices(tmp_path: Path) -> 
         prices = {activity.name: activity.amount for activity in source.dues.activities()}
         assert {activity.name: activity.amount for activity in copy.dues.activities()} == prices
     assert not [title for title in report.new_fields if title.startswith("Prix")]
+
     assert read_column(files, "Cotisations/Tarifs.xlsx", "Par foyer") == ["Oui"]
 
 
@@ -327,7 +329,7 @@ def test_exported_amounts_do_not_pay_another_season(app: Application, new_club: 
     assert any("ne sont pas importés" in note for note in report.notes)
 
 
-def test_former_member_gets_no_credit_for_what_she_paid(
+def test_former_member_gets_no_credit_for_what_she_paid_when_imported_back(
     app: Application, new_club: Application, tmp_path: Path
 ) -> None:
     add_dues(app, tmp_path)

@@ -28,7 +28,7 @@ def test_a_club_is_created_with_its_season_and_rates(run: Run, tmp_path: Path) -
     ("options", "month", "categories"),
     [(("--members", "persons"), 9, ["Adhérent"]), ((), 1, ["Adhérent", "Membre d’honneur"])],
 )
-def test_without_rates_the_defaults_follow_the_members(
+def test_without_rates_the_first_month_and_categories_follow_the_member_kind(
     run: Run, tmp_path: Path, options: tuple[str, ...], month: int, categories: list[str]
 ) -> None:
     file = tmp_path / "a.secretariat"

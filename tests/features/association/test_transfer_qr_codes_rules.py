@@ -1,4 +1,4 @@
-"""The code of a transfer follows the rules that banking applications read it by (TV-EPC)."""
+"""Test that the QR code of a transfer follows the format that banking applications read (EPC)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.quick
 IBAN = "FR7699999000010001234567809"
 
 
-def code(**changes: Any) -> str:
+def build_payload(**changes: Any) -> str:
     values: dict[str, Any] = {
         "holder": "Réseau numérique du Poitou",
         "iban": IBAN,
@@ -24,21 +24,21 @@ def code(**changes: Any) -> str:
     return build_sepa_qr_payload(**(values | changes))
 
 
-def test_the_code_has_each_element_on_its_line() -> None:
-    assert code() == (f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480.00\n\n\nCOT-2026-0042")
-    assert len(code().encode()) == 97
+def test_the_payload_has_one_element_per_line() -> None:
+    assert build_payload() == (f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480.00\n\n\nCOT-2026-0042")
+    assert len(build_payload().encode()) == 97
 
 
-def test_nothing_follows_the_last_element() -> None:
-    assert code(text="").endswith("\nEUR480.00")
+def test_the_payload_ends_with_the_amount_when_there_is_no_text() -> None:
+    assert build_payload(text="").endswith("\nEUR480.00")
 
 
-def test_an_account_in_groups_of_four_is_written_without_spaces() -> None:
-    assert code(iban="FR76 9999 9000 0100 0123 4567 809") == code()
+def test_an_iban_in_groups_of_four_is_written_without_spaces() -> None:
+    assert build_payload(iban="FR76 9999 9000 0100 0123 4567 809") == build_payload()
 
 
-def test_no_line_end_deposit_slips_into_an_element() -> None:
-    assert code(holder="Réseau numérique\ndu Poitou ", text=" COT-2026-0042\r\n") == code()
+def test_line_breaks_are_removed_from_the_elements() -> None:
+    assert build_payload(holder="Réseau numérique\ndu Poitou ", text=" COT-2026-0042\r\n") == build_payload()
 
 
 @pytest.mark.parametrize(
@@ -54,10 +54,10 @@ def test_no_line_end_deposit_slips_into_an_element() -> None:
         {"holder": "é" * 70, "text": "é" * 140},  # short enough in characters, too long in bytes
     ],
 )
-def test_there_is_no_code_beyond_what_its_rules_allow(changes: dict[str, Any]) -> None:
+def test_the_payload_is_empty_when_an_element_is_out_of_bounds(changes: dict[str, Any]) -> None:
     """Only the elements that the program writes are checked."""
-    assert code(**changes) == ""
+    assert build_payload(**changes) == ""
 
 
-def test_the_longest_code_that_is_allowed_is_made() -> None:
-    assert code(holder="x" * 70, text="x" * 140, amount=Decimal("999999999.99"))
+def test_the_longest_allowed_elements_give_a_payload() -> None:
+    assert build_payload(holder="x" * 70, text="x" * 140, amount=Decimal("999999999.99"))

@@ -1,4 +1,4 @@
-"""Check who is working, what her role refuses, and that one user always keeps the full role."""
+"""Test who is working, what her role refuses, and that one user always keeps the full role."""
 
 import json
 import shutil
@@ -49,18 +49,23 @@ def count_transactions(app: Application) -> int:
         return unit.session.scalar(select(func.count(Transaction.id))) or 0
 
 
-def test_first_user_brings_the_present_person_and_undo_removes_both(marie: Application) -> None:
+def test_adding_the_first_user_also_adds_the_current_person_and_undo_removes_both(marie: Application) -> None:
     assert [(user.name, user.role) for user in marie.users.users] == [("Marie", Role.FULL), ("Paul", Role.MONEY)]
-    with pytest.raises(ValidationError):
-        marie.users.save(SaveUserAccount(name="paul", role=Role.FULL))
+
     marie.undo()
     assert (list(marie.users.users), marie.users.must_ask, marie.store.role) == ([], False, Role.FULL)
+
+
+def test_two_users_cannot_have_names_that_differ_only_by_case(marie: Application) -> None:
+    with pytest.raises(ValidationError):
+        marie.users.save(SaveUserAccount(name="paul", role=Role.FULL))
 
 
 def test_last_full_user_is_neither_demoted_nor_removed_even_by_undo(marie: Application) -> None:
     for change in (lambda: set_role(marie, "Marie", Role.MONEY), lambda: marie.users.remove(marie.users.users[0].id)):
         with pytest.raises(UserError, match=r"Everything|Tout"):
             change()
+
     set_role(marie, "Paul", Role.FULL)
     promotion = marie.history()[0].id
     set_role(marie, "Marie", Role.SECRETARIAT)
@@ -69,15 +74,19 @@ def test_last_full_user_is_neither_demoted_nor_removed_even_by_undo(marie: Appli
         marie.undo(promotion)
 
 
-def test_computer_asks_once_and_remembers_for_any_copy(marie: Application, tmp_path: Path) -> None:
+def test_computer_asks_for_its_user_once_and_remembers_for_any_copy_of_the_file(
+    marie: Application, tmp_path: Path
+) -> None:
     settings = Settings(actor="paul")
     with closing(open_association(marie.store.target, settings)) as paul:
         assert (paul.users.must_ask, paul.users.suggest_user()) == (True, paul.users.find("Paul"))
         with pytest.raises(UnknownUserError):
             add_person(paul, "Anne Roy")
+
         paul.users.identify("Paul")
         add_person(paul, "Anne Roy")
         assert paul.history()[0].actor == "Paul"
+
     marie.close()
     copy = shutil.copy(marie.store.target, tmp_path / "newer.secretariat")
     with closing(open_association(copy, settings)) as paul:
@@ -91,6 +100,7 @@ def test_role_change_reaches_another_open_window(marie: Application) -> None:
         paul.store.poll()
         with pytest.raises(RoleError, match="Marie"):
             add_person(paul, "Anne Roy")
+
         marie.users.remove(marie.users.find("Paul").id)
         paul.store.poll()
         assert (paul.users.must_ask, paul.store.is_read_only) == (True, True)
@@ -103,6 +113,7 @@ def test_upkeep_at_opening_is_never_refused_and_a_reader_writes_nothing(marie: A
         ChangeState(party_id=add_person(marie, "Anne Roy"), state=State.RESIGNED, since=date(2027, 8, 31))
     )
     set_role(marie, "Paul", role)
+
     next_season = FixedClock(datetime(2027, 9, 2, 10, tzinfo=UTC))
     with closing(open_association(marie.store.target, Settings(), clock=next_season)) as paul:
         assert not paul.store.has_written
@@ -111,7 +122,7 @@ def test_upkeep_at_opening_is_never_refused_and_a_reader_writes_nothing(marie: A
         assert len(paul.dues.debts()) >= 1
 
 
-def test_statement_that_bypasses_the_journal_is_checked(marie: Application) -> None:
+def test_sql_statement_that_bypasses_the_journal_is_still_checked_against_the_role(marie: Application) -> None:
     marie.store.role = Role.SECRETARIAT
     with pytest.raises(RoleError), marie.store.write() as unit:
         unit.session.execute(update(Account).values(name="Autre"))
@@ -126,6 +137,7 @@ def test_secretary_imports_members_without_payments_which_a_second_import_adds(
     marie.store.role = Role.SECRETARIAT
     assert "Marie" in marie.imports.import_file(file, dry_run=True).notes[0]
     assert (marie.imports.import_file(file).to_create, count_transactions(marie)) == (1, 0)
+
     marie.store.role = Role.MONEY
     assert (marie.imports.import_file(file).to_create, count_transactions(marie)) == (0, 1)
 
@@ -134,15 +146,17 @@ def test_secretary_imports_tickets_without_payments_which_a_second_import_adds(a
     event = prepare_workshop(app)
     lines = (HELLOASSO, ticket(1, "Eva Morel", "eva@example.org"))
     before = count_transactions(app)
+
     app.store.role = Role.SECRETARIAT
     app.tickets.import_participants(build_list_import(event, *lines, records_payments=False))
     assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before)
+
     app.store.role = Role.FULL
     app.tickets.import_participants(build_list_import(event, *lines))
     assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before + 1)
 
 
-def test_commands_use_the_remembered_person_or_the_option(run: Run, tmp_path: Path) -> None:
+def test_commands_run_as_the_remembered_user_or_the_one_given_by_option(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "a.secretariat"
     backup = tmp_path / "b.secretariat"
     run("new", file, "--name", "Essai")
@@ -150,13 +164,14 @@ def test_commands_use_the_remembered_person_or_the_option(run: Run, tmp_path: Pa
     assert run("--db", file, "backup", backup).code == 0
     assert "Trésorerie" in run("--db", file, "--user", "Paul", "features", "off", "press").err
     assert run("--db", file, "users", "set", "paul", "secretariat").code == 0
+
     assert run("--db", file, "users", "use", "Paul").code == 0
     users = json.loads(run("--db", file, "users", "list", "--json").out)
     assert [(user["name"], user["role"]) for user in users if user["is_you"]] == [("Paul", "secretariat")]
     assert "Secrétariat" in run("restore", backup, file).err
 
 
-def test_refusal_names_those_who_may_with_the_specific_role_first(marie: Application) -> None:
+def test_refusal_names_the_permitted_users_with_the_specific_role_first(marie: Application) -> None:
     marie.store.role = Role.SECRETARIAT
     assert marie.store.find_refusal(Permission.MONEY).endswith("demandez à Paul ou à Marie.")
     assert marie.store.find_refusal(Permission.ADMINISTRATION).endswith("demandez à Marie.")

@@ -1,4 +1,4 @@
-"""Charters and manifestos: versions, signatures, who is asked again, and what may be published."""
+"""Test charters and manifestos: versions, signatures, who is asked again, and what may be published."""
 
 from __future__ import annotations
 
@@ -33,21 +33,23 @@ from tests.helpers.workstations import other_workstation
 pytestmark = pytest.mark.both_databases
 
 
-def plain(text: str) -> str:
+def collapse_spaces(text: str) -> str:
     return " ".join(text.split())
 
 
-def lines(app: Application, pledge_id: int, on: date | None = None) -> dict[str, SignatoryLine]:
+def load_lines_by_name(app: Application, pledge_id: int, on: date | None = None) -> dict[str, SignatoryLine]:
     return {line.name: line for line in app.service(ChartersService).detail(pledge_id, on).lines}
 
 
-def printed(make: Callable[..., object], pledge_id: int, *more: Any) -> str:
-    make(pledge_id, page := io.BytesIO(), *more)
-    return plain(text_of(page))
+def read_pdf_text(write_pdf: Callable[..., object], pledge_id: int, *more: Any) -> str:
+    page = io.BytesIO()
+    write_pdf(pledge_id, page, *more)
+    return collapse_spaces(text_of(page))
 
 
-def test_a_charter_of_184_members_passes_to_its_second_version(app: Application) -> None:
-    """Who signed which, who must be asked, and the letter leaves by the outbox."""
+def test_after_a_new_version_members_who_have_not_signed_it_are_asked_once(app: Application) -> None:
+    charters = app.service(ChartersService)
+    documents = app.service(CharterDocumentsService)
     add_newsletter_readers(app)
     app.members.add_members_in_bulk(
         [
@@ -57,82 +59,85 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
             for rank in range(181)
         ]
     )
-    charter = write(app)
-    ids = tuple(line.id for line in app.service(ChartersService).detail(charter).lines)
-    app.service(ChartersService).record_signatures(
-        RecordSignatures(pledge_id=charter, line_ids=ids[:150], signed_on=FIRST, is_public=True)
-    )
-    write(app, charter)
-    assert len(app.service(ChartersService).detail(charter).to_ask) == 184
-    assert (
-        app.service(ChartersService).record_signatures(
-            RecordSignatures(pledge_id=charter, line_ids=ids[40:161], signed_on=TODAY)
-        )
-        == 121
-    )
 
-    detail = app.service(ChartersService).detail(charter)
-    assert plain(format_signature_rate(detail)) == "121 signataires sur 184 adhérents (65,8 %)"
+    # Of 184 members, 150 sign the first version and 121 the second.
+    charter = write(app)
+    ids = tuple(line.id for line in charters.detail(charter).lines)
+    charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=ids[:150], signed_on=FIRST, is_public=True))
+    write(app, charter)
+    assert len(charters.detail(charter).to_ask) == 184
+    assert charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=ids[40:161], signed_on=TODAY)) == 121
+
+    detail = charters.detail(charter)
+    assert collapse_spaces(format_signature_rate(detail)) == "121 signataires sur 184 adhérents (65,8 %)"
     signed = [[signature.number for signature in line.signatures] for line in detail.lines]
     assert signed == [[1]] * 40 + [[2, 1]] * 110 + [[2]] * 11 + [[]] * 23
     assert [line.id for line in detail.to_ask] == [*ids[:40], *ids[161:]]
 
-    letters = app.service(CharterDocumentsService).build_requests(charter)
+    # A queued request is pending: the member counts as asked only once it is sent.
+    letters = documents.build_requests(charter)
     chosen = {
         addressee.party_id: (addressee.channel,)
         for addressee in letters.addressees
         if addressee.exclusion_reason is None
     }
     mailing = queue_mailing(app, letters, chosen, enclosures=["sheet"], held_s=0)
-    assert not any(line.asked_on for line in app.service(ChartersService).detail(charter).lines), "written is not sent"
-    assert {
-        line.id for line in app.service(ChartersService).detail(charter).lines if line.has_pending_request
-    } == chosen.keys()
+    assert not any(line.asked_on for line in charters.detail(charter).lines)
+    assert {line.id for line in charters.detail(charter).lines if line.has_pending_request} == chosen.keys()
+
     app.outbox.mark_sent(mailing)
-    assert not any(line.has_pending_request for line in app.service(ChartersService).detail(charter).lines)
+    assert not any(line.has_pending_request for line in charters.detail(charter).lines)
     sent = {row.party_id: row for row in app.outbox.messages(mailing)}
-    assert (
-        sent.keys()
-        == {*ids[:40], *ids[161:]}
-        == {line.id for line in app.service(ChartersService).detail(charter).lines if line.asked_on}
+    asked_ids = {line.id for line in charters.detail(charter).lines if line.asked_on}
+    assert sent.keys() == {*ids[:40], *ids[161:]} == asked_ids
+
+    # Only a member who signed the first version is reminded of it.
+    renewal = app.outbox.message_content(sent[ids[0]].id)
+    assert "Le 10 janvier 2026, vous avez signé la version 1" in collapse_spaces(renewal.text)
+    assert f"{WOMAN} s’engage à respecter la charte, version 2" in collapse_spaces(
+        text_of(io.BytesIO(renewal.files[0].content))
     )
-    again, first, posted = (app.outbox.message_content(sent[party_id].id) for party_id in (ids[0], ids[-1], ids[2]))
-    assert "Le 10 janvier 2026, vous avez signé la version 1" in plain(again.text)
-    assert (plain(first.subject), "vous avez signé" in first.text) == ("À signer : Charte", False)
-    assert f"{WOMAN} s’engage à respecter la charte, version 2" in plain(text_of(io.BytesIO(again.files[0].content)))
-    assert posted.channel is Channel.PAPER
-    assert f"{PAPER} s’engage" in printed(
-        lambda _id, page: letters.write_pages(page, letters.addressees[2:3], ["sheet"]), 0
+    first_request = app.outbox.message_content(sent[ids[-1]].id)
+    assert (collapse_spaces(first_request.subject), "vous avez signé" in first_request.text) == (
+        "À signer : Charte",
+        False,
     )
-    assert all(
-        addressee.exclusion_reason
-        for addressee in app.service(CharterDocumentsService).build_requests(charter).addressees
-    ), "nobody is asked twice"
+
+    assert app.outbox.message_content(sent[ids[2]].id).channel is Channel.PAPER
+    paper_letter = io.BytesIO()
+    letters.write_pages(paper_letter, letters.addressees[2:3], ["sheet"])
+    assert f"{PAPER} s’engage" in collapse_spaces(text_of(paper_letter))
+
+    # Nobody is asked twice.
+    assert all(addressee.exclusion_reason for addressee in documents.build_requests(charter).addressees)
 
 
-def test_a_correction_is_no_version_and_a_version_is_undone_in_one_step(app: Application) -> None:
-    """NET-42"""
+def test_a_correction_keeps_signatures_valid_and_a_new_version_outdates_them_until_undone(app: Application) -> None:
+    """Test rule NET-42."""
     ids = add_newsletter_readers(app)
     charter = write(app)
     sign(app, charter, ids[WOMAN])
+
     write(app, charter, text="Nous payons à l’heure.", dated_on=FIRST, is_correction=True)
-    assert [edition.text for edition in app.service(ChartersService).charters()[0].editions] == [
-        "Nous payons à l’heure."
-    ]
-    assert lines(app, charter)[WOMAN].commitment is SignatureStatus.SIGNED
+    editions = app.service(ChartersService).charters()[0].editions
+    assert [edition.text for edition in editions] == ["Nous payons à l’heure."]
+    assert load_lines_by_name(app, charter)[WOMAN].commitment is SignatureStatus.SIGNED
+
     write(app, charter, dated_on=TODAY)
-    assert lines(app, charter)[WOMAN].commitment is SignatureStatus.OUTDATED
-    assert "à l’heure" in printed(app.service(CharterDocumentsService).write_signing_forms, charter, (), 1)
+    assert load_lines_by_name(app, charter)[WOMAN].commitment is SignatureStatus.OUTDATED
+    assert "à l’heure" in read_pdf_text(app.service(CharterDocumentsService).write_signing_forms, charter, (), 1)
+
     app.undo()
-    assert lines(app, charter)[WOMAN].commitment is SignatureStatus.SIGNED
+    assert load_lines_by_name(app, charter)[WOMAN].commitment is SignatureStatus.SIGNED
 
 
-def test_two_seats_do_not_make_the_same_version_twice(app: Application) -> None:
+def test_a_new_version_is_refused_when_another_workstation_has_just_saved_one(app: Application) -> None:
     add_newsletter_readers(app)
     charter = write(app)
     seen = app.service(ChartersService).charters()[0].version
     with other_workstation(app) as colleague:
         write(colleague, charter)
+
     with pytest.raises(StaleRecordError):
         write(app, charter, version=seen, text="Autre chose.")
 
@@ -144,6 +149,7 @@ def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None
     sign(app, charter, ids[MAN], signed_on=date(2026, 9, 1))
     resign_member(app, ids[MAN], date(2026, 12, 1))
     write(app, charter)
+
     days = (date(2025, 12, 31), date(2026, 6, 1), date(2026, 10, 1), date(2026, 12, 31), SECOND)
     assert [[signatory.name for signatory in app.service(ChartersService).signatories(on)] for on in days] == [
         [],
@@ -155,20 +161,22 @@ def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None
     assert MAN not in [line.name for line in app.service(ChartersService).detail(charter).to_ask]
 
 
-def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: Application) -> None:
+def test_a_member_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: Application) -> None:
     ids = add_newsletter_readers(app)
     charter = write(app)
     app.service(ChartersService).withdraw(
         WithdrawSignature(id=sign(app, charter, ids[WOMAN], is_public=True), withdrawn_on=date(2027, 3, 1))
     )
-    line = lines(app, charter)[WOMAN]
+    line = load_lines_by_name(app, charter)[WOMAN]
     assert (line.commitment, line.is_published, line.is_to_ask) == (SignatureStatus.WITHDRAWN, False, False)
+
     with pytest.raises(ValidationError, match="plus ancienne"):
         app.service(ChartersService).record_signatures(
             RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND)
         )
     with pytest.raises(ValidationError, match="signature antérieure"):
         sign(app, charter, ids[WOMAN], id=line.signatures[0].id, signed_on=TODAY)
+
     sign(app, charter, ids[WOMAN], signed_on=TODAY)
     assert [
         (line.commitment, len(line.signatures))
@@ -176,14 +184,16 @@ def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: App
     ] == [("signed", 2)]
 
 
-def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Application) -> None:
+def test_invalid_charter_actions_are_refused_on_the_right_field_and_write_nothing(app: Application) -> None:
     ids = add_newsletter_readers(app)
     charter = write(app)
-    kept = sign(app, charter, ids[WOMAN])
+    signature_id = sign(app, charter, ids[WOMAN])
     later = TODAY + timedelta(days=1)
     charters = app.service(ChartersService)
-    together = {"pledge_id": charter, "signed_on": TODAY}
-    wrong: list[tuple[str, str, Callable[[], object]]] = [
+    signed_today = {"pledge_id": charter, "signed_on": TODAY}
+
+    # Each case gives the field in error ("" for none), a part of the message, and the action.
+    cases: list[tuple[str, str, Callable[[], object]]] = [
         ("title", "titre", lambda: write(app, title=" ")),
         ("text", "dépasse", lambda: write(app, text="x" * 20_001)),
         ("dated_on", "dans le futur", lambda: write(app, dated_on=later)),
@@ -200,8 +210,16 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
         ("signed_on", "dans le futur", lambda: sign(app, charter, ids[MAN], signed_on=later)),
         ("signed_on", "signée avant", lambda: sign(app, charter, ids[MAN], signed_on=date(2025, 1, 1))),
         ("is_signer_public", "cochez aussi", lambda: sign(app, charter, ids[MAN], is_signer_public=True)),
-        ("withdrawn_on", "retirée avant", lambda: charters.withdraw(WithdrawSignature(id=kept, withdrawn_on=FIRST))),
-        ("withdrawn_on", "dans le futur", lambda: charters.withdraw(WithdrawSignature(id=kept, withdrawn_on=later))),
+        (
+            "withdrawn_on",
+            "retirée avant",
+            lambda: charters.withdraw(WithdrawSignature(id=signature_id, withdrawn_on=FIRST)),
+        ),
+        (
+            "withdrawn_on",
+            "dans le futur",
+            lambda: charters.withdraw(WithdrawSignature(id=signature_id, withdrawn_on=later)),
+        ),
         (
             "made_on",
             "dans le futur",
@@ -212,12 +230,12 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
         (
             "",
             "déjà tous signé",
-            lambda: charters.record_signatures(RecordSignatures(line_ids=(ids[WOMAN],), **together)),
+            lambda: charters.record_signatures(RecordSignatures(line_ids=(ids[WOMAN],), **signed_today)),
         ),
         (
             "",
             "pas un adhérent actuel",
-            lambda: charters.record_signatures(RecordSignatures(line_ids=(ids[MAN], ids[CANDIDATE]), **together)),
+            lambda: charters.record_signatures(RecordSignatures(line_ids=(ids[MAN], ids[CANDIDATE]), **signed_today)),
         ),
         ("", "être supprimée", lambda: charters.remove_edition(charter)),
         ("", "Aucun signataire", lambda: app.service(CharterDocumentsService).write_poster(charter, io.BytesIO())),
@@ -232,38 +250,47 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
             lambda: app.service(CharterDocumentsService).export_for_website(charter, Path("liste.exe")),
         ),
     ]
+
     before = app.history(limit=1)
-    for field, message, do in wrong:
+    for field, message, action in cases:
         with pytest.raises(UserError) as refused:
-            do()
-        assert message in plain(str(refused.value.errors[field] if field else refused.value))  # type: ignore[attr-defined]
+            action()
+        assert message in collapse_spaces(str(refused.value.errors[field] if field else refused.value))  # type: ignore[attr-defined]
     assert app.history(limit=1) == before
 
 
-def test_a_version_that_nobody_signed_is_removed_and_the_last_one_with_its_text(app: Application) -> None:
+def test_an_unsigned_version_can_be_removed_and_removing_the_last_deletes_the_charter(app: Application) -> None:
     add_newsletter_readers(app)
     charter = write(app, write(app))
+
     app.service(ChartersService).remove_edition(charter)
     assert app.service(ChartersService).charters()[0].edition.number == 1
+
     app.service(ChartersService).remove_edition(charter)
     assert app.service(ChartersService).charters() == ()
 
 
-def test_others_sign_a_manifesto_are_asked_again_and_are_one_with_the_member_that_they_become(app: Application) -> None:
+def test_a_non_member_who_signs_a_manifesto_is_asked_again_and_keeps_her_signatures_on_joining(
+    app: Application,
+) -> None:
     add_newsletter_readers(app)
     manifesto = write(app, kind=CharterKind.MANIFESTO)
     sign(app, manifesto, name="Club du Port", email="bureau@port.example", signer="Maëlle Roche")
     write(app, manifesto, kind=CharterKind.MANIFESTO)
+
     letters = app.service(CharterDocumentsService).build_requests(manifesto)
     club = next(addressee for addressee in letters.addressees if addressee.name == "Club du Port")
     text = str(letters.build_letter(club, by_email=True).parts)
     assert (club.email, "vous avez signé" in text, "adhérent" in text) == ("bureau@port.example", True, False)
+
     app.service(ChartersService).record_signatures(
         RecordSignatures(pledge_id=manifesto, line_ids=(club.party_id,), signed_on=TODAY)
     )
     assert (
-        plain(format_signature_rate(app.service(ChartersService).detail(manifesto))) == "1 signataire (adhérents : 0)"
+        collapse_spaces(format_signature_rate(app.service(ChartersService).detail(manifesto)))
+        == "1 signataire (adhérents : 0)"
     )
+
     joined = app.members.add_member(AddMember(category_id=1, name="Club du Port SAS"))
     assert [(line.id, len(line.signatures)) for line in app.service(ChartersService).detail(manifesto).signatories] == [
         (joined, 2)
@@ -272,39 +299,44 @@ def test_others_sign_a_manifesto_are_asked_again_and_are_one_with_the_member_tha
 
 
 def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: Application, tmp_path: Path) -> None:
-    """NET-43"""
+    """Test rule NET-43."""
     add_newsletter_readers(app)
     manifesto = write(app, kind=CharterKind.MANIFESTO)
-    her = {"name": "Ysaline Quervel", "is_person": True, "email": "yq@ailleurs.example"}
+    person_fields = {"name": "Ysaline Quervel", "is_person": True, "email": "yq@ailleurs.example"}
     with pytest.raises(ValidationError) as refused:
-        sign(app, manifesto, **her)
+        sign(app, manifesto, **person_fields)
     assert "opinion" in str(refused.value.errors["has_consented"])
-    (proof := tmp_path / "feuille.txt").write_text("Signé : Ysaline Quervel", encoding="utf-8")
-    app.service(ChartersService).attach_proof(sign(app, manifesto, **her, has_consented=True), proof)
+
+    proof = tmp_path / "feuille.txt"
+    proof.write_text("Signé : Ysaline Quervel", encoding="utf-8")
+    app.service(ChartersService).attach_proof(sign(app, manifesto, **person_fields, has_consented=True), proof)
     (line,) = app.service(ChartersService).detail(manifesto).signatories
     assert app.service(ChartersService).load_attachment(line.signatures[0].digest or "") == (
         "feuille.txt",
         proof.read_bytes(),
     )
     assert app.service(ChartersService).signatories(TODAY) == (), "the report counts organisations"
+
     assert find_values_in_tables(app, ("Quervel", "yq@ailleurs"))
     app.anonymise([find_person(app, "Ysaline Quervel").id])
     assert not find_values_in_tables(app, ("Quervel", "yq@ailleurs"))
 
 
-def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) -> None:
-    """NET-43: on the wall and for the site alike, in the order of names without their legal form."""
+def test_poster_and_website_list_only_the_names_allowed_for_publication(app: Application, tmp_path: Path) -> None:
+    """Test rule NET-43, and that names are sorted without their legal form."""
     ids = add_newsletter_readers(app)
     text = write(app, is_open=True)
     sign(app, text, ids[WOMAN], signer="Claire Aubert", capacity="gérante", is_public=True, is_signer_public=True)
     sign(app, text, ids[MAN], signer="Hugo Odin", is_public=True)
     sign(app, text, ids[PAPER], signer="Paul Orme")
     sign(app, text, name="SARL Brume <script>", email="secret@brume.example", is_public=True)
-    outputs = {"wall": printed(app.service(CharterDocumentsService).write_poster, text)}
+
+    outputs = {"wall": read_pdf_text(app.service(CharterDocumentsService).write_poster, text)}
     for ending in ("html", "json", "csv"):
         file = tmp_path / f"site.{ending}"
         assert app.service(CharterDocumentsService).export_for_website(text, file) == 3
-        outputs[ending] = plain(file.read_text(encoding="utf-8-sig"))
+        outputs[ending] = collapse_spaces(file.read_text(encoding="utf-8-sig"))
+
     for output in outputs.values():
         assert (
             output.index(WOMAN) < output.index("Claire Aubert, gérante") < output.index("Brume") < output.index("Écume")
@@ -315,12 +347,13 @@ def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) ->
     assert all(
         phrase in outputs["wall"] for phrase in ("Version 1 du 10 janvier 2026", "4 signataires", "ne figure pas")
     )
-    certificate_text = printed(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
+
+    certificate_text = read_pdf_text(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
     assert f"{WOMAN} a signé le 15 janvier 2027" in certificate_text
     assert "signé par Claire Aubert, gérante" in certificate_text
 
 
-def test_a_long_wall_loses_no_name(app: Application) -> None:
+def test_a_poster_of_400_signatories_prints_each_name_once(app: Application) -> None:
     add_newsletter_readers(app)
     names = [f"Compagnie {rank:03} {'des ateliers réunis ' * (rank % 3)}".strip() for rank in range(400)]
     app.members.add_members_in_bulk([NewMemberData(category_id=1, name=name) for name in names])
@@ -329,12 +362,13 @@ def test_a_long_wall_loses_no_name(app: Application) -> None:
     app.service(ChartersService).record_signatures(
         RecordSignatures(pledge_id=charter, line_ids=ids, signed_on=TODAY, is_public=True)
     )
-    wall = printed(app.service(CharterDocumentsService).write_poster, charter)
-    assert [wall.count(name[:13]) for name in names] == [1] * 400
+
+    poster = read_pdf_text(app.service(CharterDocumentsService).write_poster, charter)
+    assert [poster.count(name[:13]) for name in names] == [1] * 400
 
 
-def test_the_threshold_of_the_hatvp_is_warned_of_at_eight_and_passed_at_eleven(app: Application) -> None:
-    """NET-44"""
+def test_the_hatvp_threshold_is_near_at_eight_approaches_and_passed_at_eleven(app: Application) -> None:
+    """Test rule NET-44."""
     add_newsletter_readers(app)
     manifesto = write(app, kind=CharterKind.MANIFESTO)
     seen = []
@@ -342,24 +376,28 @@ def test_the_threshold_of_the_hatvp_is_warned_of_at_eight_and_passed_at_eleven(a
         last = app.service(ChartersService).record_approach(
             RecordLobbyingApproach(pledge_id=manifesto, made_on=TODAY, made_by="Léa", official=str(rank))
         )
-        seen.append(((lobbying := app.service(ChartersService).lobbying()).is_near_limit, lobbying.is_over_limit))
+        lobbying = app.service(ChartersService).lobbying()
+        seen.append((lobbying.is_near_limit, lobbying.is_over_limit))
     assert seen == [(False, False)] * 7 + [(True, False)] * 3 + [(True, True)]
     assert lobbying.declare_by == date(2028, 3, 31)
+
     app.service(ChartersService).remove_approach(last)
     assert not app.service(ChartersService).lobbying().is_over_limit
 
 
-def test_a_leave_that_was_taken_back_in_the_record_ends_the_publication(app: Application) -> None:
+def test_consent_withdrawn_in_the_member_record_ends_the_publication_of_an_earlier_signature(app: Application) -> None:
     ids = add_newsletter_readers(app)
     text = write(app)
     early = sign(app, text, ids[WOMAN], is_public=True)
-    _late = sign(app, text, ids[MAN], is_public=True)
+    sign(app, text, ids[MAN], is_public=True)
     with app.store.write("Sample") as unit:
         for name, day in ((WOMAN, TODAY), (MAN, FIRST)):
             unit.session.execute(delete(Consent).filter_by(party_id=ids[name], purpose=Purpose.PUBLICATION))
             unit.add(Consent(party_id=ids[name], purpose=Purpose.PUBLICATION, given_on=FIRST, withdrawn_on=day))
+
     detail = app.service(ChartersService).detail(text)
     assert ([line.name for line in detail.published], len(detail.signatories)) == ([MAN], 2)
+
     with pytest.raises(ValidationError) as refused:
         sign(app, text, ids[WOMAN], id=early, is_public=True)
     assert set(refused.value.errors) == {"is_public"}

@@ -1,4 +1,4 @@
-"""The charters of the demonstration."""
+"""Test the charters of the demonstration."""
 
 from __future__ import annotations
 

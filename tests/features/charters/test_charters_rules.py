@@ -1,4 +1,4 @@
-"""The pure rules of charters: lobbying thresholds and names."""
+"""Test the pure rules of charters: lobbying thresholds and names."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def test_the_declaration_is_due_at_the_end_of_the_third_month(closing: date) -> 
 
 
 def test_approaches_are_counted_by_person_over_twelve_months() -> None:
-    """NET-44"""
+    """Test rule NET-44."""
     signatures = [
         ("Léa Ursin", date(2026, 6, 1)),
         ("Léa Ursin", date(2026, 6, 2)),

@@ -1,4 +1,4 @@
-"""Member lists filter on signatures, and the former member field « Charte signée le » becomes signatures."""
+"""Test the signature filter of member lists, and the migration of the former field « Charte signée le »."""
 
 from __future__ import annotations
 
@@ -65,6 +65,7 @@ def test_a_list_gives_the_signatories_of_the_current_version(app: Application, m
     app.service(ChartersService).withdraw(WithdrawSignature(id=signatures[6], withdrawn_on=SECOND))
     manifesto = write(app, title="Manifeste", kind=CharterKind.MANIFESTO)
     sign(app, manifesto, members[7])
+
     assert list_members(app, HAS_SIGNED) == set(members[:6])
     assert len(app.service(ChartersService).detail(charter).signatories) == 6
     assert list_members(app, Criterion(f"charter.{manifesto}", CriterionOperator.FILLED)) == {members[7]}
@@ -74,12 +75,15 @@ def test_with_charters_off_only_a_saved_list_keeps_its_criterion(app: Applicatio
     sign(app, write(app), members[0])
     app.association.set_feature_enabled("charters", False)
     assert load_date_fields(app) == ()
+
     app.members.save_list(SaveList(name="Signataires", criteria=(HAS_SIGNED,)))
     assert [field.key for field in load_date_fields(app)] == ["charter"]
     assert list_members(app, HAS_SIGNED) == {members[0]}
 
 
-def test_the_former_dates_become_signatures_of_a_charter_of_their_own(app: Application, members: list[int]) -> None:
+def test_migration_turns_the_former_dates_into_signatures_of_a_new_charter(
+    app: Application, members: list[int]
+) -> None:
     existing = write(app)
     app.association.set_feature_enabled("charters", False)
     for party_id, value in zip(members, ("2024-02-03", "2025-05-06", "oui"), strict=False):
@@ -87,7 +91,9 @@ def test_the_former_dates_become_signatures_of_a_charter_of_their_own(app: Appli
     app.members.save_list(
         SaveList(name="Récents", criteria=(Criterion("extra.charter_signed_on", CriterionOperator.FROM, "2025-01-01"),))
     )
+
     migrate_again(app)
+
     charters = app.service(ChartersService)
     migrated = charters.detail(charters.charters()[1].id)
     assert (migrated.charter.title, charters.detail(existing).signatories) == ("Charte (dates reprises des fiches)", ())

@@ -1,4 +1,4 @@
-"""« Chartes » in the window, by the keyboard."""
+"""Test the « Chartes » page, mostly with the keyboard."""
 
 from __future__ import annotations
 
@@ -28,53 +28,60 @@ from tests.helpers.ui.windows import preview_shown, settle, until
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 
 
-def to_ask(page: ChartersPage) -> list[str]:
+def list_names_to_ask(page: ChartersPage) -> list[str]:
     assert page.detail is not None
     return [line.name for line in page.detail.to_ask]
 
 
-def alone(page: ChartersPage) -> list[str]:
+def list_numbers_to_ask(page: ChartersPage) -> list[str]:
     """Return the numbers of the members still to be asked."""
     assert page.detail is not None
     return [line.number for line in page.detail.to_ask]
 
 
-def test_signatures_are_typed_in_a_row_and_keep_their_day_but_not_the_leave(
+def test_the_next_signature_typed_keeps_the_date_but_not_the_consent_to_publish(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     page = open_charters_page(demo_window)
-    first, second, *others = alone(page)
+    first, second, *others = list_numbers_to_ask(page)
+
     user.press("Ctrl+N")
     user.type(first)
     user.press("Return", "Return")
     user.type("hier")
     user.press("Return", "Space", "Ctrl+Return")
+
     user.type(second)
     user.press("Return", "Return", "Ctrl+Return")
+
     assert page.detail is not None
-    one, other = (next(line for line in page.detail.lines if line.number == number) for number in (first, second))
-    assert (alone(page), one.is_published, other.is_published) == (others, True, False)
-    assert one.signatures[0].signed_on == other.signatures[0].signed_on < demo_window.context.today()
-    assert other.signatures[0].signer == other.representative != ""
+    first_line, second_line = (
+        next(line for line in page.detail.lines if line.number == number) for number in (first, second)
+    )
+    assert (list_numbers_to_ask(page), first_line.is_published, second_line.is_published) == (others, True, False)
+    assert first_line.signatures[0].signed_on == second_line.signatures[0].signed_on < demo_window.context.today()
+    assert second_line.signatures[0].signer == second_line.representative != ""
 
 
-def test_ticks_outlast_searches_and_are_recorded_and_undone_as_one(
+def test_members_ticked_across_searches_are_recorded_and_undone_in_one_step(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     page = open_charters_page(demo_window)
-    before = alone(page)
+    before = list_numbers_to_ask(page)
+
     user.press("Ctrl+F")
     for number in before[:3]:
         user.type(number)
         user.press("Return", "Space")
     user.press("Ctrl+N", "Ctrl+Return")
-    assert (alone(page), page.ticked_ids, page.bulk.isVisible()) == (before[3:], set(), False)
+    assert (list_numbers_to_ask(page), page.ticked_ids, page.bulk.isVisible()) == (before[3:], set(), False)
+
     demo_window.undo()
     settle(demo_window)
-    assert alone(page) == before
+    assert list_numbers_to_ask(page) == before
 
 
-def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(
+def test_after_a_new_version_the_composer_addresses_every_member_and_back_returns_to_charters(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     page = open_charters_page(demo_window)
@@ -82,17 +89,19 @@ def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(
     find_open_form(demo_window).window().activateWindow()
     user.type("Nous recyclons. ")
     user.press("Ctrl+Return")
-    assert (page.charter.edition.number, len(to_ask(page))) == (3, 40)
+    assert (page.charter.edition.number, len(list_names_to_ask(page))) == (3, 40)
+
     demo_window.activateWindow()
     user.click(page.card.ask)
     settle(demo_window)
     composer = demo_window.current_page()
-    assert [recipient.name for recipient in composer.correspondence.addressees] == to_ask(page)  # type: ignore[attr-defined]
+    assert [recipient.name for recipient in composer.correspondence.addressees] == list_names_to_ask(page)  # type: ignore[attr-defined]
+
     demo_window.go_to(PreviousPageRoute())
     assert (demo_window.current_page(), demo_window.header.tab("network").isChecked()) == (page, True)
 
 
-def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
+def test_the_menus_print_export_attach_a_proof_and_withdraw_a_signature(
     demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     def choose(menu: QMenu, prefix: str) -> None:
@@ -101,23 +110,26 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
 
     page = open_charters_page(demo_window)
     assert page.detail is not None
-    who = page.detail.published[0]
+    signatory = page.detail.published[0]
     site = home / "site.html"
+
     for menu, prefix in (
         (page.build_publish_menu(), "Liste"),
         (page.build_charter_menu(), "Version 1"),
-        (page.build_signatory_menu(who), "Imprimer"),
+        (page.build_signatory_menu(signatory), "Imprimer"),
     ):
         choose(menu, prefix)
         preview_shown().reject()
+
     demo_window.context.ask_save = demo_window.context.ask_open = lambda *_args: site
     choose(page.build_publish_menu(), "Exporter pour le site")
     assert site.read_text(encoding="utf-8").count("<li>") == len(page.detail.published)
-    choose(page.build_signatory_menu(who), "Joindre l’exemplaire signé")
+
+    choose(page.build_signatory_menu(signatory), "Joindre l’exemplaire signé")
     demo_window.activateWindow()
     choose(page.build_signatory_menu(page.detail.published[0]), "Retirer la signature")
     user.press("Ctrl+Return")
-    (line,) = (line for line in page.detail.lines if line.id == who.id)
+    (line,) = (line for line in page.detail.lines if line.id == signatory.id)
     assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
 
 
@@ -129,16 +141,15 @@ def find_charter_sections(window: MainWindow) -> list[Any]:
 
 
 def test_a_members_record_leads_to_its_charters(demo_window: MainWindow, qtbot: QtBot) -> None:
-    app = demo_window.context.opened
-    line = next(
-        line
-        for line in app.service(ChartersService).detail(app.service(ChartersService).charters()[1].id).signatories
-        if line.is_member
-    )
+    charters = demo_window.context.opened.service(ChartersService)
+    _charter, manifesto = charters.charters()
+    line = next(line for line in charters.detail(manifesto.id).signatories if line.is_member)
+
     demo_window.go_to(MemberRoute(line.id))
     settle(demo_window)
     (part,) = find_charter_sections(demo_window)
     until(demo_window, lambda: part.party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
+
     part.entries.lines()[1].click()
     settle(demo_window)
     page = demo_window.current_page()
@@ -146,26 +157,27 @@ def test_a_members_record_leads_to_its_charters(demo_window: MainWindow, qtbot: 
     assert (page.charter.kind, page.side.name.whole_text(), page.side.state.text) == ("manifesto", line.name, "Signée")
 
 
-def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(demo_window: MainWindow) -> None:
+def test_home_and_the_charter_card_warn_near_the_hatvp_threshold(demo_window: MainWindow) -> None:
     app = demo_window.context.opened
     manifesto = app.service(ChartersService).charters()[1].id
 
-    def on_first_page() -> tuple[TodoItem, ...]:
-        with ThreadPoolExecutor() as aside:  # the window itself never reads the file
-            return aside.submit(load_todos, app).result()
+    def load_home_todos() -> tuple[TodoItem, ...]:
+        with ThreadPoolExecutor() as executor:  # the window itself never reads the file
+            return executor.submit(load_todos, app).result()
 
     for count in range(1, 9):
         if count in (1, 8):
-            assert "lobbying" not in [line.key for line in on_first_page()]
+            assert "lobbying" not in [line.key for line in load_home_todos()]
         app.service(ChartersService).record_approach(
             RecordLobbyingApproach(pledge_id=manifesto, made_on=app.today, made_by="Léa", official="Maire")
         )
-    (line,) = (line for line in on_first_page() if line.key == "lobbying")
+
+    (line,) = (line for line in load_home_todos() if line.key == "lobbying")
     assert line.route == ChartersRoute(manifesto)
     assert open_charters_page(demo_window, manifesto).card.strip.isVisible()
 
 
-def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(demo_window: MainWindow) -> None:
+def test_the_main_button_offers_to_ask_then_to_see_the_mailing_then_to_remind(demo_window: MainWindow) -> None:
     page = open_charters_page(demo_window)
     app = demo_window.context.opened
     letters = app.service(CharterDocumentsService).build_requests(page.charter.id)
@@ -175,15 +187,17 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(demo
         if recipient.exclusion_reason is None
     }
     assert page.card.ask.text() == f"Faire signer ({len(chosen)})"
+
     mailing = queue_mailing(app, letters, chosen, enclosures=(), held_s=600)
     settle(demo_window)
     assert page.card.ask.text() == "Voir l’envoi"
+
     app.outbox.mark_sent(mailing)
     settle(demo_window)
-    assert page.card.ask.text() == f"Relancer ({len(to_ask(page))})"
+    assert page.card.ask.text() == f"Relancer ({len(list_names_to_ask(page))})"
 
 
-def test_switched_off_charters_leave_the_records_and_filters_of_members(demo_window: MainWindow) -> None:
+def test_switching_charters_off_removes_them_from_member_records_and_filters(demo_window: MainWindow) -> None:
     def read_members_page() -> tuple[int, bool]:
         demo_window.go_to(MembersRoute())
         settle(demo_window)
