@@ -1,4 +1,4 @@
-"""Ends of mandates, co-options, the statutes' limits, what the board page warns of, declarations, hours given."""
+"""Test ends of mandates, co-options, limits from the statutes, warnings, declarations and volunteer hours."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from pypdfium2 import PdfDocument
+from sqlalchemy import event
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
@@ -44,30 +45,31 @@ def set_rule(app: Application, name: str, value: object, kind: MeetingKind = Mee
     app.association.set_statute(SetStatute(meeting_kind=kind, name=name, value=value, effective_on=date(2000, 1, 1)))
 
 
-def watched(app: Application, on: date = TODAY, assembly_on: date | None = ASSEMBLY) -> set[CommitteeWarningKind]:
+def load_warning_kinds(
+    app: Application, on: date = TODAY, assembly_on: date | None = ASSEMBLY
+) -> set[CommitteeWarningKind]:
     return {warning.kind for detail in app.committees.committee_details(on, assembly_on) for warning in detail.warnings}
 
 
-def test_the_term_of_the_body_gives_the_end_and_a_co_option_ends_with_the_mandate_it_takes_over(
-    app: Application,
-) -> None:
+def test_a_co_opted_mandate_ends_on_the_planned_end_of_the_one_that_it_replaces(app: Application) -> None:
     board = create_board(app)
     first = add_mandate(app, board, person(app, "Ali Zeller"))
     app.committees.end_mandate(EndMandate(mandate_id=first, ended_on=date(2026, 3, 1), reason="Démission"))
     add_mandate(app, board, person(app, "Zoé Abel"), date(2026, 4, 2), origin=MandateOrigin.CO_OPTED, replaces_id=first)
+
     zoe, ali = app.committees.mandates(board)
     assert (ali.planned_end_on, ali.end_reason) == (date(2028, 6, 18), "Démission")
     assert (zoe.planned_end_on, zoe.replaces) == (date(2028, 6, 18), "Ali Zeller")
 
 
-def test_a_seat_by_right_has_no_end_of_its_own(app: Application) -> None:
+def test_a_mandate_by_right_has_no_planned_end_and_no_warning(app: Application) -> None:
     board = create_board(app)
     add_mandate(app, board, person(app, "Maire"), origin=MandateOrigin.BY_RIGHT)
     assert app.committees.mandates(board)[0].planned_end_on is None
-    assert CommitteeWarningKind.NO_END not in watched(app)
+    assert CommitteeWarningKind.NO_END not in load_warning_kinds(app)
 
 
-def test_a_predecessor_sat_in_the_same_body(app: Application) -> None:
+def test_a_predecessor_from_another_committee_is_refused(app: Application) -> None:
     board = create_board(app)
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     other = add_mandate(app, bureau, person(app, "Ali Zeller"))
@@ -86,9 +88,11 @@ def test_a_co_option_waits_for_the_assembly_until_it_is_ratified(app: Applicatio
     board = create_board(app)
     mandate = add_mandate(app, board, person(app, "Zoé Abel"), origin=MandateOrigin.CO_OPTED)
     elected = add_mandate(app, board, person(app, "Ali Zeller"))
-    assert CommitteeWarningKind.TO_RATIFY in watched(app)
+
+    assert CommitteeWarningKind.TO_RATIFY in load_warning_kinds(app)
     assert_undoable(app, lambda: app.committees.ratify(mandate, ASSEMBLY))
-    assert CommitteeWarningKind.TO_RATIFY not in watched(app)
+    assert CommitteeWarningKind.TO_RATIFY not in load_warning_kinds(app)
+
     with pytest.raises(NotCoOptedError):
         app.committees.ratify(elected, ASSEMBLY)
 
@@ -98,16 +102,19 @@ def test_an_organisation_and_a_group_hold_no_more_seats_than_the_statutes_allow(
     group = company(app, "Groupe")
     first = company(app, "Filiale A", group)
     second = company(app, "Filiale B", group)
+
     add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=first)
     with pytest.raises(SeatLimitExceededError, match="Filiale A"):
         add_mandate(app, board, person(app, "Zoé Abel"), organisation_id=first)
+
     add_mandate(app, board, person(app, "Luc Petit"), organisation_id=second)
-    assert CommitteeWarningKind.GROUP not in watched(app)
+    assert CommitteeWarningKind.GROUP not in load_warning_kinds(app)
+
     set_rule(app, "seats_per_group", 2)
     with pytest.raises(SeatLimitExceededError, match="Groupe"):
         add_mandate(app, board, person(app, "Eva Roy"), organisation_id=group)
     set_rule(app, "seats_per_group", 1)
-    assert CommitteeWarningKind.GROUP in watched(app)
+    assert CommitteeWarningKind.GROUP in load_warning_kinds(app)
 
 
 def test_a_seat_that_is_free_again_may_be_taken_by_the_same_organisation(app: Application) -> None:
@@ -116,27 +123,30 @@ def test_a_seat_that_is_free_again_may_be_taken_by_the_same_organisation(app: Ap
     add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=organisation, ended_on=date(2026, 1, 1))
     add_mandate(app, board, person(app, "Zoé Abel"), date(2026, 1, 1), organisation_id=organisation)
 
+    assert [row.person for row in app.committees.mandates(board) if row.is_sitting] == ["Zoé Abel"]
 
-def test_the_board_page_says_what_to_look_at(app: Application) -> None:
+
+def test_a_board_warns_of_too_few_members_and_of_expired_expiring_and_successive_mandates(app: Application) -> None:
     board = create_board(app)
     set_rule(app, "max_successive_mandates", 1)
     ali = person(app, "Ali Zeller")
     add_mandate(app, board, ali, date(2021, 6, 17), planned_end_on=date(2024, 6, 17))
     add_mandate(app, board, ali, date(2024, 6, 17), planned_end_on=date(2027, 6, 10))
     add_mandate(app, board, person(app, "Zoé Abel"), date(2024, 1, 1), planned_end_on=date(2027, 1, 1))
-    by = {
+
+    warnings = {
         warning.kind: warning
         for detail in app.committees.committee_details(TODAY, ASSEMBLY)
         for warning in detail.warnings
     }
-    assert set(by) == {
+    assert set(warnings) == {
         CommitteeWarningKind.BELOW_MINIMUM,
         CommitteeWarningKind.OVER,
         CommitteeWarningKind.BEFORE_ASSEMBLY,
         CommitteeWarningKind.SUCCESSIVE,
     }
-    assert by[CommitteeWarningKind.BELOW_MINIMUM].values == {"count": 2, "least": 3}
-    assert by[CommitteeWarningKind.SUCCESSIVE].values == {"name": "Ali Zeller", "count": 2, "limit": 1}
+    assert warnings[CommitteeWarningKind.BELOW_MINIMUM].values == {"count": 2, "least": 3}
+    assert warnings[CommitteeWarningKind.SUCCESSIVE].values == {"name": "Ali Zeller", "count": 2, "limit": 1}
 
 
 def test_seats_to_fill_are_those_that_end_and_those_that_are_empty(app: Application) -> None:
@@ -149,20 +159,19 @@ def test_seats_to_fill_are_those_that_end_and_those_that_are_empty(app: Applicat
         5,
         6,
     )
-    (year,) = app.committees.committee_details(TODAY)
-    assert (year.assembly_on, year.has_assembly) == (date(2028, 6, 1), False)
+
+    (without_assembly,) = app.committees.committee_details(TODAY)
+    assert (without_assembly.assembly_on, without_assembly.has_assembly) == (date(2028, 6, 1), False)
 
 
-def test_the_page_of_a_board_takes_as_many_statements_whatever_its_size(app: Application) -> None:
-    from sqlalchemy import event
-
+def test_loading_a_board_takes_the_same_number_of_sql_statements_whatever_its_size(app: Application) -> None:
     board = create_board(app)
 
-    def counted() -> int:
+    def count_statements() -> int:
         statements: list[str] = []
 
-        def note(*arguments: object) -> None:
-            statements.append(str(arguments[2]))
+        def note(_connection: object, _cursor: object, statement: str, *_details: object) -> None:
+            statements.append(statement)
 
         with app.store.read() as unit:
             engine = unit.session.get_bind()
@@ -173,13 +182,14 @@ def test_the_page_of_a_board_takes_as_many_statements_whatever_its_size(app: App
 
     for name in ("Ali Zeller", "Zoé Abel"):
         add_mandate(app, board, person(app, name))
-    few = counted()
+    count_for_two_members = count_statements()
+
     for name in ("Luc Petit", "Eva Roy", "Max Sow"):
         add_mandate(app, board, person(app, name), organisation_id=company(app, f"Société de {name}"))
-    assert counted() == few
+    assert count_statements() == count_for_two_members
 
 
-def test_who_presided_in_2018_is_still_known(app: Application) -> None:
+def test_mandates_on_a_past_day_give_the_president_of_that_day(app: Application) -> None:
     board = create_board(app)
     old = person(app, "Odile Ray", civility="Mme")
     new = person(app, "Ali Zeller", civility="M.")
@@ -189,7 +199,7 @@ def test_who_presided_in_2018_is_still_known(app: Application) -> None:
     assert [(row.person, row.title) for row in then] == [("Odile Ray", "Présidente")]
 
 
-def officers_of(app: Application) -> int:
+def create_board_with_new_president(app: Application) -> int:
     """Create a board whose president changes on 17 May 2027 and return its id."""
     board = create_board(app)
     old = person(app, "Odile Ray", civility="Mme")
@@ -210,8 +220,8 @@ def officers_of(app: Application) -> int:
     return board
 
 
-def test_a_change_of_officers_tells_who_left_who_came_and_who_stayed(app: Application) -> None:
-    officers_of(app)
+def test_a_change_of_officers_lists_outgoing_incoming_and_unchanged_officers(app: Application) -> None:
+    create_board_with_new_president(app)
     with app.store.read() as unit:
         change = load_officers_change(unit.session, date(2027, 5, 16), date(2027, 5, 17))
         later_change = load_officers_change(unit.session, date(2027, 5, 17), TODAY)
@@ -222,16 +232,20 @@ def test_a_change_of_officers_tells_who_left_who_came_and_who_stayed(app: Applic
     assert later_change.is_empty
 
 
-def test_a_change_is_to_be_declared_within_three_months_and_what_was_declared_is_kept(app: Application) -> None:
-    officers_of(app)
+def test_a_change_of_officers_is_due_in_three_months_and_its_declaration_is_recorded(app: Application) -> None:
+    create_board_with_new_president(app)
     first = app.committees.declarations()[0]
     assert (first.changed_on, first.deadline.target, first.days_left) == (date(2027, 5, 17), date(2027, 8, 17), 77)
-    with pytest.raises(ValidationError):
-        RecordDeclaration(changed_on=date(2027, 5, 17), declared_on=date(2027, 5, 1))
+
     command = RecordDeclaration(changed_on=date(2027, 5, 17), declared_on=TODAY, receipt="W632000001")
     assert_undoable(app, lambda: app.committees.record_declaration(command))
-    ((done),) = app.committees.declarations()
-    assert (done.declared_on, done.receipt, done.is_late) == (TODAY, "W632000001", False)
+    (declared,) = app.committees.declarations()
+    assert (declared.declared_on, declared.receipt, declared.is_late) == (TODAY, "W632000001", False)
+
+
+def test_a_declaration_dated_before_the_change_is_rejected() -> None:
+    with pytest.raises(ValidationError):
+        RecordDeclaration(changed_on=date(2027, 5, 17), declared_on=date(2027, 5, 1))
 
 
 def test_a_person_elected_again_to_the_same_function_is_no_change(app: Application) -> None:
@@ -242,8 +256,10 @@ def test_a_person_elected_again_to_the_same_function_is_no_change(app: Applicati
     assert app.committees.declarations() == ()
 
 
-def test_the_list_for_the_prefecture_holds_every_person_and_what_is_asked(app: Application, tmp_path: Path) -> None:
-    officers_of(app)
+def test_the_list_for_the_prefecture_gives_every_officer_with_the_required_details(
+    app: Application, tmp_path: Path
+) -> None:
+    create_board_with_new_president(app)
     pages = app.committees.print_officers(tmp_path / "list.pdf", date(2027, 5, 17), invariant=True)
     document = PdfDocument(tmp_path / "list.pdf")
     text = " ".join(document[0].get_textpage().get_text_bounded().split())
@@ -265,15 +281,20 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
     board = create_board(app)
     first = person(app, "Odile Ray", civility="Mme")
     second = person(app, "Ali Zeller", civility="M.")
-    one = add_mandate(
+
+    # A single joint signatory has nobody to sign with.
+    mandate_id = add_mandate(
         app, board, first, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.JOINT
     )
-    alone = [
+    signature_warnings = [
         warning
         for warning in app.committees.committee_details(TODAY)[0].warnings
         if warning.kind is CommitteeWarningKind.SIGNATURE
     ]
-    assert [(warning.mandate_id, warning.values["name"]) for warning in alone] == [(one, "Odile Ray")]
+    assert [(warning.mandate_id, warning.values["name"]) for warning in signature_warnings] == [
+        (mandate_id, "Odile Ray")
+    ]
+
     add_mandate(
         app, board, second, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.JOINT
     )
@@ -281,9 +302,12 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
     assert [warning for warning in detail.warnings if warning.kind is CommitteeWarningKind.SIGNATURE] == []
     assert {seat.signature for seat in detail.seats} == {SignaturePower.JOINT}
     assert [officer.signature for officer in app.committees.officers(TODAY)] == [SignaturePower.JOINT] * 2
+
     app.committees.print_officers(tmp_path / "list.pdf", date(2027, 5, 17), invariant=True)
     text = " ".join(PdfDocument(tmp_path / "list.pdf")[0].get_textpage().get_text_bounded().split())
     assert text.count("(signe avec une autre personne)") == 2
+
+    # The power to sign alone, from another mandate, prevails.
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     add_mandate(
         app, bureau, second, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.SEPARATE
@@ -292,7 +316,7 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
     assert signing == {"Ray": SignaturePower.JOINT, "Zeller": SignaturePower.SEPARATE}
 
 
-def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: Application) -> None:
+def test_volunteer_hours_for_a_committee_or_a_task_are_summed_by_member_and_year(app: Application) -> None:
     board = create_board(app)
     ali = person(app, "Ali Zeller")
     member = company(app, "Abeille")
@@ -305,6 +329,7 @@ def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: 
     save(45, date(2027, 12, 31), task=" Mise sous  pli ")
     save(600, date(2026, 12, 31), task="Autre année")
     assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
+
     assert [(row.minutes, row.body or row.task) for row in app.service(VolunteeringService).hours(2027)] == [
         (45, "Mise sous pli"),
         (120, "Conseil"),
@@ -313,13 +338,17 @@ def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: 
         ("Abeille", 120),
         ("Ali Zeller", 45),
     ]
+
     assert_undoable(app, lambda: app.service(VolunteeringService).remove_hours(first))
+
+
+def test_volunteer_hours_need_a_person_a_day_a_duration_and_a_purpose() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveHours(person_id=None, given_on=None, minutes=0)
     assert set(refused.value.errors) == {"person_id", "given_on", "minutes", "task"}
 
 
-def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
+def test_hours_added_in_bulk_are_undone_in_one_step(app: Application) -> None:
     create_board(app)
     ali = person(app, "Ali Zeller")
     entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
@@ -329,19 +358,20 @@ def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
     ]
 
 
-def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Application) -> None:
+def test_hours_for_an_event_add_up_with_those_for_a_committee_and_prevent_its_deletion(app: Application) -> None:
     board = create_board(app)
     ali = person(app, "Ali Zeller")
     member = company(app, "Abeille")
-    event = app.events.create_event(
+    event_id = app.events.create_event(
         CreateEvent(
             title="Salon", starts_on=date(2027, 5, 12), starts=time(9), ends_on=date(2027, 5, 12), ends=time(18)
         )
     )
-    for minutes, given_to in ((90, {"body_id": board}), (480, {"event_id": event})):
+    for minutes, given_to in ((90, {"body_id": board}), (480, {"event_id": event_id})):
         app.service(VolunteeringService).save_hours(
             SaveHours(person_id=ali, organisation_id=member, given_on=date(2027, 5, 12), minutes=minutes, **given_to)
         )
+
     assert [(row.body, row.event) for row in app.service(VolunteeringService).hours(2027)] == [
         ("", "Salon"),
         ("Conseil", ""),
@@ -349,14 +379,18 @@ def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Applicati
     (total,) = app.service(VolunteeringService).hours_year(2027).sums
     assert (total.name, total.minutes) == ("Abeille", 570)
     assert app.service(VolunteeringService).hours_year(2026).sums == ()
+
     with pytest.raises(EventInUseError):
-        app.events.delete_event(event)
+        app.events.delete_event(event_id)
 
 
-def test_a_body_says_its_fewest_its_term_and_its_lots(app: Application) -> None:
+def test_a_committee_keeps_its_minimum_size_term_and_renewal_lots(app: Application) -> None:
     create_board(app)
     (body,) = app.committees.committees()
     assert (body.min_seats, body.term_months, body.lots) == (3, 36, 3)
+
+
+def test_an_impossible_minimum_size_term_or_number_of_lots_is_rejected() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveCommittee(name="A", kind=CommitteeKind.BOARD, seats=3, min_seats=4, term_months=0, lots=1)
     assert set(refused.value.errors) == {"min_seats", "term_months", "lots"}

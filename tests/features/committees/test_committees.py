@@ -1,4 +1,4 @@
-"""Who sits in which body, with which function, from when to when."""
+"""Test who sits on which committee, with which function and between which dates."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def add_mandate(app: Application, body_id: int, person_id: int, **changes: objec
     return app.committees.save_mandate(SaveMandate(**values))  # type: ignore[arg-type]
 
 
-def test_every_action_on_bodies_and_mandates_is_undoable(app: Application) -> None:
+def test_every_action_on_committees_and_mandates_is_undoable(app: Application) -> None:
     person = add_person(app, "Hélène Fournier")
     board = assert_undoable(app, lambda: add_board(app))
     assert_undoable(
@@ -56,6 +56,7 @@ def test_every_action_on_bodies_and_mandates_is_undoable(app: Application) -> No
             SaveCommittee(name="CA", kind=CommitteeKind.BOARD, body_id=board, version=1)
         ),
     )
+
     mandate = assert_undoable(app, lambda: add_mandate(app, board, person, function=MandateFunction.PRESIDENT))
     assert_undoable(app, lambda: add_mandate(app, board, person, mandate_id=mandate, title="Présidente"))
     add_mandate(app, board, person, mandate_id=mandate, starts_on=SINCE_ALWAYS)
@@ -77,7 +78,7 @@ def test_naming_a_commission_for_an_earlier_meeting_moves_its_seats_back(app: Ap
     assert [seat.starts_on for seat in app.committees.mandates(body_id)] == [date(2025, 2, 3)]
 
 
-def test_a_person_sits_only_once_in_a_body_at_a_date(app: Application) -> None:
+def test_overlapping_mandates_of_one_person_on_one_committee_are_refused(app: Application) -> None:
     board = add_board(app)
     person = add_person(app, "Hélène Fournier")
     add_mandate(app, board, person, planned_end_on=date(2027, 6, 18))
@@ -85,7 +86,7 @@ def test_a_person_sits_only_once_in_a_body_at_a_date(app: Application) -> None:
         add_mandate(app, board, person, starts_on=date(2026, 6, 1), function=MandateFunction.TREASURER)
 
 
-def test_a_mandate_typed_under_the_wrong_body_goes_to_the_right_one(app: Application) -> None:
+def test_a_mandate_can_be_moved_to_another_committee(app: Application) -> None:
     board = add_board(app)
     person = add_person(app, "Hélène Fournier")
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
@@ -104,7 +105,7 @@ def test_a_person_may_be_elected_again_on_the_day_the_mandate_ends(app: Applicat
     ]
 
 
-def test_a_person_may_sit_in_two_bodies(app: Application) -> None:
+def test_a_person_may_sit_on_two_committees(app: Application) -> None:
     board = add_board(app)
     person = add_person(app, "Hélène Fournier")
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
@@ -118,6 +119,7 @@ def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(
     add_mandate(app, board, add_person(app, "Ali Zeller"), function=MandateFunction.CO_PRESIDENT, title="Co-président")
     add_mandate(app, board, add_person(app, "Zoé Abel"), function=MandateFunction.CO_PRESIDENT, title="Co-présidente")
     add_mandate(app, board, add_person(app, "Luc Petit"))
+
     rows = app.committees.mandates(board)
     assert {(row.person, row.function, row.title) for row in rows[:2]} == {
         ("Ali Zeller", MandateFunction.CO_PRESIDENT, "Co-président"),
@@ -127,23 +129,24 @@ def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(
     assert rows[2].title
 
 
-def test_who_no_longer_sits_is_counted_no_more_but_still_listed(app: Application) -> None:
+def test_an_ended_mandate_is_listed_but_not_counted_as_sitting(app: Application) -> None:
     board = add_board(app)
     person = add_person(app, "Hélène Fournier")
     mandate = add_mandate(app, board, person)
     assert app.committees.committees()[0].sitting_count == 1
+
     app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2027, 5, 1)))
     assert app.committees.committees()[0].sitting_count == 0
     assert [row.is_sitting for row in app.committees.mandates(board)] == [False]
 
 
-def test_a_second_body_of_the_same_name_is_refused(app: Application) -> None:
+def test_a_second_committee_of_the_same_name_is_refused(app: Application) -> None:
     add_board(app)
     with pytest.raises(CommitteeNameTakenError):
         app.committees.save_committee(SaveCommittee(name="  Conseil  d’administration ", kind=CommitteeKind.BOARD))
 
 
-def test_a_body_with_mandates_is_kept(app: Application) -> None:
+def test_a_committee_with_mandates_cannot_be_removed(app: Application) -> None:
     board = add_board(app)
     add_mandate(app, board, add_person(app, "Hélène Fournier"))
     with pytest.raises(CommitteeInUseError):
@@ -156,15 +159,19 @@ def test_a_mandate_does_not_end_before_it_starts(app: Application) -> None:
     with pytest.raises(ValidationError) as refused:
         add_mandate(app, board, person, planned_end_on=date(2020, 1, 1))
     assert set(refused.value.errors) == {"planned_end_on"}
+
     mandate = add_mandate(app, board, person)
     with pytest.raises(MandateDateOrderError):
         app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2020, 1, 1)))
 
 
-def test_a_mandate_needs_a_person_and_a_body_needs_a_name() -> None:
+def test_a_mandate_needs_a_person_and_a_start_date() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveMandate(body_id=1, person_id=None, starts_on=None)
     assert set(refused.value.errors) == {"person_id", "starts_on"}
+
+
+def test_a_committee_needs_a_name_and_a_seat() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveCommittee(name=" ", kind=CommitteeKind.CLUB, seats=0)
     assert set(refused.value.errors) == {"name", "seats"}

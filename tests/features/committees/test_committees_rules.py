@@ -1,4 +1,4 @@
-"""Lots of renewal, ends of mandates, successive mandates, titles in the person's gender, the three months."""
+"""Test renewal lots, ends of mandates, successive mandates, titles and the deadline to declare officers."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def test_the_holidays_of_the_territory_move_the_deadline() -> None:
     assert compute_declaration_deadline(date(2026, 6, 24), Territory.METROPOLE).rolled == date(2026, 9, 24)
 
 
-def test_the_term_of_a_body_gives_the_planned_end() -> None:
+def test_the_term_of_a_committee_gives_the_planned_end() -> None:
     assert compute_planned_end(date(2024, 2, 29), 36) == date(2027, 2, 28)
     assert compute_planned_end(date(2024, 2, 29), None) is None
 
@@ -82,7 +82,7 @@ def test_an_assembly_held_a_little_later_does_not_interrupt_a_series() -> None:
     assert count_successive_terms([term(2022, 2), late], date(2027, 1, 1)) == 2
 
 
-def test_a_co_option_is_no_mandate_of_its_own_but_links_two() -> None:
+def test_a_co_option_links_successive_mandates_without_being_counted() -> None:
     assert count_successive_terms([term(2023, 1, counts=False), term(2024, 3)], date(2027, 1, 1)) == 1
     assert count_successive_terms([term(2020, 3), term(2023, 1, counts=False), term(2024, 3)], date(2027, 1, 1)) == 2
 
@@ -115,8 +115,11 @@ def test_titles_follow_the_gender_of_the_person(function: MandateFunction, civil
     assert format_mandate_title(function, civility=civility) == expected
 
 
-def test_a_title_that_was_typed_wins_and_a_member_is_named_after_the_body() -> None:
+def test_a_typed_title_replaces_the_default_one() -> None:
     assert format_mandate_title(MandateFunction.VICE_PRESIDENT, " 3e vice-président ", "Mme") == "3e vice-président"
+
+
+def test_a_member_of_a_commission_is_titled_membre() -> None:
     assert format_mandate_title(MandateFunction.MEMBER, civility="Mme", kind=CommitteeKind.COMMISSION) == "Membre"
 
 

@@ -22,17 +22,20 @@ def french() -> Iterator[None]:
     set_language(before)
 
 
-def test_first_officers_hold_since_always_and_are_no_change_to_declare(app: Application) -> None:
+def test_first_officers_are_in_office_on_any_past_day_and_need_no_declaration(app: Application) -> None:
     create_club(app)
     francoise = add_person(app, "Françoise Allain", civility="Madame")
     yves = add_person(app, "Yves Briand")
     command = NameOfficers(officers=((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
+
     app.committees.name_officers(command)
+
     officers = app.committees.officers(date(2020, 1, 1))
     assert [row.functions for row in officers] == [("Présidente",), ("Trésorier et secrétaire",)]
     assert app.committees.declarations() == ()
     assert [detail.warnings for detail in app.committees.overview() if detail.warnings] == []
     assert [(row.name, row.title) for row in app.association.signatories()] == [("Françoise Allain", "Présidente")]
+
     with pytest.raises(UserError, match="déjà enregistré"):
         app.committees.name_officers(command)
 
@@ -42,7 +45,7 @@ def test_bureau_without_anybody_is_refused() -> None:
         NameOfficers(officers=())
 
 
-def test_officers_are_proposed_from_a_field_on_offices_only(app: Application) -> None:
+def test_officers_are_proposed_only_from_a_custom_field_about_offices(app: Application) -> None:
     create_club(app)
     anne = add_person(app, "Anne Roy", extra={"Bureau": "Vice-présidente"})
     yves = add_person(app, "Yves Briand", extra={"Bureau": "tresorier"})

@@ -1,4 +1,4 @@
-"""Who chairs and who keeps the minutes, from which minute: a new chair never rewrites who chaired before."""
+"""Test changes of chair and secretary during a meeting: a new chair never rewrites who chaired before."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ def in_french() -> Iterator[None]:
     set_language(former)
 
 
-def officers(
+def change_officers(
     board: VotingSample, chair: str, chaired_by: str, secretary: str = "", tellers: str = "", at: datetime | None = None
 ) -> None:
-    """Say who chairs from now on, or from a minute."""
+    """Name the chair, the secretary and the tellers from now on, or from the time ``at``."""
     board.app.live_meeting.change_officers(
         OpenLiveMeeting(
             meeting_id=board.meeting,
@@ -47,7 +47,7 @@ def officers(
     )
 
 
-def chairs(board: VotingSample, *hours: datetime) -> list[str]:
+def list_chairs_at(board: VotingSample, *hours: datetime) -> list[str]:
     """Return the chair's first name at each of the given times."""
     names = {person: name for name, person in board.people.items()}
     with board.app.store.read() as unit:
@@ -55,31 +55,31 @@ def chairs(board: VotingSample, *hours: datetime) -> list[str]:
     return [names[chair_id] for chair_id in chair_ids if chair_id is not None]
 
 
-def tie(board: VotingSample, clock: FixedClock, hour: datetime, title: str) -> int:
+def hold_tied_vote(board: VotingSample, clock: FixedClock, hour: datetime, title: str) -> int:
     """Hold a tied vote decided by the chair's casting vote; return the resolution's id."""
     resolution = add_resolution(board.app, board.meeting, title)
     clock.instant = hour
     board.app.voting.open_vote(resolution)
-    there = board.app.live_meeting.snapshot(board.meeting).votes
-    board.vote(there // 2, there // 2, there % 2, resolution=resolution)
+    vote_count = board.app.live_meeting.snapshot(board.meeting).votes
+    board.vote(vote_count // 2, vote_count // 2, vote_count % 2, resolution=resolution)
     board.app.voting.proclaim(resolution, casting=BallotChoice.FOR)
     return resolution
 
 
-def handed_over(app: Application, clock: FixedClock) -> VotingSample:
+def build_meeting_with_two_chairs(app: Application, clock: FixedClock) -> VotingSample:
     """Alix chairs and breaks a tie at 15 h 10; she leaves at 15 h 20, and Basile breaks another at 15 h 30."""
     board = board_in_session(app, clock, casting_vote=True)
-    tie(board, clock, at(15, 10), "Comptes")
+    hold_tied_vote(board, clock, at(15, 10), "Comptes")
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Alix"]))
-    officers(board, "Basile", "Basile Cordier", "Inès Carlier")
-    tie(board, clock, at(15, 30), "Travaux")
+    change_officers(board, "Basile", "Basile Cordier", "Inès Carlier")
+    hold_tied_vote(board, clock, at(15, 30), "Travaux")
     return board
 
 
-def test_a_new_chair_takes_over_at_that_minute(app: Application, clock: FixedClock) -> None:
-    board = handed_over(app, clock)
-    assert chairs(board, at(15, 0), at(15, 10), at(15, 19), at(15, 20), at(15, 30)) == [
+def test_a_new_chair_takes_over_from_the_time_of_the_change(app: Application, clock: FixedClock) -> None:
+    board = build_meeting_with_two_chairs(app, clock)
+    assert list_chairs_at(board, at(15, 0), at(15, 10), at(15, 19), at(15, 20), at(15, 30)) == [
         "Alix",
         "Alix",
         "Alix",
@@ -92,14 +92,18 @@ def test_a_new_chair_takes_over_at_that_minute(app: Application, clock: FixedClo
 
 
 @pytest.mark.usefixtures("in_french")
-def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: FixedClock) -> None:
-    board = handed_over(app, clock)
+def test_the_minutes_name_the_chair_of_each_vote_and_are_signed_by_the_last_officers(
+    app: Application, clock: FixedClock
+) -> None:
+    board = build_meeting_with_two_chairs(app, clock)
     clock.instant = at(15, 40)
-    officers(board, "Basile", "Basile Cordier", "Hugo Delmas")
+    change_officers(board, "Basile", "Basile Cordier", "Hugo Delmas")
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(board.meeting)
+
     text = generate_minutes(app, board.meeting).replace("\u00a0", " ").replace("\u202f", " ")
     assert "La séance est présidée par Mme Alix Renard. Mme Inès Carlier assure le secrétariat de séance." in text
+
     first, second = text.partition("Comptes")[2].split("Travaux")
     assert "La voix prépondérante de la présidente de séance l’emporte" in first
     assert (
@@ -108,8 +112,10 @@ def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: Fix
         < first.index("À 15 h 20, M. Basile Cordier prend la présidence de la séance.")
     )
     assert "La voix prépondérante du président de séance l’emporte" in second
+
     closing = text.rpartition("La voix prépondérante")[2]
     assert "À 15 h 40, M. Hugo Delmas prend le secrétariat de la séance." in closing
+
     signing = app.minutes.facts(board.meeting)
     assert [officer.text if officer else "" for officer in (signing.signing_chair, signing.signing_secretary)] == [
         "M.\u00a0Basile Cordier",
@@ -117,12 +123,13 @@ def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: Fix
     ]
 
 
-def test_the_casting_vote_is_that_of_who_chairs_at_that_minute(app: Application, clock: FixedClock) -> None:
+def test_the_casting_vote_belongs_to_the_chair_at_the_time_of_the_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
     others = [person for name, person in board.people.items() if name not in ("Alix", "Basile", "Quentin")]
     choices = dict.fromkeys(others[:7], BallotChoice.FOR) | dict.fromkeys(others[7:], BallotChoice.AGAINST)
     choices |= {board.people["Alix"]: BallotChoice.FOR, board.people["Basile"]: BallotChoice.AGAINST}
     choices[board.people["Quentin"]] = BallotChoice.ABSTENTION
+
     verdicts = []
     for hour, title in ((at(15, 10), "Comptes"), (at(15, 30), "Travaux")):
         resolution = add_resolution(app, board.meeting, title)
@@ -133,8 +140,10 @@ def test_the_casting_vote_is_that_of_who_chairs_at_that_minute(app: Application,
         verdicts.append(app.voting.proclaim(resolution).verdict)
         clock.instant = at(15, 20)
         if title == "Comptes":
-            officers(board, "Basile", "Basile Cordier")
+            change_officers(board, "Basile", "Basile Cordier")
     assert verdicts == [Verdict.CASTING_FOR, Verdict.CASTING_AGAINST]
+
+    # The first result is still decided by the former chair's vote.
     clock.instant = at(15, 40)
     first = app.voting.resolutions(board.meeting)[1]
     decided = app.voting.vote_detail(first.id).decision
@@ -145,8 +154,9 @@ def test_the_casting_vote_is_that_of_who_chairs_at_that_minute(app: Application,
 def test_a_name_typed_wrong_is_corrected_before_the_first_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 3)
-    assert_undoable(app, lambda: officers(board, "Basile", "Basile Cordier", "Inès Carleir"))
-    officers(board, "Basile", "Basile Cordier", "Inès Carlier", "Hugo Delmas")
+    assert_undoable(app, lambda: change_officers(board, "Basile", "Basile Cordier", "Inès Carleir"))
+    change_officers(board, "Basile", "Basile Cordier", "Inès Carlier", "Hugo Delmas")
+
     detail = app.live_meeting.detail(board.meeting)
     assert [(officer.chaired_by, officer.secretary) for officer in detail.officers] == [
         ("Basile Cordier", "Inès Carlier")
@@ -154,78 +164,86 @@ def test_a_name_typed_wrong_is_corrected_before_the_first_vote(app: Application,
     assert detail.tellers == "Hugo Delmas"
 
 
-def test_who_takes_over_from_a_chair_who_left_is_no_correction(app: Application, clock: FixedClock) -> None:
+def test_replacing_a_chair_who_left_keeps_her_as_chair_of_the_earlier_time(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Alix"]))
-    officers(board, "Basile", "Basile Cordier")
-    assert chairs(board, at(15, 10), at(15, 20)) == ["Alix", "Basile"]
+    change_officers(board, "Basile", "Basile Cordier")
+    assert list_chairs_at(board, at(15, 10), at(15, 20)) == ["Alix", "Basile"]
 
 
-def test_one_who_takes_over_is_corrected_until_the_next_vote(app: Application, clock: FixedClock) -> None:
-    board = handed_over(app, clock)
+def test_a_new_chair_can_be_corrected_until_the_next_vote(app: Application, clock: FixedClock) -> None:
+    board = build_meeting_with_two_chairs(app, clock)
     clock.instant = at(15, 40)
-    officers(board, "Clémence", "Clémence Vasseur")
+    change_officers(board, "Clémence", "Clémence Vasseur")
     clock.instant = at(15, 41)
-    officers(board, "Damien", "Damien Loisel")
-    assert chairs(board, at(15, 10), at(15, 30), at(15, 40)) == ["Alix", "Basile", "Damien"]
+    change_officers(board, "Damien", "Damien Loisel")
+    assert list_chairs_at(board, at(15, 10), at(15, 30), at(15, 40)) == ["Alix", "Basile", "Damien"]
     assert len(app.live_meeting.detail(board.meeting).officers) == 3
 
 
-def test_the_same_person_spelt_otherwise_or_named_at_last_takes_nothing_over(
+def test_respelling_a_name_or_naming_the_secretary_late_is_no_change_of_officers(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
-    tie_free = add_resolution(app, board.meeting, "Comptes")
-    app.voting.open_vote(tie_free)
-    vote_all_for(app, tie_free)
-    app.voting.proclaim(tie_free)
+
+    resolution_id = add_resolution(app, board.meeting, "Comptes")
+    app.voting.open_vote(resolution_id)
+    vote_all_for(app, resolution_id)
+    app.voting.proclaim(resolution_id)
+
     clock.instant = at(15, 40)
-    officers(board, "Alix", "Mme Renard", "Ines Carlier")
-    officers(board, "Alix", "Mme Renard", "Inès Carlier")
-    officers(board, "", "", "")
+    change_officers(board, "Alix", "Mme Renard", "Ines Carlier")
+    change_officers(board, "Alix", "Mme Renard", "Inès Carlier")
+    change_officers(board, "", "", "")
+
     detail = app.live_meeting.detail(board.meeting)
     assert [(officer.chaired_by, officer.secretary) for officer in detail.officers] == [("Mme Renard", "Inès Carlier")]
     assert detail.chair_id == board.people["Alix"]
 
 
-def test_a_new_chair_is_undone_and_made_again_but_not_behind_a_vote(app: Application, clock: FixedClock) -> None:
+def test_a_change_of_chair_can_be_undone_only_until_the_next_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
+
     clock.instant = at(15, 5)
-    officers(board, "Clémence", "Clémence Vasseur")
-    corrected = app.history(limit=1)[0].id
-    tie(board, clock, at(15, 10), "Comptes")
+    change_officers(board, "Clémence", "Clémence Vasseur")
+    correction_entry = app.history(limit=1)[0].id
+    hold_tied_vote(board, clock, at(15, 10), "Comptes")
     with pytest.raises(LaterVoteConflictError):
-        app.undo(corrected)
+        app.undo(correction_entry)
+
     clock.instant = at(15, 20)
-    assert_undoable(app, lambda: officers(board, "Basile", "Basile Cordier"))
+    assert_undoable(app, lambda: change_officers(board, "Basile", "Basile Cordier"))
     app.undo()
-    officers(board, "Basile", "Basile Cordier")
-    taken = app.history(limit=1)[0].id
-    tie(board, clock, at(15, 30), "Travaux")
+    change_officers(board, "Basile", "Basile Cordier")
+    takeover_entry = app.history(limit=1)[0].id
+    hold_tied_vote(board, clock, at(15, 30), "Travaux")
     with pytest.raises(LaterVoteConflictError):
-        app.undo(taken)
-    assert chairs(board, at(15, 10), at(15, 30)) == ["Clémence", "Basile"]
+        app.undo(takeover_entry)
+    assert list_chairs_at(board, at(15, 10), at(15, 30)) == ["Clémence", "Basile"]
 
 
-def test_nobody_takes_over_before_a_vote_that_was_decided_nor_before_who_took_over(
+def test_a_change_of_chair_cannot_be_dated_before_the_last_change_or_a_decided_vote(
     app: Application, clock: FixedClock
 ) -> None:
-    board = handed_over(app, clock)
+    board = build_meeting_with_two_chairs(app, clock)
     clock.instant = at(16, 0)
     with pytest.raises(InvalidMeetingTimeError, match="15"):
-        officers(board, "Clémence", "Clémence Vasseur", at=at(15, 15))
+        change_officers(board, "Clémence", "Clémence Vasseur", at=at(15, 15))
     with pytest.raises(VoteDecidedError):
-        officers(board, "Clémence", "Clémence Vasseur", at=at(15, 25))
-    officers(board, "Clémence", "Clémence Vasseur", at=at(15, 50))
-    assert chairs(board, at(15, 49), at(15, 50)) == ["Basile", "Clémence"]
+        change_officers(board, "Clémence", "Clémence Vasseur", at=at(15, 25))
+
+    change_officers(board, "Clémence", "Clémence Vasseur", at=at(15, 50))
+    assert list_chairs_at(board, at(15, 49), at(15, 50)) == ["Basile", "Clémence"]
 
 
-def test_before_the_opening_officers_are_simply_changed(app: Application, clock: FixedClock) -> None:
+def test_before_the_opening_a_change_of_officers_replaces_the_previous_ones(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
-    app.undo()
-    officers(board, "Basile", "Basile Cordier")
-    officers(board, "", "")
+    app.undo()  # the opening of the meeting
+    change_officers(board, "Basile", "Basile Cordier")
+    change_officers(board, "", "")
     assert [(officer.chair_id, officer.chaired_by) for officer in app.live_meeting.detail(board.meeting).officers] == [
         (None, "")
     ]

@@ -30,7 +30,7 @@ from tests.helpers.pdf.pdf_samples import texts
 
 
 @pytest.fixture
-def stick(tmp_path: Path) -> Path:
+def usb_drive(tmp_path: Path) -> Path:
     (tmp_path / "stick").mkdir()
     return tmp_path / "stick"
 
@@ -41,33 +41,38 @@ def read_note(note: Path) -> str:
 
 
 @pytest.mark.both_databases
-def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application, stick: Path) -> None:
+def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application, usb_drive: Path) -> None:
     create_club(app)
     add_person(app, "Anne Roy", joined_on=app.today)
-    note = prepare_handover(app, stick, "La clé du local est chez Paul.")
+
+    note = prepare_handover(app, usb_drive, "La clé du local est chez Paul.")
     text = read_note(note)
     for fact in ("La clé du local est chez Paul.", "Saison 2026-2027 1 adhérent", "40,00 € de cotisations"):
         assert fact in text
     assert ("Aucun fichier" in text) == app.store.is_server
     assert not any(absent in text for absent in ("Procès-verbaux", "Prochaines réunions", "fiche de secours"))
+
     if app.store.is_server:
         assert list(note.parent.iterdir()) == [note]
     else:
         (file,) = note.parent.glob("*.secretariat")
         with closing(Application(Store.open(file))) as copy:
             assert copy.history() == app.history()
-    assert prepare_handover(app, stick, "").parent != note.parent
+
+    assert prepare_handover(app, usb_drive, "").parent != note.parent
 
 
 @needs_sqlcipher
-def test_note_of_a_large_protected_association_has_one_page_and_no_key(demo: Path, stick: Path) -> None:
+def test_note_of_a_large_protected_association_has_one_page_and_no_key(demo: Path, usb_drive: Path) -> None:
     key = EncryptionKey.generate()
     register_key(key)
     with closing(Store.open(demo)) as store:
         now = store.clock.now()
     change_file_key(demo, key, now=now, actor="", workstation="")
+
     with closing(open_association(demo, Settings()).store) as store:
-        note = prepare_handover(Application(store), stick, "Bon courage pour cette nouvelle année. " * 12)
+        note = prepare_handover(Application(store), usb_drive, "Bon courage pour cette nouvelle année. " * 12)
+
     text = read_note(note)
     assert "remise séparément" in text
     assert "jusqu’au" in text
@@ -76,48 +81,50 @@ def test_note_of_a_large_protected_association_has_one_page_and_no_key(demo: Pat
     assert file.read_bytes().startswith(key.identifier)
 
 
-def test_message_too_long_for_the_page_writes_nothing(app: Application, stick: Path) -> None:
+def test_message_too_long_for_the_page_writes_nothing(app: Application, usb_drive: Path) -> None:
     create_club(app)
     with pytest.raises(UserError, match="trop long"):
-        prepare_handover(app, stick, "Une ligne.\n" * 60)
-    assert list(stick.iterdir()) == []
+        prepare_handover(app, usb_drive, "Une ligne.\n" * 60)
+    assert list(usb_drive.iterdir()) == []
 
 
-def test_failed_copy_leaves_no_folder(app: Application, stick: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_copy_leaves_no_folder(app: Application, usb_drive: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def fail(_target: Path) -> None:
         raise InfrastructureError("full")
 
     create_club(app)
     app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY, own_name="Marie"))
     monkeypatch.setattr(app, "copy_to", fail)
+
     with pytest.raises(InfrastructureError):
-        prepare_handover(app, stick, "", "Jeanne")
+        prepare_handover(app, usb_drive, "", "Jeanne")
     assert [user.name for user in app.users.list_users()] == ["Marie", "Paul"]
-    assert list(stick.iterdir()) == []
+    assert list(usb_drive.iterdir()) == []
 
 
 @pytest.mark.parametrize("successor", ["Jeanne Roux", "Paul"])
-def test_successor_has_the_full_role_in_the_copy(app: Application, stick: Path, successor: str) -> None:
+def test_successor_has_the_full_role_in_the_copy(app: Application, usb_drive: Path, successor: str) -> None:
     create_club(app)
     app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY, own_name="Marie"))
-    note = prepare_handover(app, stick, "", successor)
+
+    note = prepare_handover(app, usb_drive, "", successor)
     assert f"choisissez « {successor} »" in read_note(note)
     (file,) = note.parent.glob("*.secretariat")
     with closing(Application(Store.open(file))) as copy:
         assert copy.users.find(successor).role is Role.FULL
 
 
-def test_association_shared_through_a_folder_gives_only_the_note(tmp_path: Path, stick: Path) -> None:
+def test_association_shared_through_a_folder_gives_only_the_note(tmp_path: Path, usb_drive: Path) -> None:
     settings = Settings(actor="Marie")
     (tmp_path / "bureau").mkdir()
     link = start_sharing(shared_association.create_club(tmp_path / "club.secretariat", settings), tmp_path / "bureau")
     with closing(open_association(link.local_file, settings)) as app:
-        note = prepare_handover(app, stick, "")
+        note = prepare_handover(app, usb_drive, "")
     assert list(note.parent.iterdir()) == [note]
     assert "« bureau »" in read_note(note)
 
 
-def test_handover_gives_held_cheques_apart_from_what_is_owed(app: Application, stick: Path) -> None:
+def test_handover_gives_held_cheques_apart_from_what_is_owed(app: Application, usb_drive: Path) -> None:
     create_club(app)
     anne = add_person(app, "Anne Roy", joined_on=app.today)
     cheque = RecordPayment(
@@ -129,7 +136,7 @@ def test_handover_gives_held_cheques_apart_from_what_is_owed(app: Application, s
     )
     app.dues.record_payment(cheque)
 
-    text = read_note(prepare_handover(app, stick, ""))
+    text = read_note(prepare_handover(app, usb_drive, ""))
 
     assert "25,00 € de cotisations" in text
     assert "15,00 € de chèques" in text

@@ -1,4 +1,4 @@
-"""What is to be done today, from facts alone."""
+"""Test the to-dos, figures and next dates of the home page, from rows built by hand."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def _french() -> None:
     set_language("fr")
 
 
-def _meeting(day: date, **changes: Any) -> MeetingRow:
+def build_meeting(day: date, **changes: Any) -> MeetingRow:
     values: dict[str, Any] = {
         "id": 1,
         "version": 1,
@@ -84,7 +84,7 @@ def _meeting(day: date, **changes: Any) -> MeetingRow:
     return MeetingRow(**{**missing, **values, **changes})
 
 
-def _draft(days_left: int) -> MeetingDetail:
+def build_draft_meeting(days_left: int) -> MeetingDetail:
     limit = ConvocationDeadline(
         last_on=TODAY + timedelta(days=days_left),
         raw_on=TODAY,
@@ -100,7 +100,7 @@ def _draft(days_left: int) -> MeetingDetail:
     return cast(MeetingDetail, detail)
 
 
-def _campaign(**changes: Any) -> CampaignDetail:
+def build_campaign(**changes: Any) -> CampaignDetail:
     campaign = SimpleNamespace(year=2027, label="Cotisations 2027", is_open=True, id=1, sent_on=TODAY, due_on=TODAY)
     nothing = DuesTotal()
     values: dict[str, Any] = {
@@ -116,7 +116,7 @@ def _campaign(**changes: Any) -> CampaignDetail:
     return CampaignDetail(**{**values, **changes})
 
 
-def _event(on: date, **changes: Any) -> Any:
+def build_event(on: date, **changes: Any) -> Any:
     start = datetime(on.year, on.month, on.day, 8, 30, tzinfo=NOON.tzinfo)
     values = {
         "id": 7,
@@ -135,8 +135,8 @@ def _event(on: date, **changes: Any) -> Any:
 
 def test_nothing_to_do_gives_no_line() -> None:
     assert list(iter_member_todos(MemberFigures(count=10))) == []
-    assert list(iter_call_todos(_campaign(), PERIOD, (), TODAY)) == []
-    assert _list_debt_todos() == []
+    assert list(iter_call_todos(build_campaign(), PERIOD, (), TODAY)) == []
+    assert list_debt_todos() == []
 
 
 @pytest.mark.parametrize(
@@ -150,7 +150,7 @@ def test_nothing_to_do_gives_no_line() -> None:
     ],
 )
 def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: Urgency, when: str) -> None:
-    line = build_convocation_todo(_draft(days), 178, TODAY)
+    line = build_convocation_todo(build_draft_meeting(days), 178, TODAY)
     assert line is not None
     assert line.urgency is urgency
     assert line.when.startswith(when)
@@ -159,27 +159,27 @@ def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: 
     assert line.route == ConveneMeetingRoute(1)
 
 
-def test_the_sitting_of_the_day_is_opened_from_the_first_page() -> None:
-    """On the day the first page did not offer it."""
-    day = (_meeting(TODAY, state=MeetingState.CONVENED), _meeting(TODAY, id=2, state=MeetingState.CLOSED))
+def test_a_convened_meeting_of_today_has_a_todo_that_opens_the_live_meeting() -> None:
+    day = (build_meeting(TODAY, state=MeetingState.CONVENED), build_meeting(TODAY, id=2, state=MeetingState.CLOSED))
     (line,) = iter_live_meeting_todos(day, TODAY)
     assert (line.route, line.when) == (LiveMeetingRoute(1), "18\u00a0h\u00a030")
 
 
-def test_dues_that_were_called_are_on_the_first_page_until_their_calls_are_written() -> None:
-    detail = _campaign()
+def test_a_campaign_has_a_todo_until_its_dues_requests_are_queued() -> None:
+    detail = build_campaign()
     cast(Any, detail.campaign).sent_on = None
     (line,) = iter_call_todos(detail, PERIOD, (), TODAY)
     assert line.route == SendDuesCallRoute(2027)
+
     written = SimpleNamespace(kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0)
     assert list(iter_call_todos(detail, PERIOD, cast(Any, (written,)), TODAY)) == []
 
 
 def test_convocations_far_ahead_are_not_listed() -> None:
-    assert build_convocation_todo(_draft(61), 178, TODAY) is None
+    assert build_convocation_todo(build_draft_meeting(61), 178, TODAY) is None
 
 
-def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
+def build_debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
     due = SimpleNamespace(id=year, label=str(year), overdue=Decimal(amount), is_automatic=False)
     row = DebtRow(
         id=1,
@@ -200,45 +200,47 @@ def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
     return replace(row, **changes)
 
 
-def _list_debt_todos(*rows: DebtRow) -> list[TodoItem]:
+def list_debt_todos(*rows: DebtRow) -> list[TodoItem]:
     return list(iter_debt_todos(DebtsDetail(rows=rows, label="2027", currency="EUR", on=TODAY)))
 
 
-def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
-    """Who owes what, every year together; those of before stay when another year is called."""
-    (line,) = _list_debt_todos(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6)
+def test_late_dues_of_all_years_share_one_urgent_todo() -> None:
+    (line,) = list_debt_todos(*[build_debt(2026, 600, 30)] * 8, *[build_debt(2025, 500, 400)] * 6)
     assert line.urgency is Urgency.URGENT
     assert line.title == "14 adhérents en retard à relancer"
     assert "7\u202f800,00\u00a0€" in line.detail
     assert "2025, 2026" in line.detail
-    assert line.when == "depuis le 27\u00a0avr.\u00a026", "the first of them"
+    assert line.when == "depuis le 27\u00a0avr.\u00a026", "the date of the oldest debt"
 
 
 def test_late_dues_that_were_all_reminded_are_not_urgent() -> None:
-    reminded = _debt(2027, 600, 30, held=ReminderHold(ReminderHoldReason.REMINDED, TODAY), next_on=date(2027, 7, 1))
-    (line,) = _list_debt_todos(*[reminded] * 8)
+    reminded = build_debt(
+        2027, 600, 30, held=ReminderHold(ReminderHoldReason.REMINDED, TODAY), next_on=date(2027, 7, 1)
+    )
+    (line,) = list_debt_todos(*[reminded] * 8)
     assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard de paiement, pas de relance aujourd’hui")
     assert "Prochaine relance à partir du 1er" in line.detail
-    (line,) = _list_debt_todos(*[reminded] * 7, _debt(2027, 600, 30))
+
+    (line,) = list_debt_todos(*[reminded] * 7, build_debt(2027, 600, 30))
     assert (line.urgency, line.title[:20]) == (Urgency.URGENT, "1 adhérent en retard")
     assert line.detail.startswith("600,00")
 
 
 def test_formal_notices_have_their_own_line() -> None:
-    lines = _list_debt_todos(_debt(2027, 600, 30), *[_debt(2026, 600, 400, level=ReminderLevel.NOTICE)] * 2)
+    lines = list_debt_todos(build_debt(2027, 600, 30), *[build_debt(2026, 600, 400, level=ReminderLevel.NOTICE)] * 2)
     assert [(line.title[0], line.route) for line in lines] == [
         ("1", SendRemindersRoute()),
         ("2", SendFormalNoticeRoute()),
     ]
 
 
-def test_a_year_without_campaign_asks_for_the_call() -> None:
-    (line,) = iter_call_todos(_campaign(campaign=None, campaigns=()), PERIOD, (), TODAY)
+def test_a_year_without_a_campaign_has_a_todo_to_request_the_dues() -> None:
+    (line,) = iter_call_todos(build_campaign(campaign=None, campaigns=()), PERIOD, (), TODAY)
     assert line.title == "Demander les cotisations 2027"
 
 
 def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
-    lines = iter_call_todos(_campaign(), PERIOD, (), TODAY.replace(month=12))
+    lines = iter_call_todos(build_campaign(), PERIOD, (), TODAY.replace(month=12))
     assert [line.key for line in lines] == ["call-next"]
 
 
@@ -249,21 +251,25 @@ def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
         (MinutesState.DRAFT, "Terminer"),
     ],
 )
-def test_minutes_say_their_next_step(state: MinutesState, expected: str) -> None:
-    meeting = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=state)
+def test_the_todo_of_unfinished_minutes_names_their_next_step(state: MinutesState, expected: str) -> None:
+    meeting = build_meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=state)
     (line,) = iter_minutes_todos([meeting], TODAY)
     assert line.title.startswith(expected)
     assert line.urgency is Urgency.TODAY
 
 
-def test_sealed_minutes_and_cancelled_meetings_ask_for_nothing() -> None:
-    done = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=MinutesState.SEALED)
-    gone = _meeting(date(2027, 5, 11), state=MeetingState.CANCELLED)
-    assert [*iter_minutes_todos([done, gone], TODAY), *iter_live_meeting_todos([done, gone], TODAY)] == []
+def test_sealed_minutes_and_cancelled_meetings_have_no_todo() -> None:
+    sealed = build_meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=MinutesState.SEALED)
+    cancelled = build_meeting(date(2027, 5, 11), state=MeetingState.CANCELLED)
+    assert [*iter_minutes_todos([sealed, cancelled], TODAY), *iter_live_meeting_todos([sealed, cancelled], TODAY)] == []
 
 
-def test_an_event_of_today_is_checked_in_and_one_of_this_week_prepared() -> None:
-    events = (_event(TODAY), _event(TODAY + timedelta(days=2), id=8), _event(TODAY + timedelta(days=30), id=9))
+def test_events_of_today_and_of_this_week_have_a_todo_but_later_ones_do_not() -> None:
+    events = (
+        build_event(TODAY),
+        build_event(TODAY + timedelta(days=2), id=8),
+        build_event(TODAY + timedelta(days=30), id=9),
+    )
     lines = list(iter_event_todos(events, TODAY))
     assert [(line.urgency, line.route) for line in lines] == [
         (Urgency.TODAY, EventRoute(7)),
@@ -274,14 +280,15 @@ def test_an_event_of_today_is_checked_in_and_one_of_this_week_prepared() -> None
 
 
 def test_a_cancelled_event_is_not_listed() -> None:
-    assert list(iter_event_todos([_event(TODAY, status=EventStatus.CANCELLED)], TODAY)) == []
+    assert list(iter_event_todos([build_event(TODAY, status=EventStatus.CANCELLED)], TODAY)) == []
 
 
-def test_no_copy_elsewhere_for_fourteen_days_is_reminded() -> None:
+def test_fourteen_days_without_an_external_backup_give_a_todo() -> None:
     old = TODAY - timedelta(days=21)
     recent = TODAY - timedelta(days=13)
     (line,) = iter_backup_todos(old, None, TODAY)
     assert "21 jours" in line.detail
+
     assert list(iter_backup_todos(recent, old, TODAY)) == []
     assert [line.key for line in iter_backup_todos(None, old, TODAY)] == ["copy"]
 
@@ -300,10 +307,10 @@ def test_a_season_counts_arrivals_from_its_first_month() -> None:
 
 
 def test_urgent_lines_come_first() -> None:
-    convocation = build_convocation_todo(_draft(0), 3, TODAY)
+    convocation = build_convocation_todo(build_draft_meeting(0), 3, TODAY)
     assert convocation is not None
     members = MemberFigures(count=3, candidates=("Bocage",), unreachable_count=2)
-    lines = [*iter_member_todos(members), *iter_event_todos([_event(TODAY)], TODAY), convocation]
+    lines = [*iter_member_todos(members), *iter_event_todos([build_event(TODAY)], TODAY), convocation]
     assert [line.urgency for line in sort_todos(lines)] == [
         Urgency.URGENT,
         Urgency.TODAY,
@@ -337,6 +344,7 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
         MembershipHistoryCoverage(date(2020, 1, 1)),
         date(TODAY.year, 1, 1),
     )
+
     assert figures.count == 4
     assert (figures.joined_count, figures.left_count, figures.unreachable_count) == (1, 1, 1)
     assert figures.candidates == ("Bocage",)
@@ -347,37 +355,36 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
 
 
 def test_events_count_by_month_without_the_cancelled_ones() -> None:
-    held = _event(date(2027, 1, 5), status=EventStatus.HELD, counts=RegistrationCounts(present=12))
-    coming = _event(date(2027, 9, 5))
-    gone = _event(date(2027, 9, 6), status=EventStatus.CANCELLED)
-    other = _event(date(2026, 9, 6), status=EventStatus.HELD)
+    held = build_event(date(2027, 1, 5), status=EventStatus.HELD, counts=RegistrationCounts(present=12))
+    coming = build_event(date(2027, 9, 5))
+    cancelled = build_event(date(2027, 9, 6), status=EventStatus.CANCELLED)
+    other = build_event(date(2026, 9, 6), status=EventStatus.HELD)
     card = build_events_figure(
-        [held, coming, gone, other], TODAY, compute_membership_period(MembershipYearKind.FIXED, 1, TODAY)
+        [held, coming, cancelled, other], TODAY, compute_membership_period(MembershipYearKind.FIXED, 1, TODAY)
     )
     assert (card.figure, card.sentence.split()[0]) == ("1 sur 2", "12")
     assert isinstance(card.chart, MonthChart)
     assert card.chart.values == (1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0)
 
 
-def test_the_next_dates_of_one_day_stand_by_their_hour() -> None:
-    """The assembly of 18 h 30 stood before the breakfast of 8 h 30."""
+def test_the_next_dates_of_one_day_are_sorted_by_time() -> None:
     day = TODAY + timedelta(days=5)
-    dates = select_nearest_dates([*iter_meeting_dates([_meeting(day)], TODAY), *iter_event_dates([_event(day)], TODAY)])
+    dates = select_nearest_dates(
+        [*iter_meeting_dates([build_meeting(day)], TODAY), *iter_event_dates([build_event(day)], TODAY)]
+    )
     assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute]
 
 
 def test_the_next_dates_mix_meetings_and_events_in_order() -> None:
-    meetings = [_meeting(TODAY + timedelta(days=5), agenda_count=0)]
-    events = [_event(TODAY + timedelta(days=9)), _event(TODAY + timedelta(days=2))]
+    meetings = [build_meeting(TODAY + timedelta(days=5), agenda_count=0)]
+    events = [build_event(TODAY + timedelta(days=9)), build_event(TODAY + timedelta(days=2))]
     dates = select_nearest_dates([*iter_meeting_dates(meetings, TODAY), *iter_event_dates(events, TODAY)])
     assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute, EventRoute]
     assert "ordre du jour à compléter" in dates[1].detail
 
 
-def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_not() -> None:
-    """M4: the window was closed while they left, or nobody typed the password again."""
-
-    def lines(minutes: int) -> list[str]:
+def test_unsent_emails_become_urgent_after_a_while() -> None:
+    def describe_todos(minutes: int) -> list[str]:
         waiting = {MessageState.WAITING: 48}
         mailing = SimpleNamespace(
             title="Convocation",
@@ -388,11 +395,11 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
         )
         return [f"{line.urgency} {line.title}" for line in iter_mailing_todos(cast(Any, (mailing,)), NOON)]
 
-    assert lines(2) == ["today 48 e-mails ne sont pas encore envoyés"]
-    assert lines(20) == ["urgent 48 e-mails ne sont pas encore envoyés"]
+    assert describe_todos(2) == ["today 48 e-mails ne sont pas encore envoyés"]
+    assert describe_todos(20) == ["urgent 48 e-mails ne sont pas encore envoyés"]
 
 
-def test_the_letter_of_the_week_is_to_be_read_again_before_it_leaves() -> None:
+def test_a_draft_newsletter_has_a_todo_to_review_it() -> None:
     letter = IssueDetail(week=TODAY, subject="La lettre", state=IssueState.DRAFT, reader_count=171)
     (line,) = iter_newsletter_todos(letter)
     assert (line.title, line.detail, line.verb) == ("La lettre d’information est prête", "171 destinataires", "Relire")

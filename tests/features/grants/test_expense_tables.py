@@ -1,4 +1,4 @@
-"""A table of expenses is understood or refused: no column, year or line is guessed."""
+"""Test that a table of expenses is understood or refused: no column, year or line is guessed."""
 
 from __future__ import annotations
 
@@ -14,7 +14,8 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.grants.expense_import import parse_expense_table
 
 
-def read(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) -> list[tuple[object, ...]]:
+def parse_table(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) -> list[tuple[object, ...]]:
+    """Return the year and paid amount of each expense in ``table``, whose rows are separated by ``|``."""
     grant: Any = SimpleNamespace(
         year_from=2026,
         year_to=year_to,
@@ -56,9 +57,9 @@ def read(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) 
         ("Libellé;Payé|Eau;1|;900", "900"),
     ],
 )
-def test_what_is_doubtful_is_refused_by_its_name(table: str, message: str) -> None:
+def test_an_ambiguous_header_or_line_is_refused_and_named_in_the_error(table: str, message: str) -> None:
     with pytest.raises(UserError) as error:
-        read(table)
+        parse_table(table)
     assert message in str(error.value)
 
 
@@ -74,12 +75,15 @@ def test_what_is_doubtful_is_refused_by_its_name(table: str, message: str) -> No
         "Libellé;Montant de la dépense|Eau;1",
     ],
 )
-def test_what_is_plain_is_taken(table: str) -> None:
-    assert read(table) == [(2026, 1)]
+def test_an_unambiguous_table_gives_its_year_and_paid_amount(table: str) -> None:
+    assert parse_table(table) == [(2026, 1)]
 
 
-def test_a_day_or_a_header_tells_the_financial_year() -> None:
+def test_the_financial_year_comes_from_a_date_or_a_header() -> None:
     for table in ("Date;Libellé;Payé|12/03/2027;Eau;1", "Libellé;Réalisé 2026-2027|Eau;1"):
-        assert read(table, 2027, date(2028, 8, 31)) == [(2026, 1)]
+        assert parse_table(table, 2027, date(2028, 8, 31)) == [(2026, 1)]
+
+
+def test_headers_of_two_different_years_are_refused_for_a_two_year_grant() -> None:
     with pytest.raises(UserError, match="Budget 2027"):
-        read("Libellé;Réalisé 2026;Budget 2027|Eau;1;2", 2027)
+        parse_table("Libellé;Réalisé 2026;Budget 2027|Eau;1;2", 2027)

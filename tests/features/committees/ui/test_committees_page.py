@@ -1,4 +1,4 @@
-"""Bodies and mandates on screen."""
+"""Test the page of committees and mandates."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -31,6 +31,14 @@ def page(context: UiContext, sample: MeetingSample, settle: Settle) -> Iterator[
     yield from show_page(CommitteesPage(context), settle)
 
 
+def join_label_texts(widget: QWidget) -> str:
+    return " ".join(label.text() for label in widget.findChildren(QLabel))
+
+
+def click_button(widget: QWidget, text: str) -> None:
+    next(button for button in widget.findChildren(QPushButton) if button.text() == text).click()
+
+
 def test_a_mandate_is_typed_with_the_person_found_by_organisation(
     page: CommitteesPage,
     app: Application,
@@ -39,6 +47,7 @@ def test_a_mandate_is_typed_with_the_person_found_by_organisation(
 ) -> None:
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     settle()
+
     page.new_mandate()
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
@@ -47,26 +56,30 @@ def test_a_mandate_is_typed_with_the_person_found_by_organisation(
     editor.form.set_values({"function": MandateFunction.PRESIDENT, "title": "Présidente"})
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
+
     editor.submit()
     settle()
+
     (mandate,) = app.committees.mandates()
     assert (mandate.person, mandate.organisation, mandate.title) == ("Claire Aubert", "Abeille Data", "Présidente")
     assert [line.person for line in page.model.shown_rows()] == ["Claire Aubert"]
     assert app.committees.declarations() == ()
 
 
-def test_nobody_of_that_name_is_said_beside_the_field(
+def test_an_unknown_name_marks_the_person_field_in_error(
     page: CommitteesPage,
     app: Application,
     settle: Settle,
 ) -> None:
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     settle()
+
     page.new_mandate()
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
     assert isinstance(person, NamePicker)
     person.setText("Personne de ce nom")
+
     editor.submit()
     settle()
     assert editor.form.fields["person"].state == "error"
@@ -74,7 +87,7 @@ def test_nobody_of_that_name_is_said_beside_the_field(
     editor.discard_and_close()
 
 
-def test_suppr_ends_a_mandate_and_erases_nothing(
+def test_the_delete_key_ends_a_mandate_instead_of_removing_it(
     page: CommitteesPage,
     app: Application,
     settle: Settle,
@@ -83,20 +96,23 @@ def test_suppr_ends_a_mandate_and_erases_nothing(
     choice = app.committees.person_choices()[0]
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=choice.person_id, starts_on=date(2025, 1, 1)))
     settle()
+
     table = page.table
     table.setFocus()
     table.select_id(page.model.shown_rows()[0].id)
     QTest.keyClick(table, Qt.Key.Key_Delete)
     settle()
+
     (mandate,) = app.committees.mandates()
     assert mandate.ended_on == date(2027, 6, 1)
 
 
-def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Application, settle: Settle) -> None:
+def test_an_overlapping_mandate_is_refused_in_the_form(page: CommitteesPage, app: Application, settle: Settle) -> None:
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     choice = next(person for person in app.committees.person_choices() if person.organisation == "Abeille Data")
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=choice.person_id, starts_on=date(2025, 1, 1)))
     settle()
+
     page.new_mandate()
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
@@ -104,6 +120,7 @@ def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Applica
     person.set_value(choice)
     editor.submit()
     assert editor.form.invalid_keys() == ("starts_on",)
+
     editor.form.set_values({"starts_on": date(2027, 6, 1)})
     editor.submit()
     settle()
@@ -111,7 +128,7 @@ def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Applica
     editor.discard_and_close()
 
 
-def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
+def test_the_board_page_shows_warnings_and_records_a_ratification_and_a_declaration(
     page: CommitteesPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
     body = app.committees.save_committee(
@@ -129,31 +146,36 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
         )
     )
     settle()
-    press(page.board, "2 points à vérifier")
+
+    click_button(page.board, "2 points à vérifier")
     settle()
-    board_text = texts(page.board)
+    board_text = join_label_texts(page.board)
     assert "Membres en fonction : 1. Les statuts en exigent au moins 2." in board_text
     assert "À pourvoir à l’assemblée du 17/06/2027\u00a0: 2 postes (2 postes déjà vacants)" in board_text
     assert "Le changement de dirigeants du 01/04/2027 est à déclarer avant le 01/07/2027." in board_text
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
+
     for action, proposed, day in (
         ("Confirmer la nomination", None, date(2027, 5, 20)),
         ("Marquer comme déclaré", app.today, date(2027, 5, 28)),
     ):
-        press(page.board, action)
+        click_button(page.board, action)
         (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
         assert dialog.form.values() == {"on": proposed}
         dialog.form.set_values({"on": day})
         dialog.submit()
         settle()
+
     (mandate,) = app.committees.mandates()
     assert mandate.ratified_on == date(2027, 5, 20)
     assert app.committees.declarations()[0].declared_on == date(2027, 5, 28)
-    assert "déclaré le 28/05/2027" in texts(page.board)
+    assert "déclaré le 28/05/2027" in join_label_texts(page.board)
 
 
-def test_who_sat_on_a_past_day_is_asked_above_the_table(page: CommitteesPage, app: Application, settle: Settle) -> None:
+def test_the_mandates_table_shows_who_sat_on_a_chosen_day_and_filters_by_person(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     first, second, *_others = {person.person_id: person for person in app.committees.person_choices()}.values()
     for choice, starts_on, ended_on in ((first, date(2016, 6, 1), date(2020, 6, 1)), (second, date(2020, 6, 1), None)):
@@ -161,13 +183,15 @@ def test_who_sat_on_a_past_day_is_asked_above_the_table(page: CommitteesPage, ap
             SaveMandate(body_id=body, person_id=choice.person_id, starts_on=starts_on, ended_on=ended_on)
         )
     settle()
+
     page.parts.choose("mandates")
     page.on.set_value(date(2018, 1, 1))
     page.load()
     settle()
-    sat = [line.person for line in page.model.shown_rows() if line.is_sitting]
-    assert sat == [first.name]
+    sitting = [line.person for line in page.model.shown_rows() if line.is_sitting]
+    assert sitting == [first.name]
     assert_no_cut_text(page, allow_elided=True)
+
     page._show_person(second.name)
     assert [line.person for line in page.model.shown_rows()] == [second.name]
 
@@ -177,50 +201,49 @@ def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page
 ) -> None:
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     settle()
+
     page.new_mandate()
     editor = page.mandate_editor
     editor.person.setText("abeille")
     editor.form.set_values({"function": MandateFunction.CO_PRESIDENT, "signature": SignaturePower.JOINT})
     editor.submit()
     settle()
+
     (mandate,) = app.committees.mandates()
     assert mandate.signature is SignaturePower.JOINT
-    shown = texts(page.board)
+    shown = join_label_texts(page.board)
     assert "Claire Aubert — Abeille Data signe avec une autre personne" in shown  # a first mandate has no start date
     assert "personne d’autre n’a le droit de signer" in shown
+
     page._open_mandate_by_id(mandate.id)
     editor.form.set_values({"signature": None})
     editor.submit()
     settle()
     assert app.committees.mandates()[0].signature is None
-    assert "signature" not in texts(page.board)
+    assert "signature" not in join_label_texts(page.board)
+    assert "signe avec une autre personne" not in join_label_texts(page.board)
 
 
 def test_in_a_small_window_the_editor_covers_the_list(page: CommitteesPage, app: Application, settle: Settle) -> None:
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     page.resize(880, 460)
     settle()
+
     for part in ("board", "mandates"):
         page.parts.choose(part)
         settle()
         assert_no_cut_text(page, allow_elided=True)
+
     page.new_mandate()
     settle()
     assert page._parts.isHidden()
     assert_no_cut_text(page, allow_elided=True)
+
     page.mandate_editor.discard_and_close()
     assert not page._parts.isHidden()
 
 
-def texts(widget: QWidget) -> str:
-    return " ".join(label.text() for label in widget.findChildren(QLabel))
-
-
-def press(widget: QWidget, text: str) -> None:
-    next(button for button in widget.findChildren(QPushButton) if button.text() == text).click()
-
-
-def test_a_body_created_by_mistake_is_deleted_from_its_editor(
+def test_a_committee_created_by_mistake_is_deleted_from_its_editor(
     page: CommitteesPage, app: Application, settle: Settle
 ) -> None:
     body_id = app.committees.save_committee(SaveCommittee(name="Doublon", kind=CommitteeKind.BUREAU))
@@ -228,6 +251,7 @@ def test_a_body_created_by_mistake_is_deleted_from_its_editor(
     page.board.committee_requested.emit(body_id)
     settle()
     assert_no_cut_text(page, allow_elided=True)
+
     page.committee_editor.delete_button.click()
     settle()
     assert body_id not in [body.id for body in app.committees.committees()]
@@ -240,9 +264,10 @@ def test_commissions_and_clubs_are_neither_shown_nor_offered(
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
     settle()
+
     page.new_mandate()
     options = [box.itemText(index) for box in page.findChildren(QComboBox) for index in range(box.count())]
-    shown = " ".join((texts(page), *options)).lower()
+    shown = " ".join((join_label_texts(page), *options)).lower()
     assert "conseil" in shown
     assert "club" not in shown
     assert "commission" not in shown
@@ -256,12 +281,13 @@ def test_the_banner_gives_the_earlier_of_two_deadlines(page: CommitteesPage, app
         app.committees.save_mandate(SaveMandate(body_id=body, person_id=person_id, starts_on=day))
     settle()
     assert len(app.committees.declarations()) == 2
-    assert "du 01/04/2027 est à déclarer avant le 01/07/2027." in texts(page.board)
-    press(page.board, "Marquer comme déclaré")
+    assert "du 01/04/2027 est à déclarer avant le 01/07/2027." in join_label_texts(page.board)
+
+    click_button(page.board, "Marquer comme déclaré")
     (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
     dialog.submit()
     settle()
-    assert "est à déclarer" not in texts(page.board)
+    assert "est à déclarer" not in join_label_texts(page.board)
 
 
 def test_vice_presidents_come_in_order_and_share_one_folded_warning(
@@ -281,10 +307,12 @@ def test_vice_presidents_come_in_order_and_share_one_folded_warning(
         )
     app.committees.save_committee(replace(board, body_id=body, term_months=36))
     settle()
+
     assert [mandate.title for mandate in app.committees.mandates()] == ["1re VP", "2e VP", "3e VP"]
     (warning,) = (text for text in page.board.findChildren(QLabel) if "Aucune fin de mandat" in text.text())
     assert not warning.isVisible()
-    press(page.board, "1 point à vérifier")
+
+    click_button(page.board, "1 point à vérifier")
     assert warning.isVisible()
 
 

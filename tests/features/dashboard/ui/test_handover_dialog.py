@@ -15,7 +15,7 @@ from tests.helpers.ui.windows import settle
 
 
 @pytest.mark.quick
-def test_handover_keeps_a_refused_message_then_writes_the_folder(
+def test_handover_refuses_a_missing_successor_and_a_long_message_then_writes_the_folder(
     demo_window: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(handover_dialog, "ask_folder", lambda *_arguments: tmp_path)
@@ -23,18 +23,23 @@ def test_handover_keeps_a_refused_message_then_writes_the_folder(
     settle(demo_window)
     notices: list[str] = []
     demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+
     demo_window.menus.actions["hand_over"].trigger()
     settle(demo_window)
     (dialog,) = demo_window.findChildren(handover_dialog.HandoverDialog)
+
     dialog.submit_button.click()
     assert dialog.form.invalid_keys() == ("successor",)
+
     dialog.form.set_values({"successor": "Jeanne Roux", "message": "Une ligne.\n" * 60})
     dialog.submit_button.click()
     settle(demo_window)
     assert dialog.form.invalid_keys() == ("message",)
+
     dialog.form.set_values({"message": "Bon courage"})
     dialog.submit_button.click()
     settle(demo_window)
+
     (note,) = tmp_path.glob("Passation */*.pdf")
     assert "Bon courage" in texts(note.read_bytes())[0]
     assert demo_window.context.opened.users.find("Jeanne Roux").role is Role.FULL

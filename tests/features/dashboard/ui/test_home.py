@@ -1,4 +1,4 @@
-"""The first page, the search everywhere, and the help, in the real window."""
+"""Test the home page, the warning about risky folders and the « À propos » dialog."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtCore import QCoreApplication
+from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
@@ -33,44 +34,51 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import get_page_key, settle, until
 
 
-def _home(window: MainWindow) -> HomePage:
+def get_home_page(window: MainWindow) -> HomePage:
     page = window.page("home")
     assert isinstance(page, HomePage)
     return page
 
 
-def test_the_page_greets_and_counts(demo_window: MainWindow) -> None:
-    page = _home(demo_window)
+def read_recent_changes(page: HomePage) -> str:
+    return " ".join(child.accessibleName() for child in page.changes.findChildren(QWidget))
+
+
+def test_home_greets_the_user_and_shows_the_member_count_and_todos(demo_window: MainWindow) -> None:
+    page = get_home_page(demo_window)
     assert page.header.title.text() == "Bonjour Camille"
     assert page.figures["members"].figure.text() == "40"
     assert page.today.visible_items()
 
 
-def test_a_new_file_says_nothing_about_past_months(window: MainWindow, home: Path) -> None:
+def test_the_members_card_shows_no_trend_when_joining_dates_are_unknown(window: MainWindow, home: Path) -> None:
     file = home / "chorale.secretariat"
     app = bootstrap.new_association(file, Settings())
     app.association.create_association(CreateAssociation(name="Chorale"))
     category = app.members.save_category(SaveCategory(name="Choristes"))
     app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category, joined_on=None)])
     app.store.close()
+
     window.open_target(str(file))
     settle(window)
-    card = _home(window).figures["members"]
+
+    card = get_home_page(window).figures["members"]
     assert card.figure.text() == "1"
     spoken = f"{card.accessibleName()} {card.findChild(Sparkline).accessibleName()}"
     assert [claim for claim in ("depuis janvier", "mois") if claim in spoken] == []
     assert_accessible(card)
 
 
-def test_the_cards_are_whole_from_the_first_paint(window: MainWindow, demonstration: Path, home: Path) -> None:
-    """They were cut through the middle of their words until something else was shown."""
-    lacking = []
+def test_the_cards_have_their_full_height_from_the_first_paint(
+    window: MainWindow, demonstration: Path, home: Path
+) -> None:
+    missing_heights = []
 
     def measure() -> None:
         for page in window.findChildren(HomePage):
             content = page._scroller.widget()
             assert content is not None
-            lacking.append(content.minimumSizeHint().height() - content.height())
+            missing_heights.append(content.minimumSizeHint().height() - content.height())
 
     window.context.runner.submitted.connect(lambda job: job.ended.connect(measure))
     window.resize(1366, 600)
@@ -78,10 +86,10 @@ def test_the_cards_are_whole_from_the_first_paint(window: MainWindow, demonstrat
     shutil.copy(demonstration, file)
     window.open_target(str(file))
     settle(window)
-    assert max(lacking) <= 0
+    assert max(missing_heights) <= 0
 
 
-def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(
+def test_the_assembly_card_counts_proxies_and_check_ins_as_the_meeting_does(
     demo_window: MainWindow, qtbot: QtBot
 ) -> None:
     app = demo_window.context.app
@@ -90,14 +98,16 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(
     before = app.proxies.detail(meeting_id)
     givers = {row.giver_id for row in before.rows}
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
-    free = [voter_id for voter_id in voters if voter_id not in givers | {row.holder_id for row in before.rows}]
-    app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=free[0], holder_id=free[1]))
+    without_proxy = [voter_id for voter_id in voters if voter_id not in givers | {row.holder_id for row in before.rows}]
+
+    app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=without_proxy[0], holder_id=without_proxy[1]))
     count = app.proxies.detail(meeting_id).counting
     assert count == before.counting + 1
-    card = _home(demo_window).figures["assembly"]
+    card = get_home_page(demo_window).figures["assembly"]
     until(demo_window, lambda: f"{count} pouvoirs" in card.legend.accessibleName(), qtbot)
     assert card.sentence.text().startswith(f"Quorum : {count} voix annoncées")
-    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=free[1]))
+
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=without_proxy[1]))
     quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)
     until(demo_window, lambda: "1 présent" in card.legend.accessibleName(), qtbot)
@@ -107,7 +117,7 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(
 def test_only_the_most_urgent_line_has_a_primary_button(demo_window: MainWindow) -> None:
     kinds = [
         row.action_button.property("kind")
-        for row in _home(demo_window).today.findChildren(TodoRow)
+        for row in get_home_page(demo_window).today.findChildren(TodoRow)
         if not row.isHidden()
     ]
     assert kinds[0] == "primary"
@@ -118,27 +128,23 @@ def test_a_change_is_listed_and_undone_from_the_page(demo_window: MainWindow, qt
     app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau collège"))
-    page = _home(demo_window)
-    until(demo_window, lambda: "Nouveau collège" in _page_text(page), qtbot)
+    page = get_home_page(demo_window)
+    until(demo_window, lambda: "Nouveau collège" in read_recent_changes(page), qtbot)
+
     entry = app.history(limit=1)[0]
     page.changes.undo_requested.emit(entry.id)
     settle(demo_window)
     assert "Nouveau collège" not in [college.name for college in app.members.colleges()]
 
 
-def _page_text(page: HomePage) -> str:
-    from PySide6.QtWidgets import QWidget
-
-    return " ".join(child.accessibleName() for child in page.changes.findChildren(QWidget))
-
-
 def test_tasks_and_reminders_make_one_list(demo_window: MainWindow) -> None:
-    page = _home(demo_window)
+    page = get_home_page(demo_window)
     card = page.tasks
     reminders = [row for row in card.findChildren(TodoRow) if row.isVisible()]
     assert reminders
     assert card.list.lines()
     assert card.count.text == str(len(card.list.lines()) + len(reminders))
+
     card.scope.set_value("done")
     settle(demo_window)
     assert not page.today.isVisible()
@@ -157,11 +163,11 @@ def test_risky_folders_are_warned_about(path: str) -> None:
     assert format_new_file_warning(Path(path))
 
 
-def test_a_folder_of_this_computer_is_fine() -> None:
+def test_a_local_folder_gives_no_warning() -> None:
     assert format_new_file_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
 
 
-def test_about_names_what_is_shipped(window: MainWindow) -> None:
+def test_the_about_dialog_names_the_bundled_libraries_and_licences(window: MainWindow) -> None:
     window.menus.actions["show_about"].trigger()
     QCoreApplication.processEvents()
     dialog = window.findChild(AboutDialog)
@@ -175,19 +181,20 @@ def test_about_names_what_is_shipped(window: MainWindow) -> None:
 
 
 @pytest.mark.parametrize("route", [LateDuesRoute(), ApplicantsRoute(), UnreachableMembersRoute()])
-def test_a_line_leads_to_the_filtered_list(demo_window: MainWindow, route: Route) -> None:
+def test_a_todo_leads_to_the_filtered_list(demo_window: MainWindow, route: Route) -> None:
     line = TodoItem(key="x", urgency=Urgency.URGENT, icon="alert", tone="bad", title="x", verb="Voir", route=route)
-    page = _home(demo_window)
+    page = get_home_page(demo_window)
     page.today.chosen.emit(line)
     settle(demo_window)
-    arrived: Any = demo_window.page(get_page_key(route))
-    assert demo_window.current_page() is arrived
+
+    target_page: Any = demo_window.page(get_page_key(route))
+    assert demo_window.current_page() is target_page
     if route == LateDuesRoute():
-        assert arrived.debts.list.table.isVisible()
+        assert target_page.debts.list.table.isVisible()
     elif route == ApplicantsRoute():
-        assert arrived.toolbar.chips.current() == "candidates"
+        assert target_page.toolbar.chips.current() == "candidates"
     else:
-        assert arrived.toolbar.values == {"missing": "address_and_email"}
+        assert target_page.toolbar.values == {"missing": "address_and_email"}
 
 
 def test_minutes_to_write_lead_to_their_editor(demo_window: MainWindow) -> None:
@@ -203,10 +210,11 @@ def test_minutes_to_write_lead_to_their_editor(demo_window: MainWindow) -> None:
         verb="Rédiger",
         route=MeetingRoute(meeting.id, MeetingStep.MINUTES),
     )
-    _home(demo_window).today.chosen.emit(line)
+
+    get_home_page(demo_window).today.chosen.emit(line)
     settle(demo_window)
-    arrived: Any = demo_window.page("meetings")
-    assert arrived.right.currentWidget() is arrived.minutes
+    target_page: Any = demo_window.page("meetings")
+    assert target_page.right.currentWidget() is target_page.minutes
 
 
 @pytest.mark.parametrize("target", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
@@ -215,16 +223,18 @@ def test_a_file_and_a_server_both_get_a_reminder_to_keep_a_copy_elsewhere(window
     app.association.create_association(CreateAssociation(name="Chorale"))
     window.settings.ui["first_used"] = {app.store.target: "2020-01-01"}
     app.close_without_backup()
+
     window.open_target(target)
     settle(window)
-    keys = {item.key for item in _home(window).today.visible_items()}
-    steps = {step.key for step in _home(window).first_steps.steps}
+    keys = {item.key for item in get_home_page(window).today.visible_items()}
+    steps = {step.key for step in get_home_page(window).first_steps.steps}
     assert "members" in steps
     assert "backup" in steps
     assert "copy" not in keys, "the first steps already ask for it"
-    _home(window).first_steps.dismissed.emit()
+
+    get_home_page(window).first_steps.dismissed.emit()
     settle(window)
-    assert "copy" in {item.key for item in _home(window).today.visible_items()}
+    assert "copy" in {item.key for item in get_home_page(window).today.visible_items()}
 
 
 def test_the_backup_line_opens_the_backups(demo_window: MainWindow) -> None:
@@ -237,7 +247,8 @@ def test_the_backup_line_opens_the_backups(demo_window: MainWindow) -> None:
         verb="Copier",
         route=BackupsRoute(),
     )
-    _home(demo_window).today.chosen.emit(line)
+
+    get_home_page(demo_window).today.chosen.emit(line)
     settle(demo_window)
     (dialog,) = demo_window.findChildren(SettingsDialog)
     assert isinstance(dialog.stack.currentWidget(), BackupsSection)

@@ -1,4 +1,4 @@
-"""What the home page reads, and when."""
+"""Test which sources the home page loads, and when."""
 
 from __future__ import annotations
 
@@ -52,12 +52,11 @@ def calls(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
 
 
 def test_a_start_reads_each_source_once(calls: Counter[str], demo_window: MainWindow) -> None:
-    """The mail sender's first round, with nothing to send, caused a second reading."""
+    """Test in particular that the mail sender's first round, with nothing to send, causes no second reading."""
     assert calls == dict.fromkeys(WATCHED, 1)
 
 
 def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[str], demo_window: MainWindow) -> None:
-    """Any change made the page read everything again."""
     calls.clear()
     demo_window.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
     settle(demo_window)
@@ -86,8 +85,10 @@ def test_an_action_does_not_wait_for_the_cards(calls: Counter[str], demo_window:
     calls.clear()
     for query in demo_window.page("home").findChildren(LiveQuery):
         query.refresh()
+
     read_before: list[str] = []
     demo_window.context.runner.submit(lambda _progress: read_before.extend(calls))
+
     settle(demo_window)
     assert set(read_before) <= {"tasks"}
     assert calls == dict.fromkeys(WATCHED, 1)
@@ -102,5 +103,6 @@ def test_a_feature_that_is_off_gives_no_todo(demo_window: MainWindow) -> None:
     app = demo_window.context.opened
     import_sample_statement(app)
     assert "bank" in list_keys()
+
     app.association.set_feature_enabled("bank", False)
     assert "bank" not in list_keys()
