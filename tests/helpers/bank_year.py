@@ -81,8 +81,78 @@ class ExpectedMatch:
 
 
 def _get_essentials(share: BankLineShare) -> tuple[object, ...]:
+    """Return the fields that a proposal must get right. The party of a classed share counts only for a gift."""
     is_gift = share.category_key is CategoryKey.GIFTS
-    return share._replace(party_id=share.party_id if is_gift or not share.counterpart else None)[:7]
+    return (
+        share.kind,
+        share.amount,
+        share.party_id if is_gift or not share.counterpart else None,
+        share.receivable_id,
+        share.payment_id,
+        share.transaction_id,
+        share.counterpart,
+    )
+
+
+class _MatchingProgress:
+    """Track the debts, payments and deposit slips of a year while its lines are matched."""
+
+    def __init__(self, year: "SimulatedBankYear") -> None:
+        self._members = year.members
+        self._dues = {due.id: due for due in (*year.dues, *year.receivables)}
+        self._past_matches = list(year.past_matches)
+        self._payments = {payment.id: payment for payment in year.recorded_payments}
+        self._deposit_slips = {deposit.id: deposit for deposit in year.deposit_slips}
+
+    def build_context(self, month: int) -> MatchingContext:
+        """Build the matching context as it is when the statement of ``month`` is imported."""
+        payments = [payment for payment in self._payments.values() if (payment.paid_on - _IMPORT_DELAY).month <= month]
+
+        paid_ids = set()
+        for payment in payments:
+            if payment.number:
+                paid_ids.update(payment.due_ids)
+        owed = [due._replace(left=Decimal(0)) if due.id in paid_ids else due for due in self._dues.values()]
+
+        return MatchingContext(
+            members=self._members,
+            dues=[due for due in owed if due.category is CategoryKey.DUES],
+            receivables=[due for due in owed if due.category is not CategoryKey.DUES and due.called_on.month <= month],
+            categories=CATEGORIES,
+            payments=payments,
+            deposit_slips=list(self._deposit_slips.values()),
+            past_matches=self._past_matches,
+        )
+
+    def accept(self, match: ExpectedMatch) -> None:
+        """Record the correct match of a line."""
+        line = match.line
+        first = match.shares[0]
+        parties = tuple(share.party_id for share in match.shares if share.party_id and not share.counterpart)
+
+        for share in match.shares:
+            if share.receivable_id:
+                due = self._dues[share.receivable_id]
+                self._dues[due.id] = due._replace(left=due.left - share.amount)
+
+        payments = self._payments
+        if parties:
+            payments[line.id] = MatchablePayment(
+                line.id,
+                "",
+                "",
+                line.booked_on,
+                line.amount,
+                parties,
+                is_awaited=False,
+                is_spare=not first.receivable_id,
+            )
+        payments.pop(first.payment_id or 0, None)
+        if first.transaction_id in payments:
+            payments[first.transaction_id] = payments[first.transaction_id]._replace(is_awaited=False)
+
+        self._deposit_slips.pop(first.transaction_id or 0, None)
+        self._past_matches.append(PastMatch(line, parties, first.counterpart))
 
 
 class SimulatedBankYear:
@@ -94,20 +164,25 @@ class SimulatedBankYear:
         self._ids = count(1)
         self.members = list[MatchableMember]()
         self.dues = list[MatchableDue]()
-        self.typed = list[MatchablePayment]()
+        self.recorded_payments = list[MatchablePayment]()
         self.deposit_slips = list[UnmatchedDeposit]()
         self.past_matches = list[PastMatch]()
-        self.truths = list[ExpectedMatch]()
+        self.expected_matches = list[ExpectedMatch]()
         self._open_dues: dict[int, list[MatchableDue]] = {}
         self._cheques: list[tuple[date, MatchableMember, MatchableDue]] = []
-        groups = self._create_members(members)
+
+        self._create_members(members)
+        groups = self._create_groups()
+        self._create_dues()
+
         for payer, group in groups:
-            self._pay_for(payer, group)
+            self._pay_for_group(payer, group)
         grouped = {member.id for _payer, group in groups for member in group}
         for member in self.members:
             if member.id not in grouped:
                 self._pay(member)
-        self._deposit()
+
+        self._deposit_cheques()
         self.receivables: list[MatchableDue] = []
         self._add_places_and_sponsors()
         self._add_other_lines(lines)
@@ -117,7 +192,7 @@ class SimulatedBankYear:
         return MatchingContext(
             members=self.members,
             dues=self.dues,
-            payments=self.typed,
+            payments=self.recorded_payments,
             deposit_slips=self.deposit_slips,
             past_matches=self.past_matches,
             receivables=self.receivables,
@@ -126,50 +201,16 @@ class SimulatedBankYear:
 
     def iter_proposals(self) -> Iterator[tuple[ExpectedMatch, tuple[BankMatchProposal, ...]]]:
         """Yield each expected match with its proposals, month by month, earlier months being matched already."""
-        dues = {due.id: due for due in (*self.dues, *self.receivables)}
-        past_matches = list(self.past_matches)
-        payments = {payment.id: payment for payment in self.typed}
-        deposit_slips = {deposit.id: deposit for deposit in self.deposit_slips}
+        progress = _MatchingProgress(self)
         for month in range(1, 13):
-            truths = [truth for truth in self.truths if truth.line.booked_on.month == month]
-            typed = [payment for payment in payments.values() if (payment.paid_on - _IMPORT_DELAY).month <= month]
-            paid = {due_id for payment in typed if payment.number for due_id in payment.due_ids}
-            owed = [due._replace(left=Decimal(0)) if due.id in paid else due for due in dues.values()]
-            context = MatchingContext(
-                members=self.members,
-                dues=[due for due in owed if due.category is CategoryKey.DUES],
-                receivables=[
-                    due for due in owed if due.category is not CategoryKey.DUES and due.called_on.month <= month
-                ],
-                categories=CATEGORIES,
-                payments=typed,
-                deposit_slips=[*deposit_slips.values()],
-                past_matches=past_matches,
-            )
-            proposals = propose_matches([truth.line for truth in truths], context)
-            for truth in truths:
-                yield truth, proposals[truth.line.id]
-                line = truth.line
-                first = truth.shares[0]
-                parties = tuple(share.party_id for share in truth.shares if share.party_id and not share.counterpart)
-                for share in truth.shares:
-                    if share.receivable_id:
-                        dues[share.receivable_id] = dues[share.receivable_id]._replace(
-                            left=dues[share.receivable_id].left - share.amount
-                        )
-                if parties:
-                    new_payment = MatchablePayment(
-                        line.id, "", "", line.booked_on, line.amount, parties, is_awaited=False
-                    )
-                    payments[line.id] = new_payment._replace(is_spare=not first.receivable_id)
-                payments.pop(first.payment_id or 0, None)
-                if first.transaction_id in payments:
-                    payments[first.transaction_id] = payments[first.transaction_id]._replace(is_awaited=False)
-                deposit_slips.pop(first.transaction_id or 0, None)
-                past_matches.append(PastMatch(line, parties, first.counterpart))
+            matches = [match for match in self.expected_matches if match.line.booked_on.month == month]
+            proposals = propose_matches([match.line for match in matches], progress.build_context(month))
+            for match in matches:
+                yield match, proposals[match.line.id]
+                progress.accept(match)
 
-    def _create_members(self, members: int) -> list[tuple[MatchableMember, list[MatchableMember]]]:
-        """Create members and their dues in name order; return ``(payer, members)`` for each group."""
+    def _create_members(self, members: int) -> None:
+        """Create the members in name order."""
         random = self._random
         stems = random.sample(_STEMS, min(members, len(_STEMS)))
         names = [
@@ -178,30 +219,40 @@ class SimulatedBankYear:
         ]
         for index in range(0, members - 1, 50):  # two companies of one name
             names[index + 1] = names[index]
+
         for name in sorted(names):
             person = f"{random.choice(_FIRST_NAMES)} {random.choice(_STEMS)}ier"
             self.members.append(MatchableMember(next(self._ids), name.strip(), people=(person,)))
+
+    def _create_groups(self) -> list[tuple[MatchableMember, list[MatchableMember]]]:
+        """Put some members in groups of companies; return ``(payer, members)`` for each group."""
+        random = self._random
+        member_count = len(self.members)
+        shuffled_indexes = iter(random.sample(range(member_count), member_count))
+
         groups = []
-        chosen = iter(random.sample(range(members), members))
-        for _group in range(members // 30):
-            indexes = [next(chosen) for _index in range(random.choice((2, 3)))]
+        for _group in range(member_count // 30):
+            indexes = [next(shuffled_indexes) for _index in range(random.choice((2, 3)))]
             holding = MatchableMember(next(self._ids), f"{random.choice(_STEMS)}or Participations")
             payer = self.members[indexes[0]] if random.random() < 0.5 else holding
-            for index in indexes if random.random() < 0.5 else ():  # not every file knows of the group
-                self.members[index] = self.members[index]._replace(
-                    group_id=None if self.members[index] is payer else payer.id
-                )
+            if random.random() < 0.5:  # not every file knows of the group
+                for index in indexes:
+                    member = self.members[index]
+                    self.members[index] = member._replace(group_id=None if member is payer else payer.id)
             groups.append((payer, [self.members[index] for index in indexes]))
-        for rank, member in enumerate(self.members, 1):
-            amount = Decimal(random.choice(_AMOUNTS))
-            is_behind = random.random() < 0.08
-            both = [
-                MatchableDue(next(self._ids), member.id, f"COT-{year}-{rank:04d}", year, date(year, 1, 4), left)
-                for year, left in ((YEAR - 1, amount * is_behind), (YEAR, amount))
-            ]
-            self.dues += both
-            self._open_dues[member.id] = [due for due in both if due.left]
         return groups
+
+    def _create_dues(self) -> None:
+        """Give each member a due for this year, and one for last year that a few have not paid."""
+        for rank, member in enumerate(self.members, 1):
+            amount = Decimal(self._random.choice(_AMOUNTS))
+            arrears = amount if self._random.random() < 0.08 else Decimal(0)
+            dues = [
+                MatchableDue(next(self._ids), member.id, f"COT-{year}-{rank:04d}", year, date(year, 1, 4), left)
+                for year, left in ((YEAR - 1, arrears), (YEAR, amount))
+            ]
+            self.dues += dues
+            self._open_dues[member.id] = [due for due in dues if due.left]
 
     def _random_date(self) -> date:
         return date(YEAR, 1, 10) + timedelta(days=int(self._random.triangular(0, 260, 30)))
@@ -216,7 +267,7 @@ class SimulatedBankYear:
         self, habit: str, day: date, payer: MatchableMember | None, label: str, *shares: BankLineShare
     ) -> BankMovement:
         line = self._build_line(day, sum((share.amount for share in shares), Decimal(0)), payer, label)
-        self.truths.append(ExpectedMatch(line, shares, habit))
+        self.expected_matches.append(ExpectedMatch(line, shares, habit))
         return line
 
     def _maybe_add_past_match(self, payer: MatchableMember, group: list[MatchableMember]) -> None:
@@ -236,7 +287,7 @@ class SimulatedBankYear:
             return f"COT-{due.year - 1}-{rank:04d}", "last year's reference"
         return self._random.choice((f"COTISATION {due.year}", "ADHESION", "")), "no reference"
 
-    def _pay_for(self, payer: MatchableMember, group: list[MatchableMember]) -> None:
+    def _pay_for_group(self, payer: MatchableMember, group: list[MatchableMember]) -> None:
         self._maybe_add_past_match(payer, group)
         dues = [self._open_dues[member.id][-1] for member in group]
         if self._random.random() < 0.5:
@@ -250,6 +301,7 @@ class SimulatedBankYear:
             self._add("group one by one", self._random_date(), payer, label, _full_share(due))
 
     def _pay(self, member: MatchableMember) -> None:
+        """Add the lines by which a member pays its own dues, following a habit drawn at random."""
         random = self._random
         day = self._random_date()
         dues = self._open_dues[member.id]
@@ -258,6 +310,7 @@ class SimulatedBankYear:
         draw = random.random()
         later = day + timedelta(days=random.randint(10, 60))
         label, habit = self._random_label(due)
+
         if len(dues) > 1 and draw < 0.5:
             self._add("two years at once", day, member, label, *map(_full_share, dues))
         elif len(dues) > 1:
@@ -298,14 +351,22 @@ class SimulatedBankYear:
         self, day: date, member: MatchableMember, due: MatchableDue, cheque: str = ""
     ) -> MatchablePayment:
         id_ = next(self._ids)
-        self.typed.append(
-            MatchablePayment(
-                id_, f"PAI-{id_}", member.name, day, due.left, (member.id,), (due.id,), cheque, bool(cheque), not cheque
-            )
+        payment = MatchablePayment(
+            id=id_,
+            number=f"PAI-{id_}",
+            name=member.name,
+            paid_on=day,
+            amount=due.left,
+            party_ids=(member.id,),
+            due_ids=(due.id,),
+            cheque_number=cheque,
+            is_cheque=bool(cheque),
+            is_awaited=not cheque,
         )
-        return self.typed[-1]
+        self.recorded_payments.append(payment)
+        return payment
 
-    def _deposit(self) -> None:
+    def _deposit_cheques(self) -> None:
         """Deposit the cheques three at a time; one in fifteen bounces."""
         random = self._random
         cheques = sorted(self._cheques)
@@ -314,12 +375,14 @@ class SimulatedBankYear:
                 self._record_payment(*cheque, str(random.randint(10**6, 10**7)))
                 for cheque in cheques[index : index + 3]
             ]
+
             day = paid[-1].paid_on
             total = sum((payment.amount for payment in paid), Decimal(0))
             rank = index // 3 + 1
             self.deposit_slips.append(
                 UnmatchedDeposit(next(self._ids), f"REM-{YEAR}-{rank:03d}", day, total, len(paid))
             )
+
             label = random.choice((f"REM CHQ {random.randint(1000, 9999)}", f"REMISE CHEQUES BORDEREAU {rank}"))
             self._add(
                 "slip",
@@ -328,6 +391,7 @@ class SimulatedBankYear:
                 label,
                 BankLineShare(MatchKind.SLIP, total, transaction_id=self.deposit_slips[-1].id),
             )
+
             if random.random() < 0.2:
                 back = BankLineShare(MatchKind.BOUNCE, -paid[0].amount, payment_id=paid[0].id)
                 self._add("bounce", day + timedelta(days=9), None, f"CHQ IMPAYE {paid[0].cheque_number}", back)
@@ -339,7 +403,8 @@ class SimulatedBankYear:
             day = self._random_date()
             is_place = rank % 3 > 0
             amount = random.choice((self._open_dues[member.id][-1].left, Decimal(35 if is_place else 1500)))
-            invoice, key = ("", CategoryKey.EVENTS) if is_place else (f"FAC-{YEAR}-{rank:04d}", CategoryKey.SPONSORING)
+            invoice = "" if is_place else f"FAC-{YEAR}-{rank:04d}"
+            key = CategoryKey.EVENTS if is_place else CategoryKey.SPONSORING
             owed = MatchableDue(
                 next(self._ids),
                 member.id,
@@ -352,25 +417,27 @@ class SimulatedBankYear:
                 category=key,
             )
             self.receivables.append(owed)
+
             label = random.choice(("SOIREE", "BILLET GALA", "") if is_place else (invoice, "SPONSORING", "PARTENARIAT"))
             self._add("place" if is_place else "sponsor", day, member, label, _full_share(owed))
 
     def _add_other_lines(self, lines: int) -> None:
         """Add lines other than dues, some from members and for the same amounts as dues."""
         random = self._random
-        for month, (label, amount, heading) in product(range(1, 13), _MONTHLY):
+        for month, (label, amount, category) in product(range(1, 13), _MONTHLY):
             self._add(
                 "monthly",
                 date(YEAR, month, 5),
                 None,
                 f"{label} {month:02d}",
-                build_category_share(Decimal(amount), heading),
+                build_category_share(Decimal(amount), category),
             )
-        while len(self.truths) < lines:
+
+        while len(self.expected_matches) < lines:
             member = random.choice(self.members)
             draw = random.random()
             if draw < 0.45:
-                label, amount, heading = random.choice(
+                label, amount, category = random.choice(
                     (
                         ("REPAS AG", 48, CATEGORIES[CategoryKey.EVENTS]),
                         ("", 48, CATEGORIES[CategoryKey.EVENTS]),
@@ -381,7 +448,7 @@ class SimulatedBankYear:
                         ("FORMATION", 300, CATEGORIES[CategoryKey.SERVICES]),
                     )
                 )
-                share = build_category_share(Decimal(amount), heading)._replace(party_id=member.id)
+                share = build_category_share(Decimal(amount), category)._replace(party_id=member.id)
                 self._add("no dues", self._random_date(), member, label, share)
             elif draw < 0.5:
                 grant = build_category_share(Decimal(random.randint(1, 9) * 1000), CATEGORIES[CategoryKey.GRANTS])
@@ -405,10 +472,11 @@ def score_matching(seeds: Iterable[int]) -> Counter[str]:
     counts: Counter[str] = Counter()
     for seed in seeds:
         year = SimulatedBankYear(seed)
-        for truth, proposals in year.iter_proposals():
-            is_right = bool(proposals) and truth.agrees_with(proposals[0])
+        for match, proposals in year.iter_proposals():
+            is_right = bool(proposals) and match.agrees_with(proposals[0])
             is_certain = bool(proposals) and proposals[0].is_certain
-            counts["wrong"] += is_certain and not is_right
-            if truth.is_about_members:
+            if is_certain and not is_right:
+                counts["wrong"] += 1
+            if match.is_about_members:
                 counts.update(lines=1, right=is_right)
     return counts

@@ -30,13 +30,13 @@ _FLAGS = (
     "--remote-debugging-pipe",
 )
 # The browser reads from descriptor 3 and writes to descriptor 4.
-_PIPED = 'exec "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1'
-_UNTIL = """new Promise((resolve, reject) => {{
+_PIPE_REDIRECTION = 'exec "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1'
+_WAIT_SCRIPT = """new Promise((resolve, reject) => {{
   let left = 4000;
   const look = () => ({0}) ? resolve(true) : left-- ? setTimeout(look, 30) : reject(new Error("never"));
   look();
 }})"""
-_MIDDLE = """{{
+_FIND_CENTRE_SCRIPT = """{{
   const touched = document.querySelector({0});
   touched.scrollIntoView({{block: "center"}});
   const box = touched.getBoundingClientRect();
@@ -46,21 +46,29 @@ _MIDDLE = """{{
 
 def find_browser() -> str | None:
     """Return the path of a browser that can be driven, or None."""
-    return next(filter(None, map(shutil.which, run.BROWSERS)), None) if os.name == "posix" else None
+    if os.name != "posix":
+        return None
+    for name in run.BROWSERS:
+        if path := shutil.which(name):
+            return path
+    return None
 
 
 class Browser:
     """Drive one browser page; ``errors`` collects script exceptions and security policy violations."""
 
     def __init__(self, executable: str, profile: Path) -> None:
-        flags = (*_FLAGS, f"--user-data-dir={profile}", *(("--no-sandbox",) if os.geteuid() == 0 else ()))
+        flags = [*_FLAGS, f"--user-data-dir={profile}"]
+        if os.geteuid() == 0:
+            flags.append("--no-sandbox")
         self._process = subprocess.Popen(
-            ("sh", "-c", _PIPED, "sh", executable, *flags, "about:blank"),
+            ("sh", "-c", _PIPE_REDIRECTION, "sh", executable, *flags, "about:blank"),
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             bufsize=0,
             start_new_session=True,
         )
+
         self._numbers = count(1)
         self._buffer = b""
         self._session = ""
@@ -71,11 +79,13 @@ class Browser:
         if self._session:
             self.send_command("Target.closeTarget", targetId=self._target)
         self._session = ""
+
         self._target = self.send_command("Target.createTarget", url="about:blank")["targetId"]
         self._session = self.send_command("Target.attachToTarget", targetId=self._target, flatten=True)["sessionId"]
         for domain in ("Runtime", "Log", "Network", "Page"):
             self.send_command(f"{domain}.enable")
         self.send_command("Emulation.setDeviceMetricsOverride", width=360, height=700, deviceScaleFactor=1, mobile=True)
+
         self.send_command("Page.navigate", url=link)
         while self.evaluate("location.protocol") != "http:":
             pass
@@ -84,22 +94,14 @@ class Browser:
     def send_command(self, method: str, **params: Any) -> Any:
         """Send a DevTools command and return its result."""
         number = next(self._numbers)
-        session = self._session and not method.startswith("Target.")
-        request = {
-            "id": number,
-            "method": method,
-            "params": params,
-            **({"sessionId": self._session} if session else {}),
-        }
+        request = {"id": number, "method": method, "params": params}
+        if self._session and not method.startswith("Target."):
+            request["sessionId"] = self._session
         assert self._process.stdin is not None
         self._process.stdin.write(json.dumps(request).encode() + b"\0")
+
         while (response := self._read_message()).get("id") != number:
-            event_params = response.get("params", {})
-            if (
-                response.get("method") == "Runtime.exceptionThrown"
-                or event_params.get("entry", {}).get("source") == "security"
-            ):
-                self.errors.append(json.dumps(event_params))
+            self._note_error(response)
         assert "error" not in response, response
         return response["result"]
 
@@ -111,7 +113,7 @@ class Browser:
 
     def wait_until(self, condition: str) -> None:
         """Wait until a JavaScript condition is true in the page."""
-        self.evaluate(_UNTIL.format(condition))
+        self.evaluate(_WAIT_SCRIPT.format(condition))
 
     def text(self, selector: str) -> str:
         """Return an element's visible text with whitespace collapsed."""
@@ -119,7 +121,7 @@ class Browser:
 
     def touch(self, selector: str) -> None:
         """Scroll an element into view and tap its centre."""
-        x, y = self.evaluate(_MIDDLE.format(repr(selector)))
+        x, y = self.evaluate(_FIND_CENTRE_SCRIPT.format(repr(selector)))
         for kind in ("mousePressed", "mouseReleased"):
             self.send_command("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
 
@@ -148,6 +150,13 @@ class Browser:
             os.killpg(self._process.pid, signal.SIGKILL)
         with self._process:
             pass
+
+    def _note_error(self, event: dict[str, Any]) -> None:
+        """Add an event to ``errors`` if it reports a script exception or a security policy violation."""
+        params = event.get("params", {})
+        is_exception = event.get("method") == "Runtime.exceptionThrown"
+        if is_exception or params.get("entry", {}).get("source") == "security":
+            self.errors.append(json.dumps(params))
 
     def _read_message(self) -> Any:
         assert self._process.stdout is not None

@@ -65,6 +65,7 @@ def enter_club_year(app: Application) -> None:
                 ("Livret A", AccountKind.SAVINGS, 3000),
             )
         )
+
         payments = []
         for name, rate, amount, method in (
             ("Anne Aubry", "Normal", 40, cheque),
@@ -77,6 +78,8 @@ def enter_club_year(app: Application) -> None:
             command = RecordPayment(party_id=party_id, paid_on=PAY_DAY, amount=Decimal(amount), method=method)
             payments.append(app.dues.record_payment(command))
         add_person(app, "Fanny Faure", category_id=rates["Normal"], joined_on=FIRST_DAY)
+
+        # Gilles pays his due and makes a gift with one cheque.
         giver = add_person(app, "Gilles Girard", category_id=rates["Normal"], joined_on=FIRST_DAY)
         (due,) = app.ledger.receivables(ReceivableFilter(party_id=giver))
         gift = SplitDraft(Decimal(60), category_id=find_category(app, CategoryKey.GIFTS))
@@ -85,13 +88,16 @@ def enter_club_year(app: Application) -> None:
                 paid_on=PAY_DAY, splits=(SplitDraft(Decimal(40), due.id), gift), party_id=giver, method=cheque
             )
         )
+
         ticket = record(app, "12", CategoryKey.EVENTS, PAY_DAY, method=cheque, payer="Hugo Henry")
         app.dues.create_deposit_slip([*payments[:3], with_gift, ticket])
+
     with on_day(app, LATER_DAY):
         (bounced,) = app.dues.payments(ids=payments[:1])
         app.dues.cancel_payment(
             CancelPayment(id=bounced.id, version=bounced.version, reason="Impayé", ending=PaymentReversal.BOUNCED)
         )
+
         for text, key, account_id in (
             ("-15", CategoryKey.BANK_FEES, bank),
             ("310", CategoryKey.EVENTS, cash),
@@ -102,7 +108,10 @@ def enter_club_year(app: Application) -> None:
             ("-58.30", CategoryKey.RECEPTIONS, cash),
         ):
             record(app, text, key, account_id=account_id)
+
         settle_debt(app, add_debt(app, "-36", CategoryKey.TRAVEL, PAY_DAY), "-36", LATER_DAY)
+
+        # Transfers between the club's accounts.
         for amount, source, target in ((300, cash, bank), (400, bank, savings)):
             split = SplitDraft(Decimal(amount), account_id=source)
             app.ledger.save_transaction(SaveTransaction(paid_on=LATER_DAY, account_id=target, splits=(split,)))

@@ -40,11 +40,12 @@ class DanceClub:
         self.app.dues.start_season(StartSeason(year=2027, rates=self.app.dues.rates()))
 
     def change_bea(self, *, add: int = 0, stop: int = 0, year: int = 2026, **options: Any) -> None:
+        """Add or stop one activity, given by its id, in Bea's enrolment for the season that starts in ``year``."""
         edit = EnrolmentEdit(added_ids=frozenset({add} - {0}), removed_ids=frozenset({stop} - {0}))
         self.app.dues.save_enrolment(SaveEnrolment(party_ids=(self.bea,), year=year, edit=edit, **options))
 
     def asked(self, party_id: int = 0) -> dict[int, Decimal]:
-        """Return by year the amounts of a member's dues, by default Bea's."""
+        """Return the amounts of a member's dues, by default Bea's, by the starting year of their season."""
         dues = self.app.dues.member_dues(party_id or self.bea)
         return {due.year: due.called for due in dues if not due.is_cancelled}
 

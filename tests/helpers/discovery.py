@@ -61,7 +61,7 @@ def find_subclasses(base: type, layer: str) -> set[type]:
     """Find the direct and indirect subclasses of a class that a layer defines."""
     modules = {import_module(name).__name__ for name in read_sources(layer)}
     classes = base.__subclasses__()
-    for subclass in classes:
+    for subclass in classes:  # the list grows, so that the loop reaches indirect subclasses
         classes.extend(subclass.__subclasses__())
     subclasses = {subclass for subclass in classes if subclass.__module__ in modules}
     assert subclasses, f"no subclass of {base}"
@@ -71,25 +71,26 @@ def find_subclasses(base: type, layer: str) -> set[type]:
 def find_commands() -> set[type]:
     """Find the dataclasses that the command modules of all features define."""
     layer = secretariat.features.members.commands.__name__.rpartition(".")[2]
-    commands = {
-        value
-        for name in read_sources()
-        if layer in name.split(".")
-        for value in vars(import_module(name)).values()
-        if isinstance(value, type) and is_dataclass(value) and value.__module__ == name
-    }
+    commands = set()
+    for name in read_sources():
+        if layer not in name.split("."):
+            continue
+        for value in vars(import_module(name)).values():
+            if isinstance(value, type) and is_dataclass(value) and value.__module__ == name:
+                commands.add(value)
     assert commands
     return commands
 
 
 @cache
 def _list_imports(module: ModuleType) -> dict[str, tuple[str, str]]:
-    return {
-        alias.asname or alias.name: (node.module, alias.name)
-        for node in ast.walk(parse_module(module))
-        if isinstance(node, ast.ImportFrom) and node.module in read_sources()
-        for alias in node.names
-    }
+    """Map each name that a module imports from the program to its module and its original name."""
+    imports = {}
+    for node in ast.walk(parse_module(module)):
+        if isinstance(node, ast.ImportFrom) and node.module in read_sources():
+            for alias in node.names:
+                imports[alias.asname or alias.name] = (node.module, alias.name)
+    return imports
 
 
 def resolve(module: ModuleType, node: ast.AST | None) -> Any:
@@ -145,12 +146,12 @@ class CallSite:
     @property
     def parameter_types(self) -> dict[str, Any]:
         """The annotated class of each parameter of the functions around the call."""
-        return {
-            parameter.arg: resolve(self.module, parameter.annotation)
-            for scope in self.scopes
-            if isinstance(scope, ast.FunctionDef)
-            for parameter in (*scope.args.args, *scope.args.kwonlyargs)
-        }
+        types = {}
+        for scope in self.scopes:
+            if isinstance(scope, ast.FunctionDef):
+                for parameter in (*scope.args.args, *scope.args.kwonlyargs):
+                    types[parameter.arg] = resolve(self.module, parameter.annotation)
+        return types
 
     def is_call_of(self, target: Any) -> bool:
         """Tell whether this calls a class, function or method. Methods are recognised by their name alone."""

@@ -62,10 +62,11 @@ def build_date_pattern(day: date) -> str:
 
 def read_count(text: str, noun: str) -> int:
     """Return the first number written just before ``noun``, or 0 if there is none."""
-    match = re.search(rf"\b(\d+|une?) {noun}", text)
+    match = re.search(rf"\b(?P<number>\d+|une?) {noun}", text)
     if match is None:
         return 0
-    return int(match[1]) if match[1].isdigit() else 1
+    number = match["number"]
+    return int(number) if number.isdigit() else 1
 
 
 def read_names(text: str, verb: str) -> set[str]:

@@ -248,7 +248,7 @@ def _make_mistake(assembly: Assembly) -> Assembly:
     """Return the assembly as the secretary first types it."""
     match assembly.mistake:
         case Mistake.DATE:
-            # A month too late, where that day has passed, the roll has other members.
+            # Prefer a date a month too late, whose roll has other members, unless that day is still to come.
             wrong_on = assembly.held_on + timedelta(days=30)
             if wrong_on > assembly.typed_on:
                 wrong_on = assembly.held_on - timedelta(days=2)

@@ -1,4 +1,4 @@
-"""Provide shared test setup: runner."""
+"""Define the types of the ``run`` fixture, which runs the command line."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: scales."""
+"""Read the JSON output of a command."""
 
 from __future__ import annotations
 
@@ -10,6 +10,6 @@ from tests.helpers.cli.runner import Run
 
 
 def run_json(run: Run, demo: Path, *arguments: object) -> Any:
-    ran = run("--db", demo, *arguments, "--json")
-    assert ran.code == 0, ran.err
-    return json.loads(ran.out)
+    result = run("--db", demo, *arguments, "--json")
+    assert result.code == 0, result.err
+    return json.loads(result.out)
