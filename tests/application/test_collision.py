@@ -1,4 +1,4 @@
-"""After a collision, one person enters the lost work again, once, with what she had typed."""
+"""Test the warning that lists the actions lost in a collision, for their author to enter again."""
 
 from __future__ import annotations
 
@@ -32,37 +32,43 @@ def replace_keeping_conflicted_copy(file: Path, winner: Path) -> None:
     shutil.copy(winner, file)
 
 
-def test_only_the_author_is_asked_and_her_answer_reaches_the_colleague(file: Path, run: Run) -> None:
-    theirs = make_colleague_version(file, 222)
+def test_only_the_author_is_asked_to_reenter_and_her_acknowledgement_clears_every_warning(file: Path, run: Run) -> None:
+    colleague_version = make_colleague_version(file, 222)
     run("--db", file, "dues", "pay", "0001", 111, "--credit")
-    replace_keeping_conflicted_copy(file, theirs)
+    replace_keeping_conflicted_copy(file, colleague_version)
+
     with on_other_computer():
         warning = run("--db", file, "check").err
     assert "a 1 action à ressaisir" in warning
     assert "Saisissez de nouveau" not in warning
+
     warning = run("--db", file, "check", "--acknowledge").err
     assert warning.index("Même numéro") < warning.index("Paiement de 111")
     assert "Le numéro Reçu" not in warning
+
     with on_other_computer():
         assert run("--db", file, "check").err == ""
 
 
-def test_a_colleague_who_hides_the_warning_does_not_answer_for_the_author(file: Path, run: Run) -> None:
-    theirs = make_colleague_version(file, 222)
+def test_acknowledgement_by_a_colleague_leaves_the_warning_for_the_author(file: Path, run: Run) -> None:
+    colleague_version = make_colleague_version(file, 222)
     run("--db", file, "dues", "pay", "0001", 111, "--credit")
-    replace_keeping_conflicted_copy(file, theirs)
+    replace_keeping_conflicted_copy(file, colleague_version)
+
     with on_other_computer():
         run("--db", file, "check", "--acknowledge")
         assert run("--db", file, "check").err == ""
+
     assert "Saisissez de nouveau" in run("--db", file, "check").err
 
 
-def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None:
+def test_warning_lists_the_typed_values_of_the_lost_actions(file: Path, run: Run) -> None:
     run("--db", file, "finance", "account", "add", "Livret", "--kind", "bank")
     run("--db", file, "finance", "category", "add", "Partitions", "--kind", "expense")
-    theirs = make_colleague_version(file, 222)
+    colleague_version = make_colleague_version(file, 222)
     assert run("--db", file, "finance", "expense", "48,50", "--account", "Livret", "--category", "Partitions").code == 0
     assert run("--db", file, "finance", "income", "5", "--account", "Caisse", "--category", "Subventions").code == 0
+
     app = open_association(file, load_settings())
     with app.store.write("Record changed") as unit:
         party = unit.get(Party, 1)
@@ -70,7 +76,8 @@ def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None
         party.extra = {"Pupitre": "Alto"}
         unit.add(Task(text="Rappeler lundi", author="Marie"))
     app.close()
-    replace_keeping_conflicted_copy(file, theirs)
+    replace_keeping_conflicted_copy(file, colleague_version)
+
     warning = " ".join(run("--db", file, "check").err.split())
     for typed in ("Compte : Livret", "Catégorie : Partitions", "06 12 34 56 78", "Pupitre : Alto", "Rappeler lundi"):
         assert typed in warning
@@ -79,11 +86,12 @@ def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None
 
 
 @needs_sqlcipher
-def test_a_protection_is_listed_only_while_the_file_has_none(file: Path) -> None:
-    theirs = make_colleague_version(file)
+def test_lost_encryption_is_listed_only_while_the_file_is_unencrypted(file: Path) -> None:
+    colleague_version = make_colleague_version(file)
     key = EncryptionKey.generate()
-    change_file_key(theirs, key, now=read_system_time(), actor="Paul", workstation="paul")
-    keep_version(theirs, file)
+    change_file_key(colleague_version, key, now=read_system_time(), actor="Paul", workstation="paul")
+    keep_version(colleague_version, file)
     assert len(list_missing_actions(file)) == 1
+
     change_file_key(file, key, now=read_system_time(), actor="Marie", workstation="marie")
     assert list_missing_actions(file) == []

@@ -82,13 +82,15 @@ def test_a_newcomer_who_opens_a_conflicted_copy_works_in_the_shared_file(
     assert list_amounts(marie.open()) == [1, 130]
 
 
-def test_another_association_with_a_similar_name_is_opened_itself(paul: Volunteer, shared_file: Path) -> None:
+def test_another_association_with_a_similar_name_is_not_taken_for_a_conflicted_copy(
+    paul: Volunteer, shared_file: Path
+) -> None:
     paul.activate()
     paul.file = create_club(shared_file.with_stem("Club de judo"), paul.settings)
     assert paul.open().store.file == paul.file
 
 
-def test_a_conflicted_copy_cannot_be_shared_in_its_turn(marie: Volunteer, shared_file: Path) -> None:
+def test_conflicted_copy_cannot_be_shared(marie: Volunteer, shared_file: Path) -> None:
     conflicted = shutil.copy(shared_file, shared_file.with_stem("Club (1)"))
     with pytest.raises(WrongFileError, match=r"Club\.secretariat"):
         start_sharing(conflicted, shared_file.parent)
@@ -122,9 +124,9 @@ def test_a_conflicted_copy_leaves_the_folder_once_its_actions_are_entered_again(
     paul.close()
     assert not conflicted.exists()
     (version,) = list_version_files(store.file)
-    kept = bootstrap.open_association(version, paul.settings, read_only=True)
-    assert list_amounts(kept) == [2, 3]
-    kept.close()
+    version_app = bootstrap.open_association(version, paul.settings, read_only=True)
+    assert list_amounts(version_app) == [2, 3]
+    version_app.close()
 
 
 @needs_sqlcipher
@@ -143,7 +145,7 @@ def test_a_kept_version_is_encrypted_as_soon_as_the_protection_arrives(
         assert [read_file_key(version) for version in list_version_files(volunteer.open().store.file)] == [key]
 
 
-def test_a_lost_erasure_gives_the_number_of_the_member(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
+def test_report_of_a_lost_erasure_gives_the_member_number(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
     member_id = _add_former_member(marie)
     _collide(marie, paul, shared_file, lambda app: app.anonymise([member_id]))
     app = paul.open()
@@ -163,9 +165,9 @@ def test_an_erasure_names_every_place_that_keeps_a_copy(
     shutil.rmtree(stick)
 
     main(["--db", str(marie.file), "privacy", "anonymise", "Aubry"])
-    said = "".join(capsys.readouterr())
+    output = "".join(capsys.readouterr())
     places = (conflicted.name, replaced.name, "CLE-USB", "autres ordinateurs")
-    assert [place for place in places if place not in said] == [], said
+    assert [place for place in places if place not in output] == [], output
 
 
 def test_the_copy_that_an_earlier_upgrade_left_beside_the_file_moves_to_the_backups(tmp_path: Path) -> None:

@@ -1,6 +1,6 @@
-"""Every reader is given valid files with damage: each is read or refused in one sentence, and nothing comes in by half.
+"""Test that every file reader either reads a randomly damaged file or refuses it, and never imports part of it.
 
-``SECRETARIAT_PROOFS=full`` tries 2 000 for each; ``-s`` shows what became of them.
+``SECRETARIAT_PROOFS=full`` tries 2 000 files for each reader; ``-s`` prints the outcomes.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ import pytest
 from PIL import Image
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
+from secretariat.features.count_members.models import Membership
 from sqlalchemy import func, select
 
 import secretariat.features.bank.reading.sandboxed_statement_reader
@@ -57,7 +58,6 @@ from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.members.models import Membership
 from secretariat.features.newsletter.service import NewsletterService, UnknownReaderError
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
 from secretariat.formats.table_writer import write_table
@@ -86,7 +86,7 @@ from tests.helpers.tables import dump_tables
 
 COUNT = rounds(12, 2_000)
 pytestmark = [pytest.mark.release, pytest.mark.timeout(120 + COUNT)]
-LONGEST = 60
+MAX_SECONDS = 60
 CSV = (
     "Raison sociale;SIRET;CP;Commune;Courriel;Effectif;Entrée le\r\n"
     "Épicerie d’essai;73282932000074;79000;Niort;e@essai.example;4;01/03/2024\r\n"
@@ -97,10 +97,10 @@ CARDS = (
     "TEL;TYPE=CELL:06 12 34 56 78\r\nADR;TYPE=WORK:;;1 rue du Port;Niort;;79000;France\r\n"
     "NOTE;ENCODING=QUOTED-PRINTABLE:=C3=A9t=C3=A9\r\nEND:VCARD\r\n"
 )
-FIGURES = (b"0", b"-1", b"1048576", b"99999999999999999999", b"1e308", b"A" * 3)
+ODD_NUMBERS = (b"0", b"-1", b"1048576", b"99999999999999999999", b"1e308", b"A" * 3)
 
 
-def _written(extension: str) -> bytes:
+def _build_workbook(extension: str) -> bytes:
     with TemporaryDirectory() as folder:
         file = Path(folder, f"liste{extension}")
         headers, *rows = [line.split(";") for line in CSV.replace('"', "").splitlines()]
@@ -111,59 +111,61 @@ def _written(extension: str) -> bytes:
 LISTS: dict[str, Callable[[], bytes]] = {
     "csv": lambda: CSV.encode("cp1252"),
     "vcf": CARDS.encode,
-    "xlsx": lambda: _written(".xlsx"),
-    "ods": lambda: _written(".ods"),
+    "xlsx": lambda: _build_workbook(".xlsx"),
+    "ods": lambda: _build_workbook(".ods"),
     "xls": lambda: XLS,
     "xml": SPREADSHEETML.encode,
     "html": HTML.encode,
 }
 
 
-def damage(data: bytes, chance: Random) -> bytes:
+def damage(data: bytes, rng: Random) -> bytes:
     """Corrupt the data at random; for a ZIP archive, usually corrupt one of its entries."""
-    if data.startswith(b"PK") and chance.random() < 0.7:
+    if data.startswith(b"PK") and rng.random() < 0.7:
         buffer = io.BytesIO()
         with zipfile.ZipFile(io.BytesIO(data)) as source, zipfile.ZipFile(buffer, "w") as target:
-            hurt = chance.choice(source.namelist())
+            damaged_name = rng.choice(source.namelist())
             for name in source.namelist():
                 content = source.read(name)
-                target.writestr(name, _damage(content, chance) if name == hurt else content)
+                target.writestr(name, _damage_bytes(content, rng) if name == damaged_name else content)
         return buffer.getvalue()
-    return _damage(data, chance)
+    return _damage_bytes(data, rng)
 
 
-def _damage(data: bytes, chance: Random) -> bytes:
-    hurt = bytearray(data)
-    for _time in range(chance.choice((1, 1, 1, 2, 4))):
-        if not hurt:
+def _damage_bytes(data: bytes, rng: Random) -> bytes:
+    damaged = bytearray(data)
+    for _time in range(rng.choice((1, 1, 1, 2, 4))):
+        if not damaged:
             break
-        at = chance.randrange(len(hurt))
-        length = chance.choice((1, 1, 2, 4, 64, 512))
-        match chance.randrange(9):
+
+        offset = rng.randrange(len(damaged))
+        length = rng.choice((1, 1, 2, 4, 64, 512))
+        match rng.randrange(9):
             case 0:
-                hurt[at] ^= 1 << chance.randrange(8)
+                damaged[offset] ^= 1 << rng.randrange(8)
             case 1:
-                hurt[at : at + length] = chance.randbytes(length)
+                damaged[offset : offset + length] = rng.randbytes(length)
             case 2:
-                hurt[at : at + length] = bytes(length)
+                damaged[offset : offset + length] = bytes(length)
             case 3:
-                hurt[at : at + length] = b"\xff" * length
+                damaged[offset : offset + length] = b"\xff" * length
             case 4:
-                del hurt[at:]
+                del damaged[offset:]
             case 5:
-                del hurt[at : at + length]
+                del damaged[offset : offset + length]
             case 6:
-                hurt[at:at] = hurt[at : at + length] * chance.choice((1, 3, 200))
+                damaged[offset:offset] = damaged[offset : offset + length] * rng.choice((1, 3, 200))
             case _:
-                figures = list(re.finditer(rb"\d+", hurt))
-                if figures:
-                    hurt[slice(*chance.choice(figures).span())] = chance.choice(FIGURES)
-    return bytes(hurt)
+                numbers = list(re.finditer(rb"\d+", damaged))
+                if numbers:
+                    damaged[slice(*rng.choice(numbers).span())] = rng.choice(ODD_NUMBERS)
+    return bytes(damaged)
 
 
-def tried(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
-    """Give a reader its damaged files: it may refuse them with a sentence, in time."""
+def check_damaged_variants(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
+    """Check that ``read`` accepts each damaged variant of ``valid``, or refuses it with a message, in time."""
     read(valid)
+
     outcomes: Counter[str] = Counter()
     slowest = 0.0
     for number in range(COUNT):
@@ -173,45 +175,49 @@ def tried(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
             read(data)
             outcomes["taken"] += 1
         except SecretariatError as expected_error:
-            outcomes["refused" if str(expected_error) else "refused without a word"] += 1
+            outcomes["refused" if str(expected_error) else "refused without a message"] += 1
         except Exception as error:
             error.add_note(f"{kind} {number}")
             raise
         slowest = max(slowest, time.monotonic() - start)
-        assert slowest < LONGEST, f"{kind} {number}"
+        assert slowest < MAX_SECONDS, f"{kind} {number}"
+
     assert outcomes.keys() <= {"taken", "refused"}
     print(f"{kind}: {dict(outcomes)}, the slowest in {slowest:.1f} s")
 
 
-READERS: dict[Callable[..., None], set[Callable[..., object]]] = {}
+READERS_BY_TEST: dict[Callable[..., None], set[Callable[..., object]]] = {}
 
 
-def reads(*works: Callable[..., object]) -> Callable[[Callable[..., None]], Callable[..., None]]:
-    """Say which works of the process apart a test feeds."""
+def covers_readers(*readers: Callable[..., object]) -> Callable[[Callable[..., None]], Callable[..., None]]:
+    """Declare the sandboxed readers that the decorated test must reach."""
 
-    def noted(test: Callable[..., None]) -> Callable[..., None]:
-        READERS[test] = set(works)
+    def register(test: Callable[..., None]) -> Callable[..., None]:
+        READERS_BY_TEST[test] = set(readers)
         return test
 
-    return noted
+    return register
 
 
 @pytest.fixture(autouse=True)
-def _readers_reached(request: pytest.FixtureRequest) -> Iterator[None]:
-    with patch.object(SandboxProcess, "run", autospec=True, side_effect=SandboxProcess.run) as asked:
+def _check_declared_readers_are_reached(request: pytest.FixtureRequest) -> Iterator[None]:
+    with patch.object(SandboxProcess, "run", autospec=True, side_effect=SandboxProcess.run) as sandbox_run:
         yield
-    assert {resolve_name(call.args[1]) for call in asked.mock_calls} >= READERS.get(request.function, set())
+    assert {resolve_name(call.args[1]) for call in sandbox_run.mock_calls} >= READERS_BY_TEST.get(
+        request.function, set()
+    )
 
 
 def test_every_reader_is_given_damaged_files() -> None:
-    works = {
+    readers = {
         resolve_name(f"{named_module or module.__name__}:{function}")
         for module in find_modules(re.escape(f"{SandboxProcess.__module__} import"))
         for named_module, function in re.findall(
             r'"(?:\{__name__\}|(secretariat\.[\w.]+)):(\w+)"', read_sources()[module.__name__]
         )
     }
-    assert works == {compute_checksum_in_worker}.union(*READERS.values())  # that one sums up our own file
+    # The checksum worker reads only the association's own file.
+    assert readers == {compute_checksum_in_worker}.union(*READERS_BY_TEST.values())
 
 
 @pytest.fixture
@@ -223,50 +229,51 @@ def target(tmp_path: Path, empty_file: Path) -> str:
 
 
 @pytest.mark.parametrize("kind", LISTS)
-@reads(secretariat.formats.table_reader.stream_table)
+@covers_readers(secretariat.formats.table_reader.stream_table)
 def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
-    """No crash, no hang, nothing unforeseen."""
     create_association(app)
     file = tmp_path / f"liste.{kind}"
 
-    def members() -> int:
+    def count_members() -> int:
         with app.store.read() as unit:
             return unit.session.scalar(select(func.count()).select_from(Membership)) or 0
 
-    times = itertools.count()
+    call_numbers = itertools.count()
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
-        if next(times) % 10:  # writing takes much longer than reading
+        if next(call_numbers) % 10:  # writing takes much longer than reading
             app.imports.import_file(file, dry_run=True)
             return
-        before = members()
+
+        before = count_members()
         try:
             if new := app.imports.import_file(file).to_create:
-                assert members() == before + new
+                assert count_members() == before + new
                 app.undo()
         finally:
-            assert members() == before
+            assert count_members() == before
 
-    tried(kind, LISTS[kind](), read)
-
-
-Taker = tuple[str, Callable[[Path], object]]
+    check_damaged_variants(kind, LISTS[kind](), read)
 
 
-def _tickets(app: Application) -> Taker:
+# A valid table, and the function that imports it from a file.
+ImportCase = tuple[str, Callable[[Path], object]]
+
+
+def _prepare_ticket_import(app: Application) -> ImportCase:
     event_id = tickets_sample.prepare_workshop(app)
 
-    def take(file: Path) -> None:
+    def import_table(file: Path) -> None:
         app.tickets.guess_events_for_file(file)
         command = ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(file))
         app.tickets.preview_import(command)
         app.tickets.import_participants(command)
 
-    return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE_TICKETS[:4])), take
+    return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE_TICKETS[:4])), import_table
 
 
-def _expenses(app: Application) -> Taker:
+def _prepare_expense_import(app: Application) -> ImportCase:
     create_association(app)
     table = (
         "Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
@@ -275,7 +282,7 @@ def _expenses(app: Application) -> Taker:
     return table, partial(app.service(GrantsService).import_expenses, granted(app))
 
 
-def _headcounts(app: Application) -> Taker:
+def _prepare_headcount_import(app: Application) -> ImportCase:
     prepare(app)
     table = "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Inconnue;5\n;Nacelle;6\n"
     return table, lambda file: app.dues.record_headcounts(
@@ -283,35 +290,36 @@ def _headcounts(app: Application) -> Taker:
     )
 
 
-TAKERS = {
-    secretariat.features.events.service.participant_import: _tickets,
-    secretariat.features.grants.service: _expenses,
-    secretariat.features.dues.service.declared_headcounts: _headcounts,
+TABLE_IMPORTS = {
+    secretariat.features.events.service.participant_import: _prepare_ticket_import,
+    secretariat.features.grants.service: _prepare_expense_import,
+    secretariat.features.dues.service.declared_headcounts: _prepare_headcount_import,
 }
 
 
-def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
-    takers = find_importers(open_table, open_list_file)
-    assert takers == {*TAKERS, secretariat.features.member_import.service}  # that one above, in every format
+def test_every_module_that_imports_a_table_is_given_damaged_tables() -> None:
+    importers = find_importers(open_table, open_list_file)
+    # The member import has its own test above, in every format.
+    assert importers == {*TABLE_IMPORTS, secretariat.features.member_import.service}
 
 
-@pytest.mark.parametrize("module", TAKERS)
-@reads(secretariat.formats.table_reader.stream_table)
-def test_a_damaged_table_is_taken_as_one_action_or_refused(
+@pytest.mark.parametrize("module", TABLE_IMPORTS)
+@covers_readers(secretariat.formats.table_reader.stream_table)
+def test_a_damaged_table_is_imported_as_one_action_or_refused(
     app: Application, tmp_path: Path, module: ModuleType
 ) -> None:
-    table, take = TAKERS[module](app)
+    table, import_table = TABLE_IMPORTS[module](app)
     file = tmp_path / "tableau.csv"
     before = dump_tables(app.store)
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
         last = app.history(limit=1)
-        take(file)
+        import_table(file)
         if app.history(limit=1) != last:
             app.undo()
 
-    tried(TAKERS[module].__name__, table.encode(), read)
+    check_damaged_variants(TABLE_IMPORTS[module].__name__, table.encode(), read)
     assert dump_tables(app.store) == before
 
 
@@ -326,23 +334,23 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)
-@reads(secretariat.features.bank.reading.sandboxed_statement_reader.stream_statement)
-def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: str) -> None:
+@covers_readers(secretariat.features.bank.reading.sandboxed_statement_reader.stream_statement)
+def test_a_damaged_statement_is_imported_whole_or_refused(app: Application, kind: str) -> None:
     create_association(app)
-    times = itertools.count()
+    call_numbers = itertools.count()
 
     def read(data: bytes) -> None:
-        if next(times) % 5:
+        if next(call_numbers) % 5:
             app.service(BankService).import_file(data, adds_account=True, dry_run=True)
         elif added := app.service(BankService).import_file(data, adds_account=True).added_count:
             assert len(app.service(BankService).lines()) == added
             app.undo()
         assert not app.service(BankService).lines()
 
-    tried(kind, STATEMENTS[kind].encode(), read)
+    check_damaged_variants(kind, STATEMENTS[kind].encode(), read)
 
 
-@reads(secretariat.features.bank.reading.sandboxed_statement_reader.stream_statement_columns)
+@covers_readers(secretariat.features.bank.reading.sandboxed_statement_reader.stream_statement_columns)
 def test_the_columns_of_a_damaged_statement_are_proposed_or_refused(tmp_path: Path) -> None:
     file = tmp_path / "releve.csv"
 
@@ -351,39 +359,42 @@ def test_the_columns_of_a_damaged_statement_are_proposed_or_refused(tmp_path: Pa
         proposal = propose_statement_columns(file, {})
         assert len(proposal.matches) == len(proposal.headers)
 
-    tried("columns", "Date;Libellé;Montant\n05/01/2026;VIR ÉCUME;300,00\n06/01/2026;FRAIS;-4,50\n".encode(), read)
+    check_damaged_variants(
+        "columns", "Date;Libellé;Montant\n05/01/2026;VIR ÉCUME;300,00\n06/01/2026;FRAIS;-4,50\n".encode(), read
+    )
 
 
 @pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
-@reads(secretariat.formats.evoting_results_reader.stream_vote_file)
-def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
-    held = prepare_evoting(app, clock)
-    context = app.service(EvotingService).load_import_context(held.meeting)
-    times = itertools.count()
+@covers_readers(secretariat.formats.evoting_results_reader.stream_vote_file)
+def test_a_damaged_vote_file_is_imported_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
+    evoting = prepare_evoting(app, clock)
+    context = app.service(EvotingService).load_import_context(evoting.meeting)
+    call_numbers = itertools.count()
     valid = (FILES / name).read_bytes()
     others = (load_sample_votes("belenios-emargement.txt"), load_sample_votes("belenios-election.json"))
 
     def read(data: bytes) -> None:
         files = (*others, read_votes(data))
-        if preview_vote_import(context, files, VoteImportOptions()).blocker is None and not next(times) % 40:
-            held.import_votes(*files)
+        if preview_vote_import(context, files, VoteImportOptions()).blocker is None and not next(call_numbers) % 40:
+            evoting.import_votes(*files)
             app.undo()
 
-    assert open_votes(valid).rows == read_votes(valid).rows  # read in this process, nothing unforeseen is a refusal
-    tried(name, valid, read)
+    # ``read_votes`` runs in this process, so that an unexpected error is not turned into a refusal.
+    assert open_votes(valid).rows == read_votes(valid).rows
+    check_damaged_variants(name, valid, read)
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@reads(secretariat.pdf.image_sanitizing.redraw_image_in_sandbox)
-def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> None:
+@covers_readers(secretariat.pdf.image_sanitizing.redraw_image_in_sandbox)
+def test_a_damaged_logo_is_redrawn_or_refused(app: Application, kind: str) -> None:
     create_association(app)
     buffer = io.BytesIO()
     Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
-    tried(kind, buffer.getvalue(), app.association.set_logo)
+    check_damaged_variants(kind, buffer.getvalue(), app.association.set_logo)
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@reads(secretariat.pdf.image_sanitizing.reduce_photo_in_sandbox)
+@covers_readers(secretariat.pdf.image_sanitizing.reduce_photo_in_sandbox)
 def test_a_damaged_photo_is_reduced_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
     create_association(app)
     buffer = io.BytesIO()
@@ -394,20 +405,21 @@ def test_a_damaged_photo_is_reduced_or_refused(app: Application, tmp_path: Path,
         file.write_bytes(data)
         app.reports.add_photo(app.today.year, "events", file)
 
-    tried(kind, buffer.getvalue(), read)
+    check_damaged_variants(kind, buffer.getvalue(), read)
 
 
-@reads(secretariat.pdf.enclosures.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
-def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
+@covers_readers(secretariat.pdf.enclosures.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
+def test_a_damaged_pdf_is_rendered_and_enclosed_with_letters_or_refused(tmp_path: Path) -> None:
     canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
     canvas.drawImage(ImageReader(Image.linear_gradient("L").resize((9, 9))), 60, 700, 90, 90)
     canvas.endForm()
     canvas.doForm("head")
-    for at in range(9):
-        canvas.drawString(60, 60 * at, "Comptes de l’année")
-        canvas.circle(300, 60 * at, 20, fill=1)
+    for line in range(9):
+        canvas.drawString(60, 60 * line, "Comptes de l’année")
+        canvas.circle(300, 60 * line, 20, fill=1)
     canvas.save()
+
     letters = tmp_path / "letters.pdf"
     valid = buffer.getvalue()
 
@@ -423,7 +435,7 @@ def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Pa
         draw(letters.read_bytes())
 
     assert len(set(draw(valid))) > 2
-    tried("pdf", valid, read)
+    check_damaged_variants("pdf", valid, read)
 
 
 MESSAGES = {
@@ -434,8 +446,8 @@ MESSAGES = {
 
 
 @pytest.mark.parametrize("kind", MESSAGES)
-@reads(secretariat.formats.bounce_parser.stream_reply_headers, secretariat.formats.bounce_parser.stream_bounce)
-def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) -> None:
+@covers_readers(secretariat.formats.bounce_parser.stream_reply_headers, secretariat.formats.bounce_parser.stream_bounce)
+def test_a_damaged_message_is_processed_as_neither_bounce_nor_unsubscription(app: Application, kind: str) -> None:
     create_association(app)
 
     def read(data: bytes) -> None:
@@ -443,16 +455,16 @@ def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) ->
             assert app.outbox.import_bounce_report(data) is None
             assert app.service(NewsletterService).process_unsubscribe_reply(data) is None
 
-    tried(kind, MESSAGES[kind], read)
+    check_damaged_variants(kind, MESSAGES[kind], read)
 
 
-@reads(secretariat.net.link_preview.parse_html_page)
-def test_a_damaged_page_gives_words_or_none(monkeypatch: pytest.MonkeyPatch) -> None:
+@covers_readers(secretariat.net.link_preview.parse_html_page)
+def test_a_damaged_web_page_gives_valid_text_or_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     def read(data: bytes) -> None:
         monkeypatch.setattr(link_preview, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
         "".join(link_preview.fetch_page_text("marches.example")).encode()
 
-    tried("page", HTML.encode(), read)
+    check_damaged_variants("page", HTML.encode(), read)
 
 
 def _build_docx() -> bytes:
@@ -466,7 +478,7 @@ def _build_pdf() -> bytes:
     return statutes_pdf((FINGERPRINT,))
 
 
-def _saved_email() -> bytes:
+def _build_email() -> bytes:
     message = EmailMessage()
     message["From"] = "Léa Roux <lea@x.example>"
     message["Subject"] = "Procès-verbal"
@@ -479,33 +491,37 @@ def _saved_email() -> bytes:
 
 FINGERPRINT = f"SHA-256 {'0123456789abcdef' * 4}"
 STAMP = Path(__file__).parents[1] / "formats" / "stamp.tsr"  # by « openssl ts », with a key that was thrown away
-DOCUMENT_BUILDERS = {"pdf": _build_pdf, "eml": _saved_email, "tsr": STAMP.read_bytes}
-DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
+EVIDENCE_BUILDERS = {"pdf": _build_pdf, "eml": _build_email, "tsr": STAMP.read_bytes}
+DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _build_email}
 
 
-@reads(secretariat.pdf.enclosures.extract_texts_in_sandbox)
+@covers_readers(secretariat.pdf.enclosures.extract_texts_in_sandbox)
 def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
     create_association(app)
-    tried("statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1)))
+    check_damaged_variants(
+        "statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1))
+    )
 
 
-@reads(secretariat.formats.eml_reader.stream_email_parts)
+@covers_readers(secretariat.formats.eml_reader.stream_email_parts)
 def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tmp_path: Path) -> None:
     member = prepare(app)["Caillou"]
     file = tmp_path / "message.eml"
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
-        (kept,) = app.notes.attach_files(member, [file])
-        assert app.notes.file_content(kept) == data
+        (file_id,) = app.notes.attach_files(member, [file])
+        assert app.notes.file_content(file_id) == data
         app.undo()
 
-    tried("saved e-mail", _saved_email(), read)
+    check_damaged_variants("saved e-mail", _build_email(), read)
 
 
-@pytest.mark.parametrize("kind", DOCUMENT_BUILDERS)
-@reads(secretariat.formats.text_extraction.stream_text_and_stamps)
-def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
+@pytest.mark.parametrize("kind", EVIDENCE_BUILDERS)
+@covers_readers(secretariat.formats.text_extraction.stream_text_and_stamps)
+def test_a_damaged_evidence_file_is_compared_with_the_minute_book_or_refused(
+    app: Application, tmp_path: Path, kind: str
+) -> None:
     create_association(app)
     file = tmp_path / f"papier.{kind}"
 
@@ -513,14 +529,14 @@ def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Applicati
         file.write_bytes(data)
         assert app.minute_book.verify_against([file]).evidence_checks
 
-    tried(f"witness {kind}", DOCUMENT_BUILDERS[kind](), read)
+    check_damaged_variants(f"witness {kind}", EVIDENCE_BUILDERS[kind](), read)
 
 
 @pytest.mark.parametrize("kind", DOCUMENTS)
-@reads(
+@covers_readers(
     secretariat.formats.text_extraction.stream_document_pages, secretariat.formats.text_extraction.stream_nested_texts
 )
-def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
+def test_a_damaged_document_gives_valid_text_or_is_refused(kind: str) -> None:
     waiting: list[bytes] = []
     pages = extract_document_pages(iter(waiting.pop, None))  # one after the other, as the search reads them
 
@@ -528,4 +544,4 @@ def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
         waiting.append(data)
         "".join((*next(pages), extract_all_text(data).text)).encode()
 
-    tried(f"document {kind}", DOCUMENTS[kind](), read)
+    check_damaged_variants(f"document {kind}", DOCUMENTS[kind](), read)

@@ -1,4 +1,4 @@
-"""A database that is busy, read only, unknown or refused is told apart from a damaged one."""
+"""Test that a busy, read-only, unknown or unreachable database is not reported as damaged."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from secretariat.features.members.models import Category
 pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 
-def test_a_file_held_by_another_program_is_busy_and_not_damaged(
+def test_a_file_locked_by_another_program_is_busy_and_not_damaged(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "held.secretariat"))
@@ -38,8 +38,10 @@ def test_a_file_held_by_another_program_is_busy_and_not_damaged(
     holder = sqlite3.connect(file, isolation_level=None)
     holder.execute("PRAGMA locking_mode=EXCLUSIVE")
     holder.execute("BEGIN EXCLUSIVE")
+
     with pytest.raises(InfrastructureError, match=r"held\.secretariat"):
         Store.open(file)
+
     holder.rollback()
     holder.close()
     assert passes_integrity_check(file)
@@ -47,13 +49,14 @@ def test_a_file_held_by_another_program_is_busy_and_not_damaged(
 
 @pytest.mark.parametrize("is_read_only", [True, False])
 @pytest.mark.parametrize("is_damaged", [True, False])
-def test_what_a_new_connection_meets_is_said_in_a_sentence(
+def test_new_connection_to_a_locked_or_damaged_file_raises_an_error_that_names_it(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_read_only: bool, is_damaged: bool
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "met.secretariat"))
     monkeypatch.setattr(engines, "BUSY_MS", 10)
     store = Store.open(file, read_only=is_read_only)
     store.engine.dispose()
+
     holder = sqlite3.connect(file, isolation_level=None)
     if is_damaged:
         content = file.read_bytes()
@@ -61,6 +64,7 @@ def test_what_a_new_connection_meets_is_said_in_a_sentence(
     else:
         holder.execute("PRAGMA locking_mode=EXCLUSIVE")
         holder.execute("BEGIN EXCLUSIVE")
+
     with pytest.raises(InfrastructureError, match=r"met\.secretariat"), store.read() as unit:
         unit.session.query(Category).count()
     holder.close()
@@ -75,7 +79,7 @@ def test_what_a_new_connection_meets_is_said_in_a_sentence(
         ("database or disk is full", r"disk is full|disque est plein"),
     ],
 )
-def test_a_folder_without_rights_or_room_is_no_damage(
+def test_read_only_folder_or_full_disk_is_not_reported_as_damage(
     empty_file: Path, monkeypatch: pytest.MonkeyPatch, sqlite_message: str, sentence: str
 ) -> None:
     def fail(*_arguments: object, **_options: object) -> None:
@@ -87,21 +91,22 @@ def test_a_folder_without_rights_or_room_is_no_damage(
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such limit")
-def test_a_disk_without_room_to_begin_reading_is_full_and_the_file_sound(empty_file: Path, tmp_path: Path) -> None:
+def test_opening_on_a_full_disk_reports_the_disk_and_leaves_the_file_usable(empty_file: Path, tmp_path: Path) -> None:
     import resource
 
     file = Path(shutil.copy(empty_file, tmp_path / "full.secretariat"))
-    usual = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (1_000, usual[1]))
+    original_limits = resource.getrlimit(resource.RLIMIT_FSIZE)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (1_000, original_limits[1]))
+
     try:
         with pytest.raises(InfrastructureError, match=r"disk is full|disque est plein"):
             Store.open(file)
     finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, usual)
+        resource.setrlimit(resource.RLIMIT_FSIZE, original_limits)
     Store.open(file).close()
 
 
-def test_a_stick_that_cannot_be_read_again_is_no_damage_of_the_file(
+def test_unreadable_copy_does_not_mark_the_source_file_as_altered(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def unreadable(_copy: Path) -> bool:
@@ -113,50 +118,52 @@ def test_a_stick_that_cannot_be_read_again_is_no_damage_of_the_file(
     store = Store.open(file)
     with store.write("Added") as unit:
         unit.add(Category(name="Entreprises"))
-    with monkeypatch.context() as stick:
-        stick.setattr("secretariat.db.verified_copy._passes_integrity_checks", unreadable)
+
+    with monkeypatch.context() as patch:
+        patch.setattr("secretariat.db.verified_copy._passes_integrity_checks", unreadable)
         with pytest.raises(InfrastructureError):
             copy_database(file, tmp_path / "copy.secretariat")
     store.close()
-    again = Store.open(file)
-    assert not again.is_altered
-    again.close()
+
+    reopened = Store.open(file)
+    assert not reopened.is_altered
+    reopened.close()
 
 
 @pytest.mark.parametrize("number", [errno.ENOTCONN, errno.EIO, errno.EACCES])
-def test_a_share_that_does_not_answer_is_no_surprise(
+def test_unreachable_network_share_is_skipped_at_startup_and_refused_on_opening(
     empty_file: Path, monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:
     def fail(*_arguments: object, **_options: object) -> None:
         raise OSError(number, "out of reach")
 
     monkeypatch.setattr(os, "stat", fail)
-    for name in ("exists", "isfile"):  # those of Windows ask the system by themselves
+    for name in ("exists", "isfile"):  # on Windows they do not go through ``os.stat``
         monkeypatch.setattr(os.path, name, getattr(genericpath, name))
+
     assert Settings(last_file=str(empty_file)).choose_startup_target() == ""
     with pytest.raises(SecretariatError):
         Store.open(empty_file)
 
 
-def test_what_sqlite_calls_malformed_is_damage() -> None:
-    assert (
-        errors.translate_access_error(sqlite3.DatabaseError("database disk image is malformed"), Path("amis")) is None
-    )
+def test_malformed_database_error_is_not_translated_as_an_access_error() -> None:
+    error = sqlite3.DatabaseError("database disk image is malformed")
+    assert errors.translate_access_error(error, Path("amis")) is None
 
 
 @pytest.mark.postgresql
-def test_a_database_that_the_server_does_not_have_is_named_as_such(server: str) -> None:
+def test_database_missing_from_the_server_is_reported_as_missing(server: str) -> None:
     with pytest.raises(InfrastructureError, match=r"no database|pas de base"):
         Store.open(server.format(name="nowhere"))
 
 
 @pytest.mark.postgresql
-def test_a_database_without_an_association_is_called_by_its_name(server: str) -> None:
+def test_server_database_without_an_association_is_named_in_the_error(server: str) -> None:
     with pytest.raises(WrongFileError, match=r"[“«]\W?template1"):
         Store.open(server.format(name="template1"))
 
 
-def test_a_mistake_of_ours_in_a_file_is_not_blamed_on_a_server(empty_file: Path, tmp_path: Path) -> None:
+def test_invalid_sql_on_a_file_is_not_reported_as_a_server_error(empty_file: Path, tmp_path: Path) -> None:
     store = Store.open(shutil.copy(empty_file, tmp_path / "any.secretariat"))
     with pytest.raises(OperationalError), store.read() as unit:
         unit.session.execute(text("SELECT 1 FROM nowhere"))
@@ -166,10 +173,12 @@ def test_a_mistake_of_ours_in_a_file_is_not_blamed_on_a_server(empty_file: Path,
 def test_a_file_is_not_copied_over_itself(empty_file: Path, tmp_path: Path) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "one.secretariat"))
     before = file.read_bytes()
+
     with pytest.raises(WrongFileError):
         copy_database(file, tmp_path / "." / "one.secretariat")
     with pytest.raises(WrongFileError):
         restore_backup(file, file, now=datetime(2027, 6, 2))
+
     assert [path.name for path in tmp_path.iterdir() if path.suffix == ".secretariat"] == ["one.secretariat"]
     assert file.read_bytes() == before
 
@@ -179,25 +188,28 @@ def test_windows_that_close_in_the_same_second_all_make_their_backup(
 ) -> None:
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
     file = Path(shutil.copy(empty_file, tmp_path / "one.secretariat"))
-    faults: list[Exception] = []
+    failures: list[Exception] = []
 
     def close(second: int) -> None:
         try:
             make_backup(file, now=datetime(2027, 6, 1, 12, 0, second), member_count=1)
         except Exception as error:
-            faults.append(error)
+            failures.append(error)
 
     windows = [threading.Thread(target=close, args=(second,)) for second in (1, 1, 1, 2, 2, 3)]
     for window in windows:
         window.start()
     for window in windows:
         window.join()
-    assert not faults
-    close(3)  # each leaves its own in place; the next backup takes those away that are not the first of their hour
+
+    assert not failures
+
+    # Each of them keeps its own backup; the next backup removes those that are not the first of their hour.
+    close(3)
     assert [backup.created_at.second for backup in list_backups(file)] == [3, 1]
 
 
-def test_an_error_that_is_logged_shows_no_personal_data(empty_file: Path, tmp_path: Path) -> None:
+def test_database_error_text_hides_the_query_parameters(empty_file: Path, tmp_path: Path) -> None:
     store = Store.open(shutil.copy(empty_file, tmp_path / "any.secretariat"))
     with pytest.raises(OperationalError) as caught, store.read() as unit:
         unit.session.execute(text("SELECT 1 FROM nowhere WHERE email = :email"), {"email": "claire@exemple.fr"})
@@ -206,12 +218,14 @@ def test_an_error_that_is_logged_shows_no_personal_data(empty_file: Path, tmp_pa
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody move a file that is open")
-def test_nothing_is_written_into_a_file_that_went_away(empty_file: Path, tmp_path: Path) -> None:
+def test_writing_is_refused_while_the_open_file_is_moved_away(empty_file: Path, tmp_path: Path) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "key.secretariat"))
     store = Store.open(file)
+
     away = file.rename(tmp_path / "moved.secretariat")
     with pytest.raises(InfrastructureError, match=r"key\.secretariat"), store.write("Added") as unit:
         unit.add(Category(name="Écoles"))
+
     away.rename(file)
     with store.write("Added") as unit:
         unit.add(Category(name="Écoles"))

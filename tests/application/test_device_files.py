@@ -1,4 +1,4 @@
-"""What has no end is refused wherever a file is taken in, and reading stops when the user wants it."""
+"""Test that pipes and devices are refused wherever a file is read, and that reading is bounded and cancellable."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from secretariat.db.repair import can_be_repaired, repair_file
 from secretariat.db.store import Store
 from secretariat.formats.sandboxed_readers import open_table
 
-WAYS: dict[str, Callable[[Path], object]] = {
+FILE_USES: dict[str, Callable[[Path], object]] = {
     "attached": lambda file: read_user_file(file, 1_000),
     "imported": open_table,
     "opened": Store.open,
@@ -31,7 +31,7 @@ WAYS: dict[str, Callable[[Path], object]] = {
 
 
 @pytest.fixture(params=["a pipe", "a device"])
-def endless(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def special_file(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Create a FIFO without a writer, or a symlink to ``/dev/zero``."""
     if os.name != "posix":
         pytest.skip("Windows gives devices no names in folders")
@@ -45,33 +45,33 @@ def endless(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.
 
 
 @pytest.mark.timeout(20)
-@pytest.mark.parametrize("way", WAYS)
-def test_what_has_no_end_is_refused_with_one_sentence(endless: Path, way: str) -> None:
+@pytest.mark.parametrize("use", FILE_USES)
+def test_pipe_or_device_is_refused_as_not_an_ordinary_file(special_file: Path, use: str) -> None:
     with pytest.raises(UserError, match=r"ordinary file|fichier ordinaire"):
-        WAYS[way](endless)
+        FILE_USES[use](special_file)
 
 
 @pytest.mark.timeout(20)
-def test_the_name_of_a_pipe_for_a_new_document_is_not_waited_for(endless: Path) -> None:
-    check_not_database(endless)
+def test_checking_a_pipe_or_device_as_an_output_path_does_not_block(special_file: Path) -> None:
+    check_not_database(special_file)
 
 
-def test_stopping_stops_while_a_file_is_read(tmp_path: Path) -> None:
+def test_cancelling_stops_reading_after_the_first_chunk(tmp_path: Path) -> None:
     file = tmp_path / "long.pdf"
     file.write_bytes(bytes(5_000_000))
-    pieces: list[int] = []
+    chunks: list[int] = []
 
     def stop(_done: int, _total: int, _text: str) -> None:
-        pieces.append(1)
+        chunks.append(1)
         progress.cancel()
 
     progress = Progress(stop)
     with pytest.raises(OperationCancelledError):
         read_user_file(file, 25_000_000, progress)
-    assert len(pieces) == 1
+    assert len(chunks) == 1
 
 
-def test_no_more_is_read_than_may_be_taken(tmp_path: Path) -> None:
+def test_reading_stops_one_byte_past_the_size_limit(tmp_path: Path) -> None:
     file = tmp_path / "long.pdf"
     file.write_bytes(bytes(5_000_000))
     assert len(read_user_file(file, 2_000_000)) == 2_000_001

@@ -1,4 +1,4 @@
-"""An encrypted file works like a plain one, gives nothing away, and is never harmed by a wrong key or a crash."""
+"""Test that an encrypted file works like a plain one, leaks nothing, and survives a wrong key or a crash."""
 
 from __future__ import annotations
 
@@ -52,11 +52,11 @@ def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> P
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
     monkeypatch.setattr(encryption, "_keys", {})
     copy = Path(shutil.copy(empty_file, tmp_path / "amis.secretariat"))
-    _add(copy, SECRET)
+    _add_category(copy, SECRET)
     return copy
 
 
-def _add(file: Path, name: str) -> None:
+def _add_category(file: Path, name: str) -> None:
     store = Store.open(file)
     with store.write("Added") as unit:
         unit.add(Category(name=name))
@@ -73,7 +73,7 @@ def _read_names(file: Path) -> set[str]:
         store.close()
 
 
-def _flip(file: Path, offset: int) -> None:
+def _flip_bit(file: Path, offset: int) -> None:
     content = bytearray(file.read_bytes())
     content[offset] ^= 1
     file.write_bytes(content)
@@ -89,14 +89,14 @@ def _dump(file: Path) -> dict[str, list[Any]]:
         return {name: sorted(connection.execute(f'SELECT * FROM "{name}"'), key=repr) for name in names}
 
 
-def test_a_copy_under_a_key_and_back_has_the_same_rows(demo: Path, tmp_path: Path) -> None:
+def test_encrypted_then_decrypted_copy_has_the_same_rows(demo: Path, tmp_path: Path) -> None:
     copy_database(demo, tmp_path / "protected", key=EncryptionKey.generate())
     copy_database(tmp_path / "protected", tmp_path / "plain", key=None)
     assert _dump(demo) == _dump(tmp_path / "protected") == _dump(tmp_path / "plain")
     assert read_file_key(tmp_path / "plain") is None
 
 
-def test_after_encrypt_no_file_holds_a_name(file: Path, tmp_path: Path) -> None:
+def test_no_copy_holds_a_readable_name_after_reencryption(file: Path, tmp_path: Path) -> None:
     (tmp_path / "stick").mkdir()
     set_backup_mirror(file, tmp_path / "stick")
     backup = make_backup(file, now=NOW, member_count=0)
@@ -104,8 +104,10 @@ def test_after_encrypt_no_file_holds_a_name(file: Path, tmp_path: Path) -> None:
     restore_backup(backup.path, file, now=NOW)
     copy_database(file, file.with_stem("amis-avant-0037"))
     keep_version(backup.path, file)
+
     key = encrypt_file(file)
     assert sorted(list_outdated_copies(file)) == sorted(_find_readable(tmp_path, SECRET))
+
     assert len(reencrypt_copies(file)) == 5
     assert (_find_readable(tmp_path, SECRET), list_outdated_copies(file)) == ([], [])
     assert find_intact_backup(file).path == backup.path
@@ -119,6 +121,7 @@ def test_the_encrypt_command_leaves_no_plain_draft_or_conflicted_copy(run: Any, 
     shutil.copy(file, file.with_stem("Club (conflit)"))
     drafts = {"member:new": {"name": "Durand"}}
     write_drafts(drafts_file(str(file)), drafts, None)
+
     assert run("--db", file, "encrypt").code == 0
     assert _find_readable(tmp_path, "Durand") == _find_readable(logs_folder().parent, "Durand") == []
     assert read_drafts(drafts_file(str(file))) == drafts
@@ -149,10 +152,12 @@ def test_commands_encrypt_use_change_and_remove_the_key(
         forget_keys_but(result.out.splitlines()[-1])
         assert list_outdated_copies(demo) == []
         assert find_intact_backup(demo) is not None
+
     copy = tmp_path / "copy.secretariat"
     for command in (("--db", demo, "backup", copy), ("restore", copy, demo), ("repair", demo), ("--db", demo, "check")):
         assert run(*command).code == 0, command
     assert _find_readable(tmp_path, "Arvenne") == _find_readable(tmp_path, "FR76") == []
+
     assert run("--db", demo, "decrypt").code == 0
     forget_keys_but("")
     history = run("--db", demo, "history").out
@@ -164,7 +169,7 @@ def test_commands_encrypt_use_change_and_remove_the_key(
 
 
 @pytest.mark.parametrize("given", ["", EncryptionKey(bytes(16)).text])
-def test_a_missing_or_wrong_key_is_told_and_changes_nothing(
+def test_commands_report_a_missing_or_wrong_key_and_change_nothing(
     run: Any, file: Path, monkeypatch: pytest.MonkeyPatch, given: str
 ) -> None:
     plain = Path(shutil.copy(file, file.with_stem("plain")))
@@ -172,6 +177,7 @@ def test_a_missing_or_wrong_key_is_told_and_changes_nothing(
     monkeypatch.setattr(encryption, "_keys", {})
     monkeypatch.setenv(KEY_VARIABLE, given)
     before = file.read_bytes()
+
     for command in (
         ("--db", file, "check"),
         ("--db", file, "encrypt"),
@@ -181,15 +187,17 @@ def test_a_missing_or_wrong_key_is_told_and_changes_nothing(
     ):
         result = run(*command)
         assert (result.code, result.out, KEY_VARIABLE in result.err) == (1, "", True), command
+
     assert (file.read_bytes() == before, list(file.parent.glob("amis*"))) == (True, [file])
 
 
-def test_a_backup_under_a_forgotten_key_is_skipped_and_not_called_damaged(file: Path, tmp_path: Path) -> None:
+def test_backup_under_a_forgotten_key_is_skipped_and_not_marked_damaged(file: Path, tmp_path: Path) -> None:
     encrypt_file(file)
     make_backup(file, now=NOW, member_count=0)
     key = encrypt_file(file)
     encryption._keys.clear()
     register_key(key)
+
     set_backup_mirror(file, tmp_path)
     assert (find_intact_backup(file), sync_backup_mirror(file), list_outdated_copies(file)) == (None, None, [])
     assert [backup.is_damaged for backup in list_backups(file)] == [False]
@@ -198,6 +206,7 @@ def test_a_backup_under_a_forgotten_key_is_skipped_and_not_called_damaged(file: 
 def test_a_plain_backup_is_encrypted_when_it_is_mirrored_or_restored(file: Path, tmp_path: Path) -> None:
     backup = make_backup(file, now=NOW, member_count=0)
     key = encrypt_file(file)
+
     (tmp_path / "stick").mkdir()
     set_backup_mirror(file, tmp_path / "stick")
     sync_backup_mirror(file)
@@ -211,6 +220,7 @@ def test_a_file_that_lost_its_header_is_not_repaired_from_an_older_plain_backup(
     make_backup(file, now=NOW.replace(day=2), member_count=0)
     file.write_bytes(bytes(PAGE_SIZE) + file.read_bytes()[PAGE_SIZE:])
     encryption._keys.clear()
+
     with pytest.raises(KeyRequiredError):
         repair_file(file, now=NOW)
 
@@ -220,17 +230,20 @@ def test_a_flipped_bit_is_found_is_never_copied_and_is_repaired(
     file: Path, place: str, capfd: pytest.CaptureFixture[str]
 ) -> None:
     key = encrypt_file(file)
-    _add(file, LONG_NAME)
+    _add_category(file, LONG_NAME)
     with raw_connection(file, mode="rw") as connection:
         connection.executescript("CREATE TABLE freed AS SELECT zeroblob(50000); DROP TABLE freed")
     make_backup(file, now=NOW, member_count=0)
+
     pages = read_clear_pages(file)
     offsets = {"prefix": 2, "identifier": 12, "first page": 60, "free page": pages.rindex(bytes(PAGE_SIZE)) + 2_000}
-    _flip(file, offsets.get(place) or pages.rindex(b"THE END"))
+    _flip_bit(file, offsets.get(place) or pages.rindex(b"THE END"))
+
     with pytest.raises(DamagedFileError):
         Store.open(file)
     with pytest.raises(DamagedSourceError):
         copy_database(file, file.with_stem("copy"))
+
     assert repair_file(file, now=NOW).missing == 0
     assert (_read_names(file), read_file_key(file)) == ({SECRET, LONG_NAME}, key)
     assert capfd.readouterr().err == ""
@@ -239,17 +252,19 @@ def test_a_flipped_bit_is_found_is_never_copied_and_is_repaired(
 def test_a_long_value_damaged_while_the_file_is_open_goes_into_no_backup(file: Path) -> None:
     """SQLCipher reads a damaged page as zeros, which no check of the structure notices at the end of a value."""
     encrypt_file(file)
-    _add(file, LONG_NAME)
+    _add_category(file, LONG_NAME)
     offset = read_clear_pages(file).rindex(b"THE END")
     store = Store.open(file)
     with store.write("Added") as unit:  # pages are not checked one by one while the WAL holds some
         unit.add(Category(name="Dernière"))
     store.stop_background_checkpoints()
-    _flip(file, offset)
+    _flip_bit(file, offset)
+
     with pytest.raises(DamagedSourceError):
         make_backup(file, now=NOW, member_count=0)
     assert store.check_integrity() != "ok"
     store.close()
+
     assert repair_file(file, now=NOW).lost["category"] == 1
     assert _read_names(file) == {SECRET, "Dernière"}
 
@@ -262,9 +277,11 @@ def test_an_open_encrypted_file_keeps_its_locks_and_is_neither_read_nor_overwrit
         read_user_file(file, 100)
     with pytest.raises(UserError), write_atomically(file):
         pass
+
     make_backup(file, now=NOW, member_count=0)
     copy_database(file, file.with_stem("plain"), key=None)
     assert wipe_file(file)
+
     script = "import sys, pathlib, secretariat.db.file_checks as m; m.check_file_not_open(pathlib.Path(sys.argv[1]))"
     other = subprocess.run(
         [sys.executable, "-c", script, file], env=os.environ | {KEY_VARIABLE: key.text}, capture_output=True
@@ -283,7 +300,8 @@ def test_a_file_that_is_open_or_damaged_is_not_encrypted(file: Path) -> None:
     with pytest.raises(InfrastructureError):
         encrypt_file(file)
     store.close()
-    _flip(file, file.read_bytes().index(SECRET.encode()))
+
+    _flip_bit(file, file.read_bytes().index(SECRET.encode()))
     with pytest.raises(DamagedSourceError):
         encrypt_file(file)
     assert (read_file_key(file), list(file.parent.glob("*partial*"))) == (None, [])
@@ -306,6 +324,7 @@ def test_a_kill_at_any_step_of_encryption_leaves_one_usable_file(file: Path, tmp
     key = EncryptionKey.generate()
     outcomes = set()
     register_key(key)
+
     for step in count(0, 2):
         folder = tmp_path / str(step)
         folder.mkdir()
@@ -315,6 +334,7 @@ def test_a_kill_at_any_step_of_encryption_leaves_one_usable_file(file: Path, tmp
         process.join()
         if process.exitcode == 0:
             break
+
         assert process.exitcode != 1
         outcomes.add(read_file_key(victim))
         assert _find_readable(folder, SECRET) == ([] if read_file_key(victim) else [victim]), step
@@ -326,7 +346,7 @@ def test_a_former_online_mirror_is_encrypted_and_its_history_mentioned(run: Any,
     online = tmp_path / "OneDrive"
     online.mkdir()
     file = create_club(tmp_path / "Club.secretariat", Settings())
-    _add(file, SECRET)
+    _add_category(file, SECRET)
     set_backup_mirror(file, online)
     make_backup(file, now=NOW, member_count=0)
     sync_backup_mirror(file)
