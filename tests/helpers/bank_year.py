@@ -97,7 +97,7 @@ def _get_essentials(share: BankLineShare) -> tuple[object, ...]:
 class _MatchingProgress:
     """Track the debts, payments and deposit slips of a year while its lines are matched."""
 
-    def __init__(self, year: "SimulatedBankYear") -> None:
+    def __init__(self, year: SimulatedBankYear) -> None:
         self._members = year.members
         self._dues = {due.id: due for due in (*year.dues, *year.receivables)}
         self._past_matches = list(year.past_matches)

@@ -20,6 +20,7 @@ def create_school(app: Application) -> None:
 
 
 def write_sheet(folder: Path, headers: str, lines: str) -> Path:
+    """Write a CSV list of the first ``NAMES``; ``lines`` holds the other cells of each row, separated by « | »."""
     rows = [f"{name};{line}" for name, line in zip(NAMES, lines.split("|"), strict=False)]
     path = folder / "liste.csv"
     path.write_text("\n".join((f"Nom;Prénom;{headers}", *rows)), encoding="utf-8")
@@ -29,6 +30,8 @@ def write_sheet(folder: Path, headers: str, lines: str) -> Path:
 def import_as_proposed(
     app: Application, path: Path, *, accepts_households: bool = False, sheet: str | None = None
 ) -> ImportReport:
+    """Import a list, answering each question about a rate or an activity with what the program proposes."""
+
     def accept(questions: tuple[RateQuestion, ...]) -> dict[str, RateAnswer]:
         return {
             item.name: RateAnswer(name=item.name, amount=item.proposed_amount, is_per_household=item.is_per_household)
@@ -45,9 +48,11 @@ def import_as_proposed(
 
 
 def load_dues(app: Application) -> list[tuple[Decimal, Decimal]]:
+    """Return ``(asked, received)`` for each due of the 2026-2027 season."""
     with app.store.read() as unit:
         return [(due.amount, due.received) for _key, due in sorted(load_called_dues(unit.session, [2026]).items())]
 
 
 def format_dues(app: Application) -> str:
+    """Format the dues of the 2026-2027 season as ``asked/received``, such as ``60/60 40/0``."""
     return " ".join(f"{float(asked):g}/{float(paid):g}" for asked, paid in load_dues(app))

@@ -36,9 +36,12 @@ def compute_status_on(
 def reason_text(reason: Reason) -> str:
     """Format a reason with its amounts and dates."""
     message, values = reason
-    formatted = {
-        name: format_money(value, "EUR") if isinstance(value, Decimal) else value for name, value in values.items()
-    }
-    return _(
-        message, **{name: format_date(value) if isinstance(value, date) else value for name, value in formatted.items()}
-    )
+    return _(message, **{name: _format_value(value) for name, value in values.items()})
+
+
+def _format_value(value: object) -> object:
+    if isinstance(value, Decimal):
+        return format_money(value, "EUR")
+    if isinstance(value, date):
+        return format_date(value)
+    return value

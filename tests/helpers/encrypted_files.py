@@ -16,7 +16,8 @@ from secretariat.db.file_encryption import change_file_key
 from secretariat.db.raw_sqlite import read_file_key
 
 PAGE_SIZE = 4_096
-_RESERVED = 80
+_RESERVED_BYTES = 80  # at the end of each page, starting with its initialisation vector
+_VECTOR_BYTES = 16
 FILE_KINDS = ("plain", "encrypted")
 needs_sqlcipher = pytest.mark.skipif(not is_encryption_available(), reason="sqlcipher3 has no wheel for this Python")
 
@@ -56,10 +57,12 @@ def read_clear_pages(file: Path) -> bytes:
     key = read_file_key(file)
     if key is None:
         return content
+
     cipher = algorithms.AES(bytes.fromhex(key.sqlcipher_key[2:66]))
     clear = b""
     for start in range(0, len(content), PAGE_SIZE):
-        end = start + PAGE_SIZE - _RESERVED
-        clear += Cipher(cipher, modes.CBC(content[end : end + 16])).decryptor().update(content[start:end])
-        clear += bytes(_RESERVED)
+        end = start + PAGE_SIZE - _RESERVED_BYTES
+        vector = content[end : end + _VECTOR_BYTES]
+        clear += Cipher(cipher, modes.CBC(vector)).decryptor().update(content[start:end])
+        clear += bytes(_RESERVED_BYTES)
     return clear

@@ -41,6 +41,7 @@ def add_families(app: Application) -> Families:
     jean_pierre = add_person(app, "Jean-Pierre Barbier", civility="Monsieur", email="barbier@example.org")
     monique = add_person(app, "Monique Barbier", civility="Madame")
     app.members.group_into_household([jean_pierre, monique])
+
     hugo = add_person(app, "Hugo Chevalier", born_on=date(2013, 3, 2))
     lea = add_person(app, "Léa Chevalier", born_on=date(2009, 7, 1), email="lea@example.org")
     guardian = NewGuardian(first_name="Sophie", last_name="Martin", email="sophie@example.org")

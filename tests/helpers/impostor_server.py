@@ -30,10 +30,10 @@ def run_impostor(folder: Path, method: str) -> Iterator[tuple[int, bytearray]]:
     class Handler(socketserver.BaseRequestHandler):
         def handle(self) -> None:
             self.request.settimeout(2)
-            self.request.recv(8)
+            self.request.recv(8)  # the request for TLS
             self.request.sendall(b"S")
             with suppress(OSError), tls.wrap_socket(self.request, server_side=True) as client:
-                client.recv(4096)
+                client.recv(4096)  # the start-up message
                 client.sendall(b"R" + struct.pack("!I", len(request) + 4) + request)
                 received.extend(client.recv(4096))
 

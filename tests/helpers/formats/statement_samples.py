@@ -194,7 +194,8 @@ CHARSET:1252
 
 def camt(version: str = "08") -> str:
     """Return the four transactions as ISO 20022 XML; version 08 nests the payer name and status deeper."""
-    state, name = ("<Cd>{0}</Cd>", "<Pty><Nm>{0}</Nm></Pty>") if version == "08" else ("{0}", "<Nm>{0}</Nm>")
+    state = "<Cd>{0}</Cd>" if version == "08" else "{0}"
+    name = "<Pty><Nm>{0}</Nm></Pty>" if version == "08" else "<Nm>{0}</Nm>"
 
     def entry(day: str, amount: int, text: str, booked: str = "BOOK") -> str:
         side = "CRDT" if amount > 0 else "DBIT"

@@ -1,4 +1,4 @@
-"""Provide shared test setup: statements."""
+"""Parse bank statements without the sandbox process."""
 
 from __future__ import annotations
 
@@ -11,5 +11,5 @@ def read(text: str | bytes, **answers: str) -> tuple[dict[str, Any], list[Any]]:
     """Parse a statement in this process and return its metadata and lines."""
     data = text if isinstance(text, bytes) else text.encode()
     parsed = stream_statement(data, file_name="releve.csv", answers=answers, remembered={})
-    about = next(parsed)
-    return about, [line for _at, block in parsed for line in block]
+    metadata = next(parsed)
+    return metadata, [line for _position, block in parsed for line in block]

@@ -42,6 +42,7 @@ from tests.helpers.histories.treasurer import (
     SEASONS,
     Treasurer,
     find_season,
+    get_last_name,
 )
 from tests.helpers.services.online_orders import SampleOrder
 
@@ -85,7 +86,8 @@ class ClubLife:
             self._treasurer.go_to(day)
             if day == RENEWAL_DAY:
                 self._enter(OpenSeason(day, self._rise))
-            self._choose_action()()
+            action = self._choose_action()
+            action()
 
         return self._facts
 
@@ -140,7 +142,7 @@ class ClubLife:
 
     def _join(self) -> None:
         name = self._newcomers.pop(0)
-        relatives = [other for other in self._first_seasons if other.split()[1] == name.split()[1]]
+        relatives = [other for other in self._first_seasons if get_last_name(other) == get_last_name(name)]
         fact = Join(
             self._day,
             name,

@@ -50,7 +50,7 @@ class Fact(ABC):
 
 @dataclass(frozen=True)
 class Join(Fact):
-    """Add a member and enrol her; ``amount`` is a price agreed with her."""
+    """Add a member and enrol her for the season that starts in ``year``; ``amount`` is a price agreed with her."""
 
     name: str
     year: int
@@ -82,7 +82,7 @@ class OpenSeason(Fact):
 
     def enter(self, treasurer: Treasurer) -> None:
         if treasurer.app.today > LAST_DAY and not self.rise:
-            return  # it has come and gone with the former prices
+            return  # the season is over, and its prices were the former ones
 
         dues = treasurer.app.dues
         rates = [replace(rate, amount=Decimal(RATE_PRICES[rate.name] + self.rise)) for rate in dues.rates()]
@@ -130,7 +130,7 @@ class Enrol(Fact):
 
 @dataclass(frozen=True)
 class GiveUpDebt(Fact):
-    """Give up part of what a member owes for a season."""
+    """Give up part of what a member owes for the season that starts in ``year``."""
 
     name: str
     year: int

@@ -28,7 +28,15 @@ from tests.helpers.histories.facts import (
     RefundAdvance,
 )
 from tests.helpers.histories.files import MembersFile, Reconcile
-from tests.helpers.histories.treasurer import FIRST_DAY, LAST_DAY, READING_DAY, RENEWAL_DAY, SEASONS, Treasurer
+from tests.helpers.histories.treasurer import (
+    FIRST_DAY,
+    LAST_DAY,
+    READING_DAY,
+    RENEWAL_DAY,
+    SEASONS,
+    Treasurer,
+    get_last_name,
+)
 from tests.helpers.services.events import edited
 
 _REASON = "Erreur de saisie"
@@ -40,11 +48,11 @@ class Mistake(ABC):
 
     @property
     def last_day(self) -> date:
-        """Return the last day on which one correction repairs this."""
+        """Return the last day on which one correction repairs the mistake."""
         return READING_DAY
 
     def is_revealed_by(self, _fact: Fact, /) -> bool:
-        """Return whether it must be corrected before a fact, after which the program keeps it on purpose."""
+        """Return whether the mistake must be corrected before a fact, after which the program keeps it on purpose."""
         return False
 
     @abstractmethod
@@ -88,7 +96,7 @@ class WrongPayment(Mistake):
             party_id=treasurer.member_ids[fact.name],
         )
 
-        # The form sends the season only if she changes it.
+        # The form sends the season only if the treasurer changes it.
         if self.field in ("name", "year") and treasurer.app.dues.payment_edit_draft(command.id).year != fact.year:
             command = replace(command, year=fact.year)
         treasurer.app.dues.edit_payment(command)
@@ -99,7 +107,7 @@ class PaymentTwice(Mistake):
     fact: Pay
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # She would have to choose between the two, and a payment with a refund cannot be cancelled.
+        # The treasurer would have to choose between the two, and a payment with a refund cannot be cancelled.
         if isinstance(fact, RefundAdvance):
             return fact.paid_on == self.fact.day
         # If the second payment has renewed the member, there is no renewal left to type.
@@ -110,12 +118,17 @@ class PaymentTwice(Mistake):
             return fact.name == self.fact.name
         return _accepts_a_season(fact, self.fact.name)
 
+    @property
+    def _duplicate_number(self) -> int:
+        """Return a number for the second payment that no fact has, since facts are numbered from 1."""
+        return -self.fact.number
+
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
-        replace(self.fact, number=-self.fact.number).enter(treasurer)
+        replace(self.fact, number=self._duplicate_number).enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
-        payment = treasurer.find_payment(-self.fact.number)
+        payment = treasurer.find_payment(self._duplicate_number)
         treasurer.app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason=_REASON))
 
 
@@ -282,11 +295,11 @@ def _depends_on_renewal(fact: Fact, name: str) -> bool:
     """
     if isinstance(fact, MembersFile):
         return any(member.name == name for order in fact.orders for member in order.members)
-    return isinstance(fact, Enrol | Join | Leave) and fact.name.split()[1] == name.split()[1]
+    return isinstance(fact, Enrol | Join | Leave) and get_last_name(fact.name) == get_last_name(name)
 
 
 def _accepts_a_season(fact: Fact, name: str = "") -> bool:
-    """Return whether she accepts what the debts on screen suggest for a transfer that could be for either season.
+    """Return whether the treasurer accepts the season proposed for a transfer that could be for either season.
 
     That is her choice, and it stays. ``name`` keeps to the transfers of one member.
     """

@@ -1,4 +1,4 @@
-"""Draw HelloAsso orders, and the files that tell of them."""
+"""Draw HelloAsso orders, and the files that list them."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
@@ -16,7 +16,14 @@ from tests.helpers.histories.files import (
     StatementLine,
     TicketsFile,
 )
-from tests.helpers.histories.treasurer import ACTIVITY_PRICES, FIRST_DAY, RATE_PRICES, READING_DAY, SEASONS
+from tests.helpers.histories.treasurer import (
+    ACTIVITY_PRICES,
+    FIRST_DAY,
+    RATE_PRICES,
+    READING_DAY,
+    SEASONS,
+    get_last_name,
+)
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder
 
 FAMILIES = (("Lou Marin", "Mia Marin"), ("Bea Noel",), ("Cyril Ozan", "Diane Ozan"))
@@ -90,9 +97,11 @@ def draw_files(random: Random) -> tuple[list[Fact], list[Fact]]:
         files.append(MembersFile(today, year, tuple(orders)))
 
         # If her only membership is refunded, no file tells her rate: the program takes the one that it knows by then.
-        has_rate = orders[0].status != REFUNDED or year != SEASONS[0] or families[0][0] in typed_names
+        first_order = orders[0]
+        first_member = first_order.members[0].name
+        has_rate = first_order.status != REFUNDED or year != SEASONS[0] or first_member in typed_names
         if random.random() < 0.3 and has_rate:
-            orders.append(drawer.draw_class(orders[0].day + timedelta(days=7), families[0][0]))
+            orders.append(drawer.draw_class(first_order.day + timedelta(days=7), first_member))
             files.append(MembersFile(today, year, (orders[-1],)))
 
         if year == dinner_year:
@@ -121,7 +130,7 @@ def _vary_payment(random: Random, order: SampleOrder) -> SampleOrder:
     if way == "refunded":
         return order._replace(status=REFUNDED)
     if way == "by a relative":
-        return order._replace(payer=f"Yves {order.payer.split()[1]}")
+        return order._replace(payer=f"Yves {get_last_name(order.payer)}")
     if way == "in instalments" and order.members[0].rate != TICKET_RATE:
         half = sum((member.total for member in order.members), ZERO) / 2
         instalments = [(order.day, half), (order.day + timedelta(days=61), half)]

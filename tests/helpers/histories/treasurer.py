@@ -86,7 +86,12 @@ class Treasurer:
         return next(place for place in places if place.name == name)
 
 
+def get_last_name(name: str) -> str:
+    return name.split()[1]
+
+
 def find_season(day: date) -> int:
+    """Return the starting year of the season that holds a day."""
     return day.year if day.month >= FIRST_DAY.month else day.year - 1
 
 

@@ -66,7 +66,10 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
     _correct_until(treasurer, pending, READING_DAY)
 
     # A line whose transaction was mistyped has been waiting.
-    lines = [line for fact in facts if isinstance(fact, Reconcile) for line in fact.lines if line.confirms]
+    lines = []
+    for fact in facts:
+        if isinstance(fact, Reconcile):
+            lines += [line for line in fact.lines if line.confirms]
     Reconcile(READING_DAY, tuple(lines)).enter(treasurer)
 
 
