@@ -1,4 +1,4 @@
-"""The demonstration keeps the rules that it shows."""
+"""Test that the demonstration data is complete and follows the program's own rules."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ from tests.helpers.shifted_clock import TESTS_START
 pytestmark = pytest.mark.release
 
 
-def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metropole") -> Iterator[Application]:
+def _open_demo(folders: pytest.TempPathFactory, now: datetime, profile: str = "metropole") -> Iterator[Application]:
     """Yield a copy of the demo association at ``now``, built once for all test processes."""
 
     def build(file: Path) -> None:
@@ -60,55 +60,59 @@ def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metr
     set_language(former)
 
 
-@pytest.mark.parametrize("profile", ["shown", "caledonian"])
+@pytest.mark.parametrize("profile", ["june_demo", "caledonian_demo"])
 def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.FixtureRequest, profile: str) -> None:
     app = request.getfixturevalue(profile)
-    held = [
+    meetings_with_proxies = [
         row for row in app.meetings.meetings() if app.meetings.detail(row.id).presences[AttendanceStatus.REPRESENTED]
     ]
-    assert held
-    for meeting in held:
+    assert meetings_with_proxies
+
+    for meeting in meetings_with_proxies:
         detail = app.meetings.detail(meeting.id)
         rows = app.meetings.attendance(meeting.id)
-        given = Counter(row.represented_by for row in rows if row.presence is AttendanceStatus.REPRESENTED)
-        there = {
+        proxy_counts = Counter(row.represented_by for row in rows if row.presence is AttendanceStatus.REPRESENTED)
+        present_names = {
             name for row in rows if row.presence is AttendanceStatus.PRESENT for name in (row.name, row.organisation)
         }
-        assert max(given.values()) <= (app.association.statutes(meeting.kind, meeting.held_on).max_proxies or 2)
-        assert set(given) <= there
-        assert detail.minutes.chaired_by in there
+        assert max(proxy_counts.values()) <= (app.association.statutes(meeting.kind, meeting.held_on).max_proxies or 2)
+        assert set(proxy_counts) <= present_names
+        assert detail.minutes.chaired_by in present_names
+
+
+@pytest.mark.parametrize("profile", ["june_demo", "caledonian_demo"])
+def test_email_address_contains_the_name_of_the_association(request: pytest.FixtureRequest, profile: str) -> None:
+    app = request.getfixturevalue(profile)
     assert app.association.detail().name.split()[0].lower() in app.association.detail().email
 
 
 @pytest.fixture(scope="module")
-def caledonian(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
-    yield from _opened(tmp_path_factory, NOON, "caledonie")
+def caledonian_demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    yield from _open_demo(tmp_path_factory, NOON, "caledonie")
 
 
-def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian: Application) -> None:
-    report = caledonian.reports.report(2027)
-    pdf = io.BytesIO()
-    assert (report.value("members"), report.value("jobs"), len(report.get_card_figures(ReportCard.DOMAINS))) == (
-        108,
-        1874,
-        32,
-    )
+def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian_demo: Application) -> None:
+    report = caledonian_demo.reports.report(2027)
+    assert (report.value("members"), report.value("jobs")) == (108, 1874)
+    assert len(report.get_card_figures(ReportCard.DOMAINS)) == 32
     assert {figure.name for figure in report.get_card_figures(ReportCard.PLACES)} <= {"Sud", "Nord", "Îles Loyauté"}
-    assert caledonian.reports.report(2026).value("events") == 57
-    caledonian.reports.write_pdf(report, pdf)
+    assert caledonian_demo.reports.report(2026).value("events") == 57
+
+    pdf = io.BytesIO()
+    caledonian_demo.reports.write_pdf(report, pdf)
     text = extract_pdf_text(pdf.getvalue())
     assert ("€" in text, "département" in text.lower(), "par province" in text) == (False, False, True)
 
 
-def test_nothing_in_the_caledonian_one_is_of_the_mainland(caledonian: Application) -> None:
-    with raw_connection(Path(caledonian.store.target)) as connection:
+def test_caledonian_demo_contains_no_mainland_word(caledonian_demo: Application) -> None:
+    with raw_connection(Path(caledonian_demo.store.target)) as connection:
         text = "\n".join(connection.iterdump())
     foreign = ("Agglo", "Communauté de communes", "Arvenne", "Estuaire", "Niort", "régional", "la région", "Tilleul")
     assert [word for word in foreign if word in text] == []
 
 
 @pytest.mark.parametrize("profile", PROFILES.values(), ids=PROFILES)
-def test_the_programme_of_any_year_is_whole_and_on_working_days(profile: DemoProfile) -> None:
+def test_events_of_any_year_are_all_scheduled_on_working_days(profile: DemoProfile) -> None:
     for year in range(2024, 2052):
         dates = schedule_events(profile, year, profile.events)
         assert len(set(dates)) == profile.events
@@ -116,38 +120,40 @@ def test_the_programme_of_any_year_is_whole_and_on_working_days(profile: DemoPro
 
 
 @pytest.fixture(scope="module", params=[(1, 1), (6, 20), (12, 31)], ids=str)
-def any_day(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+def dated_demo(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    """Open the demonstration as built on the first day, in the middle and on the last day of a year."""
     month, day = request.param
-    yield from _opened(tmp_path_factory, NOON.replace(month=month, day=day, hour=6))
+    yield from _open_demo(tmp_path_factory, NOON.replace(month=month, day=day, hour=6))
 
 
-def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Application) -> None:
-    app = any_day
-    year = any_day.reports.reporting_year()
+def test_current_report_covers_a_full_year_and_the_previous_one_is_approved(dated_demo: Application) -> None:
+    app = dated_demo
+    year = dated_demo.reports.reporting_year()
     report = app.reports.report(year)
     approved = app.reports.detail(year - 1)
     assert (report.value("events"), report.value("areas")) == (110, 4)
     if app.today.month in (1, 12):  # later, members have come and gone since its last day
         assert (report.value("members"), report.value("jobs")) == (184, 9891)
     assert (approved.report.approved_on is not None, approved.changed) == (True, ())
+
     for year_report in (report, approved.report):
-        held = Counter(
+        meeting_counts = Counter(
             row.kind for row in app.meetings.meetings() if row.is_past and row.held_on.year == year_report.year
         )
-        assert (held[MeetingKind.ORDINARY], held[MeetingKind.BOARD] >= 4) == (1, True)
+        assert (meeting_counts[MeetingKind.ORDINARY], meeting_counts[MeetingKind.BOARD] >= 4) == (1, True)
         assert 1000 < year_report.value("hours") / 60 < 1400
         assert sum(funder.value > 0 for funder in year_report.get_card_figures(ReportCard.FUNDERS)) == 3
         assert year_report.value("press") >= 5
 
 
-def test_it_has_paid_and_unpaid_invoices_and_a_credit_note(any_day: Application) -> None:
-    rows = any_day.service(InvoicesService).listed_invoices()
+def test_demo_has_paid_and_unpaid_invoices_and_a_credit_note(dated_demo: Application) -> None:
+    rows = dated_demo.service(InvoicesService).listed_invoices()
     assert Counter(row.debt.balance > 0 for row in rows if row.invoice.is_active) == {False: 5, True: 3}
     assert sum(bool(row.invoice.cancels) for row in rows) == 1
 
 
 def check_bank_account(app: Application) -> None:
-    """Check that the account was never overdrawn, and that only its last two months are left to tick."""
+    """Check that the account was never overdrawn, and that only its last two months are left to clear."""
     account = app.ledger.accounts()[0]
     balance = account.balance
     for row in app.ledger.transactions(TransactionFilter(account_id=account.id)):
@@ -156,140 +162,153 @@ def check_bank_account(app: Application) -> None:
         balance -= row.share
 
 
-def test_its_bank_account_is_in_credit_and_ticked(any_day: Application) -> None:
-    check_bank_account(any_day)
+def test_bank_account_is_in_credit_and_cleared(dated_demo: Application) -> None:
+    check_bank_account(dated_demo)
 
 
-def test_a_small_one_ends_the_year_in_credit(small_demonstration: Path, tmp_path: Path) -> None:
+def test_small_demo_ends_the_year_in_credit(small_demonstration: Path, tmp_path: Path) -> None:
     app = Application(Store.open(shutil.copy(small_demonstration, tmp_path), clock=FixedClock(TESTS_START)))
     assert (app.today.month, app.today.day) == (12, 31)
     check_bank_account(app)
     app.close_without_backup()
 
 
-def test_its_clubs_come_back_on_the_first_tuesday(any_day: Application) -> None:
-    clubs = [row for row in any_day.events.year_rows(2027) if row.title.startswith("Club")]
+def test_club_events_recur_on_the_first_tuesday(dated_demo: Application) -> None:
+    clubs = [row for row in dated_demo.events.year_rows(2027) if row.title.startswith("Club")]
     assert Counter(NthWeekday.from_date(row.starts_on) for row in clubs).most_common(1)[0][0] == NthWeekday(1, 1)
 
 
-def test_a_board_sits_and_events_are_to_come_on_any_day(any_day: Application) -> None:
-    app = any_day
+def test_demo_of_any_day_has_upcoming_events_and_a_sitting_board(dated_demo: Application) -> None:
+    app = dated_demo
     assert len(app.events.rows(date(2027, 1, 1), date(2027, 12, 31))) == 110
     coming = app.events.rows(app.today, date(2028, 6, 1))
     assert any(row.status is EventStatus.OPEN and row.counts.registered for row in coming)
+
     board = next(body for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
     assert board.sitting_count == 16
     assert sum(row.is_sitting for row in app.committees.mandates(board.id, on=app.today + timedelta(days=10))) == 16
 
 
 @pytest.fixture(scope="module")
-def shown(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+def june_demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
     """Open the demonstration of 1 June 2027."""
-    yield from _opened(tmp_path_factory, NOON)
+    yield from _open_demo(tmp_path_factory, NOON)
 
 
-def test_the_board_has_its_officers_its_thirds_and_its_history(shown: Application) -> None:
-    board = next(body for body in shown.committees.committees() if body.kind is CommitteeKind.BOARD)
-    rows = shown.committees.mandates(board.id)
-    live_meeting = [row for row in rows if row.is_sitting]
-    functions = Counter(row.function for row in live_meeting)
+def test_board_has_officers_three_renewal_lots_and_past_mandates(june_demo: Application) -> None:
+    board = next(body for body in june_demo.committees.committees() if body.kind is CommitteeKind.BOARD)
+    rows = june_demo.committees.mandates(board.id)
+    sitting = [row for row in rows if row.is_sitting]
+    functions = Counter(row.function for row in sitting)
     assert functions[MandateFunction.CO_PRESIDENT] == 2
     assert functions[MandateFunction.VICE_PRESIDENT] == 3
-    assert any(row.title.startswith("3e vice-président") for row in live_meeting)
-    assert sorted(Counter(row.lot for row in live_meeting).values()) == [5, 5, 6]
-    (co_opted,) = (row for row in live_meeting if row.origin is MandateOrigin.CO_OPTED)
+    assert any(row.title.startswith("3e vice-président") for row in sitting)
+    assert sorted(Counter(row.lot for row in sitting).values()) == [5, 5, 6]
+
+    (co_opted,) = (row for row in sitting if row.origin is MandateOrigin.CO_OPTED)
     assert co_opted.ratified_on is None
     assert co_opted.replaces
-    then = [row for row in shown.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]
-    assert len(then) == 16
-    assert [row.function for row in then].count(MandateFunction.PRESIDENT) == 1
-    assert shown.service(VolunteeringService).hours_year(2027).sums
+
+    sitting_in_2018 = [row for row in june_demo.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]
+    assert len(sitting_in_2018) == 16
+    assert [row.function for row in sitting_in_2018].count(MandateFunction.PRESIDENT) == 1
 
 
-def test_last_years_assembly_was_really_held(shown: Application) -> None:
-    meeting = shown.meetings.find("2026-AGO-01")
-    detail = shown.live_meeting.detail(meeting)
+def test_demo_has_volunteer_hours(june_demo: Application) -> None:
+    assert june_demo.service(VolunteeringService).hours_year(2027).sums
+
+
+def test_last_years_assembly_has_its_attendance_votes_election_and_minutes(june_demo: Application) -> None:
+    meeting = june_demo.meetings.find("2026-AGO-01")
+    detail = june_demo.live_meeting.detail(meeting)
     arrivals = [row for row in detail.movements if row.kind is MovementKind.ARRIVED]
     assert len(arrivals) == 60
     assert len(detail.movements) - len(arrivals) == 3
     assert detail.snapshot(detail.opened_at).quorum.is_reached
-    resolutions = shown.voting.resolutions(meeting)
+
+    resolutions = june_demo.voting.resolutions(meeting)
     assert len(resolutions) >= 8
     assert all(row.figures is not None and row.figures.difference == 0 for row in resolutions)
-    (election,) = shown.voting.elections(meeting)
+
+    (election,) = june_demo.voting.elections(meeting)
     assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
-    body = shown.meetings.minutes(meeting).body
+    body = june_demo.meetings.minutes(meeting).body
     first_round = body[body.index("**Premier tour**") : body.index("**Deuxième tour**")]
-    assert all(
-        candidate.name in first_round for candidate in election.candidates
-    )  # even the one who withdrew after a round
+    # This includes the candidate who withdrew after a round.
+    assert all(candidate.name in first_round for candidate in election.candidates)
+
     elected = {candidate.person_id for candidate in election.candidates if candidate.elected_in}
-    seated = {row.person_id for row in shown.committees.mandates(election.body_id) if row.is_sitting}
+    seated = {row.person_id for row in june_demo.committees.mandates(election.body_id) if row.is_sitting}
     assert elected <= seated
-    assert {message for message, _values in shown.minutes.missing_content(meeting)} <= {"how the convocation was sent"}
+    assert {message for message, _values in june_demo.minutes.missing_content(meeting)} <= {
+        "how the convocation was sent"
+    }
 
 
-def test_minutes_go_through_every_step_to_the_register(shown: Application) -> None:
-    states = {row.reference: row.minutes_state for row in shown.meetings.meetings() if row.is_past}
+def test_all_past_minutes_but_the_last_are_sealed_in_the_minute_book(june_demo: Application) -> None:
+    states = {row.reference: row.minutes_state for row in june_demo.meetings.meetings() if row.is_past}
     assert states.pop("2026-AGO-01") is MinutesState.SEALED
     commissions = [states.pop(reference) for reference in [*states] if "-COM-" in reference]
     assert set(commissions) == {MinutesState.SEALED}
     assert [states[reference] for reference in sorted(states)] == [*[MinutesState.SEALED] * 11, MinutesState.DRAFT]
-    assert len(shown.minute_book.entries()) == 12 + len(commissions)
-    assert shown.minute_book.verify() is None
+    assert len(june_demo.minute_book.entries()) == 12 + len(commissions)
+    assert june_demo.minute_book.verify() is None
 
 
-def test_decisions_are_followed_up_and_some_are_late(shown: Application) -> None:
-    rows = shown.decisions.decisions()
+def test_decisions_are_followed_up_and_some_are_late(june_demo: Application) -> None:
+    rows = june_demo.decisions.decisions()
     assert len({row.reference for row in rows}) == len(rows) == 8
-    assert any(task.meeting_id and task.due_on and task.due_on < shown.today for task in shown.notes.tasks())
-    assert sum(task.meeting_id is not None for task in shown.notes.tasks(done=True)) == 1
+    assert any(task.meeting_id and task.due_on and task.due_on < june_demo.today for task in june_demo.notes.tasks())
+    assert sum(task.meeting_id is not None for task in june_demo.notes.tasks(done=True)) == 1
 
 
-def test_this_years_assembly_is_prepared(shown: Application) -> None:
-    coming = next(row for row in shown.meetings.meetings() if "-AGO-" in row.reference and not row.is_past)
+def test_this_years_assembly_is_prepared(june_demo: Application) -> None:
+    coming = next(row for row in june_demo.meetings.meetings() if "-AGO-" in row.reference and not row.is_past)
     assert coming.state is MeetingState.DRAFT
-    titles = [row.title for row in shown.voting.resolutions(coming.id)]
+    titles = [row.title for row in june_demo.voting.resolutions(coming.id)]
     assert any("cooptation" in title for title in titles)
-    (election,) = shown.voting.elections(coming.id)
+    (election,) = june_demo.voting.elections(coming.id)
     assert (election.seats, len(election.candidates)) == (5, 7)
-    assert len(shown.proxies.detail(coming.id).rows) == 3
+    assert len(june_demo.proxies.detail(coming.id).rows) == 3
 
 
-def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: Application) -> None:
-    app = Application(Store.create(tmp_path / "again.secretariat", clock=shown.clock, actor="A", workstation="s"))
+def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, june_demo: Application) -> None:
+    app = Application(Store.create(tmp_path / "again.secretariat", clock=june_demo.clock, actor="A", workstation="s"))
     build_demo(app)
-    assert build_integrity_report(app) == build_integrity_report(shown)
+    assert build_integrity_report(app) == build_integrity_report(june_demo)
+
     # Later fingerprints hold the digest of the PDF before them, which tells the second at which it was made.
     first = app.meetings.find("2025-AGO-01")
     assert (
         app.minute_book.approval(first).documents[0].fingerprint
-        == shown.minute_book.approval(first).documents[0].fingerprint
+        == june_demo.minute_book.approval(first).documents[0].fingerprint
     )
+
     for row in app.meetings.meetings():
-        assert app.meetings.minutes(row.id).body == shown.meetings.minutes(row.id).body
-    held = app.meetings.find("2026-AGO-01")
-    assert app.live_meeting.detail(held).movements == shown.live_meeting.detail(held).movements
+        assert app.meetings.minutes(row.id).body == june_demo.meetings.minutes(row.id).body
+
+    assembly = app.meetings.find("2026-AGO-01")
+    assert app.live_meeting.detail(assembly).movements == june_demo.live_meeting.detail(assembly).movements
     app.store.close()
 
 
-def test_last_weeks_letter_was_sent_and_this_weeks_fits_on_one_page(shown: Application) -> None:
-    letters = shown.service(NewsletterService).letters()
+def test_last_weeks_newsletter_was_sent_and_this_weeks_fits_on_one_page(june_demo: Application) -> None:
+    letters = june_demo.service(NewsletterService).letters()
     issue = letters.issue
     assert (issue.reader_count, issue.refusing_count) == (171, 13)
     assert Counter(addressee.channel for addressee in letters.addressees) == {Channel.EMAIL: 146, Channel.PAPER: 25}
     assert all(tender.reader_count > 20 for tender in issue.tenders)
-    assert shown.service(NewsletterService).issue(issue.week - timedelta(weeks=1)).state is IssueState.SENT
+    assert june_demo.service(NewsletterService).issue(issue.week - timedelta(weeks=1)).state is IssueState.SENT
+
     pages = io.BytesIO()
     letters.write_pages(pages, letters.addressees[:12], ())
     assert len(pypdf.PdfReader(pages).pages) == 12
 
 
-def test_it_is_made_with_as_few_members_as_its_board_needs_and_not_with_fewer(
-    tmp_path: Path, clock: FixedClock
-) -> None:
+def test_demo_is_built_with_the_minimum_member_count_and_refused_below_it(tmp_path: Path, clock: FixedClock) -> None:
     with pytest.raises(UserError, match="38"):
         check_demo_member_count("caledonie", 37)
+
     app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", workstation="s"))
     build_demo(app, profile="caledonie", members=38)
     assert app.store.check_integrity() == "ok"
