@@ -143,6 +143,7 @@ def test_a_new_version_is_refused_when_another_workstation_has_just_saved_one(ap
 
 
 def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None:
+    charters = app.service(ChartersService)
     ids = add_newsletter_readers(app)
     charter = write(app)
     sign(app, charter, ids[WOMAN], signed_on=date(2026, 3, 1))
@@ -151,37 +152,35 @@ def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None
     write(app, charter)
 
     days = (date(2025, 12, 31), date(2026, 6, 1), date(2026, 10, 1), date(2026, 12, 31), SECOND)
-    assert [[signatory.name for signatory in app.service(ChartersService).signatories(on)] for on in days] == [
+    assert [[signatory.name for signatory in charters.signatories(on)] for on in days] == [
         [],
         [WOMAN],
         [WOMAN, MAN],
         [WOMAN],
         [],
     ]
-    assert MAN not in [line.name for line in app.service(ChartersService).detail(charter).to_ask]
+    assert MAN not in [line.name for line in charters.detail(charter).to_ask]
 
 
 def test_a_member_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: Application) -> None:
+    charters = app.service(ChartersService)
     ids = add_newsletter_readers(app)
     charter = write(app)
-    app.service(ChartersService).withdraw(
+    charters.withdraw(
         WithdrawSignature(id=sign(app, charter, ids[WOMAN], is_public=True), withdrawn_on=date(2027, 3, 1))
     )
     line = load_lines_by_name(app, charter)[WOMAN]
     assert (line.commitment, line.is_published, line.is_to_ask) == (SignatureStatus.WITHDRAWN, False, False)
 
     with pytest.raises(ValidationError, match="plus ancienne"):
-        app.service(ChartersService).record_signatures(
-            RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND)
-        )
+        charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND))
     with pytest.raises(ValidationError, match="signature antérieure"):
         sign(app, charter, ids[WOMAN], id=line.signatures[0].id, signed_on=TODAY)
 
     sign(app, charter, ids[WOMAN], signed_on=TODAY)
-    assert [
-        (line.commitment, len(line.signatures))
-        for _text, line in app.service(ChartersService).party_charters(ids[WOMAN])
-    ] == [("signed", 2)]
+    assert [(line.commitment, len(line.signatures)) for _text, line in charters.party_charters(ids[WOMAN])] == [
+        ("signed", 2)
+    ]
 
 
 def test_invalid_charter_actions_are_refused_on_the_right_field_and_write_nothing(app: Application) -> None:
@@ -260,19 +259,21 @@ def test_invalid_charter_actions_are_refused_on_the_right_field_and_write_nothin
 
 
 def test_an_unsigned_version_can_be_removed_and_removing_the_last_deletes_the_charter(app: Application) -> None:
+    charters = app.service(ChartersService)
     add_newsletter_readers(app)
     charter = write(app, write(app))
 
-    app.service(ChartersService).remove_edition(charter)
-    assert app.service(ChartersService).charters()[0].edition.number == 1
+    charters.remove_edition(charter)
+    assert charters.charters()[0].edition.number == 1
 
-    app.service(ChartersService).remove_edition(charter)
-    assert app.service(ChartersService).charters() == ()
+    charters.remove_edition(charter)
+    assert charters.charters() == ()
 
 
 def test_a_non_member_who_signs_a_manifesto_is_asked_again_and_keeps_her_signatures_on_joining(
     app: Application,
 ) -> None:
+    charters = app.service(ChartersService)
     add_newsletter_readers(app)
     manifesto = write(app, kind=CharterKind.MANIFESTO)
     sign(app, manifesto, name="Club du Port", email="bureau@port.example", signer="Maëlle Roche")
@@ -283,23 +284,17 @@ def test_a_non_member_who_signs_a_manifesto_is_asked_again_and_keeps_her_signatu
     text = str(letters.build_letter(club, by_email=True).parts)
     assert (club.email, "vous avez signé" in text, "adhérent" in text) == ("bureau@port.example", True, False)
 
-    app.service(ChartersService).record_signatures(
-        RecordSignatures(pledge_id=manifesto, line_ids=(club.party_id,), signed_on=TODAY)
-    )
-    assert (
-        collapse_spaces(format_signature_rate(app.service(ChartersService).detail(manifesto)))
-        == "1 signataire (adhérents : 0)"
-    )
+    charters.record_signatures(RecordSignatures(pledge_id=manifesto, line_ids=(club.party_id,), signed_on=TODAY))
+    assert collapse_spaces(format_signature_rate(charters.detail(manifesto))) == "1 signataire (adhérents : 0)"
 
     joined = app.members.add_member(AddMember(category_id=1, name="Club du Port SAS"))
-    assert [(line.id, len(line.signatures)) for line in app.service(ChartersService).detail(manifesto).signatories] == [
-        (joined, 2)
-    ]
-    assert app.service(ChartersService).party_charters(joined)[0][1].is_signatory
+    assert [(line.id, len(line.signatures)) for line in charters.detail(manifesto).signatories] == [(joined, 2)]
+    assert charters.party_charters(joined)[0][1].is_signatory
 
 
 def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: Application, tmp_path: Path) -> None:
     """Test rule NET-43."""
+    charters = app.service(ChartersService)
     add_newsletter_readers(app)
     manifesto = write(app, kind=CharterKind.MANIFESTO)
     person_fields = {"name": "Ysaline Quervel", "is_person": True, "email": "yq@ailleurs.example"}
@@ -309,13 +304,10 @@ def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: 
 
     proof = tmp_path / "feuille.txt"
     proof.write_text("Signé : Ysaline Quervel", encoding="utf-8")
-    app.service(ChartersService).attach_proof(sign(app, manifesto, **person_fields, has_consented=True), proof)
-    (line,) = app.service(ChartersService).detail(manifesto).signatories
-    assert app.service(ChartersService).load_attachment(line.signatures[0].digest or "") == (
-        "feuille.txt",
-        proof.read_bytes(),
-    )
-    assert app.service(ChartersService).signatories(TODAY) == (), "the report counts organisations"
+    charters.attach_proof(sign(app, manifesto, **person_fields, has_consented=True), proof)
+    (line,) = charters.detail(manifesto).signatories
+    assert charters.load_attachment(line.signatures[0].digest or "") == ("feuille.txt", proof.read_bytes())
+    assert charters.signatories(TODAY) == (), "the report counts organisations"
 
     assert find_values_in_tables(app, ("Quervel", "yq@ailleurs"))
     app.anonymise([find_person(app, "Ysaline Quervel").id])
@@ -354,14 +346,13 @@ def test_poster_and_website_list_only_the_names_allowed_for_publication(app: App
 
 
 def test_a_poster_of_400_signatories_prints_each_name_once(app: Application) -> None:
+    charters = app.service(ChartersService)
     add_newsletter_readers(app)
     names = [f"Compagnie {rank:03} {'des ateliers réunis ' * (rank % 3)}".strip() for rank in range(400)]
     app.members.add_members_in_bulk([NewMemberData(category_id=1, name=name) for name in names])
     charter = write(app)
-    ids = tuple(line.id for line in app.service(ChartersService).detail(charter).lines)
-    app.service(ChartersService).record_signatures(
-        RecordSignatures(pledge_id=charter, line_ids=ids, signed_on=TODAY, is_public=True)
-    )
+    ids = tuple(line.id for line in charters.detail(charter).lines)
+    charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=ids, signed_on=TODAY, is_public=True))
 
     poster = read_pdf_text(app.service(CharterDocumentsService).write_poster, charter)
     assert [poster.count(name[:13]) for name in names] == [1] * 400
@@ -369,20 +360,21 @@ def test_a_poster_of_400_signatories_prints_each_name_once(app: Application) -> 
 
 def test_the_hatvp_threshold_is_near_at_eight_approaches_and_passed_at_eleven(app: Application) -> None:
     """Test rule NET-44."""
+    charters = app.service(ChartersService)
     add_newsletter_readers(app)
     manifesto = write(app, kind=CharterKind.MANIFESTO)
     seen = []
     for rank in range(11):
-        last = app.service(ChartersService).record_approach(
+        last = charters.record_approach(
             RecordLobbyingApproach(pledge_id=manifesto, made_on=TODAY, made_by="Léa", official=str(rank))
         )
-        lobbying = app.service(ChartersService).lobbying()
+        lobbying = charters.lobbying()
         seen.append((lobbying.is_near_limit, lobbying.is_over_limit))
     assert seen == [(False, False)] * 7 + [(True, False)] * 3 + [(True, True)]
     assert lobbying.declare_by == date(2028, 3, 31)
 
-    app.service(ChartersService).remove_approach(last)
-    assert not app.service(ChartersService).lobbying().is_over_limit
+    charters.remove_approach(last)
+    assert not charters.lobbying().is_over_limit
 
 
 def test_consent_withdrawn_in_the_member_record_ends_the_publication_of_an_earlier_signature(app: Application) -> None:

@@ -317,29 +317,30 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
 
 
 def test_volunteer_hours_for_a_committee_or_a_task_are_summed_by_member_and_year(app: Application) -> None:
+    volunteering = app.service(VolunteeringService)
     board = create_board(app)
     ali = person(app, "Ali Zeller")
     member = company(app, "Abeille")
 
     def save(minutes: int, on: date, **more: object) -> int:
         values: dict[str, object] = {"person_id": ali, "given_on": on, "minutes": minutes, **more}
-        return app.service(VolunteeringService).save_hours(SaveHours(**values))  # type: ignore[arg-type]
+        return volunteering.save_hours(SaveHours(**values))  # type: ignore[arg-type]
 
     first = assert_undoable(app, lambda: save(90, date(2027, 1, 31), body_id=board, organisation_id=member))
     save(45, date(2027, 12, 31), task=" Mise sous  pli ")
     save(600, date(2026, 12, 31), task="Autre année")
     assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
 
-    assert [(row.minutes, row.body or row.task) for row in app.service(VolunteeringService).hours(2027)] == [
+    assert [(row.minutes, row.body or row.task) for row in volunteering.hours(2027)] == [
         (45, "Mise sous pli"),
         (120, "Conseil"),
     ]
-    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_year(2027).sums] == [
+    assert [(row.name, row.minutes) for row in volunteering.hours_year(2027).sums] == [
         ("Abeille", 120),
         ("Ali Zeller", 45),
     ]
 
-    assert_undoable(app, lambda: app.service(VolunteeringService).remove_hours(first))
+    assert_undoable(app, lambda: volunteering.remove_hours(first))
 
 
 def test_volunteer_hours_need_a_person_a_day_a_duration_and_a_purpose() -> None:
@@ -349,16 +350,16 @@ def test_volunteer_hours_need_a_person_a_day_a_duration_and_a_purpose() -> None:
 
 
 def test_hours_added_in_bulk_are_undone_in_one_step(app: Application) -> None:
+    volunteering = app.service(VolunteeringService)
     create_board(app)
     ali = person(app, "Ali Zeller")
     entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
-    assert_undoable(app, lambda: app.service(VolunteeringService).add_hours_in_bulk(entries))
-    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_year(2027).sums] == [
-        ("Ali Zeller", 90)
-    ]
+    assert_undoable(app, lambda: volunteering.add_hours_in_bulk(entries))
+    assert [(row.name, row.minutes) for row in volunteering.hours_year(2027).sums] == [("Ali Zeller", 90)]
 
 
 def test_hours_for_an_event_add_up_with_those_for_a_committee_and_prevent_its_deletion(app: Application) -> None:
+    volunteering = app.service(VolunteeringService)
     board = create_board(app)
     ali = person(app, "Ali Zeller")
     member = company(app, "Abeille")
@@ -368,17 +369,14 @@ def test_hours_for_an_event_add_up_with_those_for_a_committee_and_prevent_its_de
         )
     )
     for minutes, given_to in ((90, {"body_id": board}), (480, {"event_id": event_id})):
-        app.service(VolunteeringService).save_hours(
+        volunteering.save_hours(
             SaveHours(person_id=ali, organisation_id=member, given_on=date(2027, 5, 12), minutes=minutes, **given_to)
         )
 
-    assert [(row.body, row.event) for row in app.service(VolunteeringService).hours(2027)] == [
-        ("", "Salon"),
-        ("Conseil", ""),
-    ]
-    (total,) = app.service(VolunteeringService).hours_year(2027).sums
+    assert [(row.body, row.event) for row in volunteering.hours(2027)] == [("", "Salon"), ("Conseil", "")]
+    (total,) = volunteering.hours_year(2027).sums
     assert (total.name, total.minutes) == ("Abeille", 570)
-    assert app.service(VolunteeringService).hours_year(2026).sums == ()
+    assert volunteering.hours_year(2026).sums == ()
 
     with pytest.raises(EventInUseError):
         app.events.delete_event(event_id)

@@ -1,4 +1,4 @@
-"""The grants of the demonstration."""
+"""Test the grants of the demonstration."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def service(demo: Path) -> Iterator[GrantsService]:
     app.close_without_backup()
 
 
-def test_the_grants_add_up(service: GrantsService) -> None:
+def test_no_demonstration_grant_is_claimed_twice_or_above_its_ceiling(service: GrantsService) -> None:
     details = [service.detail(row.id) for row in service.overview().rows]
     assert {(detail.claimed_twice, detail.over_ceiling) for detail in details} == {(0, 0)}
     assert {float(detail.actual_cost) for detail in details} > {36_000, 63_450, 166_600}

@@ -1,4 +1,4 @@
-"""A grant keeps no money of its own: what it was granted, received and cost is read from the book."""
+"""Test that the granted, received and spent amounts of a grant are read from the ledger."""
 
 from __future__ import annotations
 
@@ -34,85 +34,104 @@ def _association(app: Application) -> None:
         unit.add(Association(id=1, name="Arvenne Numérique", enabled_features=features))
 
 
-def lock(app: Application) -> None:
+def lock_year(app: Application) -> None:
     with app.store.write("Sample") as unit:
         unit.add(PeriodLock(until=YEAR_END, locked_on=TODAY, locked_by="Inès"))
 
 
-def owed(app: Application, on: date | None = None) -> list[Decimal]:
+def list_balances_owed(app: Application, on: date | None = None) -> list[Decimal]:
     return sorted(receivable.balance for receivable in app.ledger.receivables(ReceivableFilter(on=on)))
 
 
-def amounts(app: Application) -> list[Decimal]:
+def list_transaction_amounts(app: Application) -> list[Decimal]:
     return sorted(transaction.amount for transaction in app.ledger.transactions(TransactionFilter()))
 
 
-def decide(app: Application, id_: int, amount: int) -> None:
+def record_decision(app: Application, id_: int, amount: int) -> None:
     decision = RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(amount))
     app.service(GrantsService).record_decision(decision)
 
 
-def share(app: Application, id_: int, percent: int, *expense_ids: int) -> None:
+def share_expenses(app: Application, id_: int, percent: int, *expense_ids: int) -> None:
     command = ShareExpenses(subsidy_id=id_, expense_ids=expense_ids, shares=((row(app, id_).action, percent),))
     app.service(GrantsService).share_expenses(command)
 
 
-def test_a_grant_is_owed_until_paid_and_the_lock_covers_it(app: Application) -> None:
-    pay(app, id_ := granted(app, 5000), 3000)
-    lock(app)
+def test_a_grant_is_owed_until_paid_and_its_locked_payments_cannot_change(app: Application) -> None:
+    id_ = granted(app, 5000)
+    pay(app, id_, 3000)
+    lock_year(app)
+
     with pytest.raises(ValidationError, match="errouill"):
         pay(app, id_, 2000, kind=GrantStepKind.BALANCE, done_on=date(2026, 12, 20))
     with pytest.raises(UserError, match="errouill"):
         app.service(GrantsService).remove_instalment(id_, row(app, id_).advances[0])
-    decide(app, id_, 4500)
-    assert (owed(app, YEAR_END), owed(app), row(app, id_).granted) == ([2000], [1500], 4500)
+
+    record_decision(app, id_, 4500)
+    assert (list_balances_owed(app, YEAR_END), list_balances_owed(app), row(app, id_).granted) == ([2000], [1500], 4500)
+
     pay(app, id_, 1000, kind=GrantStepKind.BALANCE, done_on=TODAY)
-    assert (owed(app, YEAR_END), owed(app), amounts(app)) == ([2000], [], [1000, 3000])
+    assert (list_balances_owed(app, YEAR_END), list_balances_owed(app), list_transaction_amounts(app)) == (
+        [2000],
+        [],
+        [1000, 3000],
+    )
+
     app.service(GrantsService).remove_instalment(id_, row(app, id_).step(GrantStepKind.BALANCE))
-    assert (owed(app), row(app, id_).awaited) == ([1500], 1500)
+    assert (list_balances_owed(app), row(app, id_).awaited) == ([1500], 1500)
 
 
-def test_a_decision_of_a_locked_day_counts_from_the_first_open_one(app: Application) -> None:
-    lock(app)
+def test_a_decision_dated_in_a_locked_period_is_owed_from_the_first_open_day(app: Application) -> None:
+    lock_year(app)
     granted(app, 5000, year_from=2027)
-    assert (owed(app, YEAR_END), owed(app)) == ([], [5000])
+    assert (list_balances_owed(app, YEAR_END), list_balances_owed(app)) == ([], [5000])
 
 
 def test_each_year_is_owed_its_part_and_the_oldest_is_paid_first(app: Application) -> None:
-    pay(app, id_ := granted(app, 9000, year_to=2028), 4000)
-    assert (owed(app), len(row(app, id_).advances)) == ([2000, 3000], 1)
-    decide(app, id_, 6000)
-    assert owed(app) == [1000, 1000]
+    id_ = granted(app, 9000, year_to=2028)
+    pay(app, id_, 4000)
+    assert (list_balances_owed(app), len(row(app, id_).advances)) == ([2000, 3000], 1)
+    record_decision(app, id_, 6000)
+    assert list_balances_owed(app) == [1000, 1000]
 
 
 def test_aid_in_kind_and_a_deleted_grant_are_owed_nothing(app: Application) -> None:
     id_ = granted(app, 900, aid=AidType.IN_KIND)
-    assert (owed(app), row(app, id_).granted) == ([], 900)
+    assert (list_balances_owed(app), row(app, id_).granted) == ([], 900)
+
     asked(app, 900, id=id_)
-    assert (owed(app), row(app, id_).granted) == ([900], 900)
+    assert (list_balances_owed(app), row(app, id_).granted) == ([900], 900)
+
     assert_undoable(app, lambda: app.service(GrantsService).remove_grant(id_))
-    assert owed(app) == []
+    assert list_balances_owed(app) == []
 
 
-def test_a_payment_typed_in_the_book_is_the_planned_advance_while_it_exists(app: Application) -> None:
-    pay(app, id_ := granted(app, 5000), 3000, done_on=None, due_on=PAID_ON)
+def test_a_ledger_payment_completes_the_planned_advance_until_it_is_deleted(app: Application) -> None:
+    id_ = granted(app, 5000)
+    pay(app, id_, 3000, done_on=None, due_on=PAID_ON)
     (receivable,) = app.ledger.receivables(ReceivableFilter(grant_id=id_))
     income = app.ledger.save_transaction(
         SaveTransaction(paid_on=PAID_ON, splits=(SplitDraft(Decimal(3000), receivable.id),))
     )
     assert [(step.due_on, step.done_on) for step in row(app, id_).advances] == [(PAID_ON, PAID_ON)]
+
     app.ledger.delete_transactions([income])
     assert [step.done_on for step in row(app, id_).advances] == [None]
 
 
-def test_income_tied_to_no_grant_is_reported_and_is_tied_rather_than_typed_again(app: Application) -> None:
+def test_unlinked_grant_income_is_reported_and_must_be_linked_rather_than_entered_again(app: Application) -> None:
     id_ = granted(app, 5000)
     income = book(app, 3000, CategoryKey.GRANTS)
     assert app.reports.report(2026).value("subsidies") == 300_000
+
     with pytest.raises(DuplicatePaymentError):
         pay(app, id_, 3000)
     assert_undoable(app, lambda: pay(app, id_, 3000, transaction_id=income))
-    assert (amounts(app), owed(app), app.reports.report(2026).value("subsidies")) == ([3000], [2000], 300_000)
+    assert (list_transaction_amounts(app), list_balances_owed(app), app.reports.report(2026).value("subsidies")) == (
+        [3000],
+        [2000],
+        300_000,
+    )
 
 
 def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app: Application) -> None:
@@ -122,38 +141,42 @@ def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app:
     rent = book(app, -600, CategoryKey.RENT, receipt=ReceiptFile(name="bail.jpg", content=b"jpeg"))
     insurance = book(app, -100, CategoryKey.INSURANCE)
     late = book(app, -50, CategoryKey.RENT, date(2027, 1, 5))
-    share(app, fair, 30, rent)
-    lock(app)
-    assert_undoable(app, lambda: share(app, id_, 50, rent, insurance, late))
+    share_expenses(app, fair, 30, rent)
+    lock_year(app)
+
+    assert_undoable(app, lambda: share_expenses(app, id_, 50, rent, insurance, late))
     assert ([line.charged for line in service.detail(id_).lines], service.detail(fair).actual_cost) == ([325, 50], 180)
     (proofs,) = (paper for paper in service.dossier(id_).documents if paper.kind is GrantDocumentKind.VOUCHERS)
     assert [name for name, _digest in proofs.files] == ["01-bail.jpg"]
+
     app.ledger.delete_transactions([late])
     assert service.detail(id_).actual_cost == 350
 
 
-def test_nothing_is_given_back_of_money_that_never_came(app: Application) -> None:
+def test_the_expected_balance_is_reduced_to_the_ceiling_before_it_is_paid(app: Application) -> None:
     service = app.service(GrantsService)
     id_ = granted(app, 45_000)
     service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=50))
-    share(app, id_, 100, book(app, -77_000, CategoryKey.SALARIES))
+    share_expenses(app, id_, 100, book(app, -77_000, CategoryKey.SALARIES))
     pay(app, id_, 22_500)
     assert build_grant_progress_steps(service.detail(id_))[-1].detail.split() == ["16", "000", "€"]
 
 
-def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp_path: Path) -> None:
+def test_an_import_adds_only_the_expenses_missing_from_the_ledger(app: Application, tmp_path: Path) -> None:
     service = app.service(GrantsService)
     id_ = granted(app)
     file = tmp_path / "balance.csv"
     cash = next(account.id for account in app.ledger.accounts() if account.kind is AccountKind.CASH)
     for amount, key in ((-600, CategoryKey.RENT), (-700, CategoryKey.RENT), (-420, CategoryKey.OTHER_EXPENSES)):
         book(app, amount, key)
+
     file.write_text("Compte;Libellé;Payé\n613;Loyers;2000", "utf-8")
     with pytest.raises(UserError, match="éviter un doublon"):
         service.import_expenses(id_, file)
+
     file.write_text("Compte;Libellé;Payé\n613;Loyers;1300\n;Traiteur;420\n623;Affiches;90", "utf-8")
     service.import_expenses(id_, file, account_id=cash)
-    assert (amounts(app), service.detail(id_).actual_cost) == ([-700, -600, -420, -90], 1810)
+    assert (list_transaction_amounts(app), service.detail(id_).actual_cost) == ([-700, -600, -420, -90], 1810)
     assert [expense.amount for expense in app.ledger.transactions(TransactionFilter(account_id=cash))] == [-90]
 
 
@@ -162,19 +185,21 @@ def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app
     id_ = granted(app)
     file = tmp_path / "balance.csv"
     notices = list[str]()
-    lock(app)
+    lock_year(app)
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
+
     file.write_text("Libellé;Payé\nAffiches;90", "utf-8")
     service.import_expenses(id_, file)
     assert ([cost.on for cost in service.detail(id_).costs], "01/01/2027" in notices[0]) == ([date(2027, 1, 1)], True)
+
     with pytest.raises(UserError, match="déjà importées"):
         service.import_expenses(id_, file)
 
 
-def test_a_new_amount_for_a_locked_decision_says_its_date(app: Application) -> None:
+def test_changing_a_locked_decision_gives_a_notice_with_the_first_open_day(app: Application) -> None:
     id_ = granted(app)
     notices = list[str]()
-    lock(app)
+    lock_year(app)
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     app.service(GrantsService).record_decision(
         RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(9))
@@ -184,13 +209,16 @@ def test_a_new_amount_for_a_locked_decision_says_its_date(app: Application) -> N
 
 def test_payments_from_the_payment_form_complete_the_awaited_steps(app: Application) -> None:
     service = app.service(GrantsService)
-    pay(app, id_ := granted(app, 5000), 3000, done_on=None, due_on=PAID_ON)
+    id_ = granted(app, 5000)
+    pay(app, id_, 3000, done_on=None, due_on=PAID_ON)
     (debt,) = app.ledger.receivables(ReceivableFilter(grant_id=id_))
+
     for kind, amount in ((GrantStepKind.ADVANCE, Decimal(2900)), (GrantStepKind.BALANCE, Decimal(2000))):
         step = row(app, id_).step(kind)
         command = RecordPayment(payer=debt.name, paid_on=PAID_ON, amount=amount, allocation={debt.id: amount})
         service.complete_instalment(id_, step, app.dues.record_payment(command))
     grant = row(app, id_)
     assert ([step.amount for step in grant.instalments], grant.given_up, grant.awaited) == ([2900, 2000], 100, 0)
+
     service.remove_instalment(id_, grant.step(GrantStepKind.BALANCE))
     assert row(app, id_).awaited == 2100

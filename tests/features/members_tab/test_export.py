@@ -1,4 +1,4 @@
-"""Exports show what the screen shows, and whole records come back without loss."""
+"""Test that exports of members show what the screen shows, and are imported again without loss."""
 
 from __future__ import annotations
 
@@ -42,10 +42,11 @@ def other(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
     application.close_without_backup()
 
 
-def _fill(app: Application) -> None:
+def add_sample_members(app: Application) -> None:
     category = create_association(app).members.save_category(SaveCategory(name="Entreprises"))
     honorary = app.members.save_category(SaveCategory(name="Honneur", is_honorary=True))
     college = app.members.save_college(SaveCollege(name="Fondateurs"))
+
     parent = app.members.add_member(
         AddMember(
             name="Tonnelier",
@@ -106,6 +107,7 @@ def _fill(app: Application) -> None:
             ),
         )
     )
+
     app.members.add_member(AddMember(name="Filiale", category_id=category, parent_id=parent, departement="79"))
     app.members.add_member(
         AddMember(
@@ -129,22 +131,24 @@ def _fill(app: Application) -> None:
 def test_an_export_imported_elsewhere_exports_the_same(
     app: Application, other: Application, tmp_path: Path, suffix: str
 ) -> None:
-    _fill(app)
+    add_sample_members(app)
     first = tmp_path / f"un{suffix}"
     second = tmp_path / f"deux{suffix}"
+
     assert app.overview.export_members(first).count == 4
     report = other.imports.import_file(first)
     assert (counts(report), report.warnings, report.notes) == ({"new": 4}, 0, ())
+
     other.overview.export_members(second)
-    mine = read_table(first)
-    theirs = read_table(second)
-    assert mine.headers == theirs.headers
-    assert [row.cells for row in mine.rows] == [row.cells for row in theirs.rows]
+    first_table = read_table(first)
+    second_table = read_table(second)
+    assert first_table.headers == second_table.headers
+    assert [row.cells for row in first_table.rows] == [row.cells for row in second_table.rows]
     assert counts(app.imports.import_file(first)) == {"unchanged": 4}
 
 
-def test_contact_cards_bring_the_whole_record_back(app: Application, other: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_vcards_import_back_as_whole_records(app: Application, other: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     app.overview.export_members(tmp_path / "un.vcf")
     assert counts(other.imports.import_file(tmp_path / "un.vcf")) == {"new": 4}
     for application, name in ((app, "un.csv"), (other, "deux.csv")):
@@ -153,13 +157,16 @@ def test_contact_cards_bring_the_whole_record_back(app: Application, other: Appl
 
 
 @pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".ods", ".vcf"])
-def test_all_the_contacts_of_an_organisation_come_back(
+def test_all_the_contacts_of_an_organisation_import_back(
     app: Application, other: Application, tmp_path: Path, suffix: str
 ) -> None:
-    _fill(app)
-    people = [NewContact(first_name=f"Paul{at}", last_name=f"Nom{at}", email=f"p{at}@exemple.fr") for at in range(12)]
+    add_sample_members(app)
+    people = [
+        NewContact(first_name=f"Paul{rank}", last_name=f"Nom{rank}", email=f"p{rank}@exemple.fr") for rank in range(12)
+    ]
     category = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Équipe nombreuse", category_id=category, contacts=tuple(people)))
+
     target = tmp_path / f"un{suffix}"
     app.overview.export_members(target, search="equipe nombreuse")
     other.imports.import_file(target)
@@ -167,8 +174,8 @@ def test_all_the_contacts_of_an_organisation_come_back(
     assert {contact.email for contact in other.members.member(row.id).contacts} == {contact.email for contact in people}
 
 
-def test_an_export_says_what_a_cell_of_excel_does_not_hold(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_an_excel_export_warns_of_a_text_too_long_for_a_cell(app: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     category = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Roman", category_id=category, notes="x" * 40_000))
     (note,) = app.overview.export_members(tmp_path / "un.xlsx").notes
@@ -176,8 +183,10 @@ def test_an_export_says_what_a_cell_of_excel_does_not_hold(app: Application, tmp
     assert app.overview.export_members(tmp_path / "un.csv").notes == ()
 
 
-def test_what_the_prefecture_asks_of_persons_comes_back(app: Application, other: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_birth_date_profession_and_nationality_import_back_and_can_be_updated(
+    app: Application, other: Application, tmp_path: Path
+) -> None:
+    add_sample_members(app)
     app.overview.export_members(tmp_path / "un.csv")
     other.imports.import_file(tmp_path / "un.csv")
     rows = {row.name: row.id for row in other.overview.rows()}
@@ -189,6 +198,7 @@ def test_what_the_prefecture_asks_of_persons_comes_back(app: Application, other:
     assert (claire.born_on, claire.profession, claire.function) == (date(1970, 5, 1), "Tonnelière", "Gérante")
     header = (tmp_path / "un.csv").read_text("utf-8-sig").splitlines()[0]
     assert "Contact 1 – profession" in header
+
     (tmp_path / "maj.csv").write_text(
         "Nom de l'organisation;Contact 1 – prénom;Contact 1 – nom;Contact 1 – profession\n"
         "Tonnelier;Claire;Aubert;Luthière\n",
@@ -201,8 +211,8 @@ def test_what_the_prefecture_asks_of_persons_comes_back(app: Application, other:
     assert claire.profession == "Luthière"
 
 
-def test_french_excel_opens_the_csv_as_it_is(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_a_csv_export_has_a_bom_semicolons_and_escaped_formulas(app: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     app.overview.export_members(tmp_path / "export.csv")
     data = (tmp_path / "export.csv").read_bytes()
     assert data.startswith(b"\xef\xbb\xbf")
@@ -227,20 +237,20 @@ def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Appl
     ]
 
 
-def test_an_export_keeps_what_was_searched(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_an_export_is_limited_to_the_search_results(app: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     assert app.overview.export_members(tmp_path / "export.csv", search="angouleme tonn").count == 1
 
 
-def test_records_that_were_put_away_are_exported_when_they_are_asked_for(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_archived_members_are_exported_when_selected(app: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     row = app.overview.rows()[0]
     app.members.archive_members([row.id])
     assert app.overview.export_members(tmp_path / "export.csv", only={row.id}).count == 1
 
 
 def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+    add_sample_members(app)
     rows = sorted(app.overview.rows(), key=lambda row: row.name, reverse=True)[:2]
     columns = (
         ExportColumn(title="Nom", value=lambda row: row.name),
@@ -254,8 +264,8 @@ def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app:
     )
 
 
-def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_vcards_are_written_for_persons_and_for_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     app.overview.export_members(tmp_path / "contacts.vcf")
     cards = read_vcards((tmp_path / "contacts.vcf").read_bytes())
     assert {(card.full_name, card.organization) for card in cards} == {
@@ -265,14 +275,17 @@ def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Appli
         ("Filiale", "Filiale"),
         ("=Formule & Cie", "=Formule & Cie"),
     }
-    silent = next(card for card in cards if card.full_name == "Max Roux")
-    assert (silent.emails, silent.telephones) == ((), ())  # the organisation's own would come back as his
+    without_details = next(card for card in cards if card.full_name == "Max Roux")
+    assert (without_details.emails, without_details.telephones) == (
+        (),
+        (),
+    )  # the organisation's own would come back as his
     report = app.imports.import_file(tmp_path / "contacts.vcf")
     assert (report.new, report.changed, report.refused) == (0, 0, 0)
 
 
-def test_an_unknown_ending_is_refused_and_nothing_changes(app: Application, tmp_path: Path) -> None:
-    _fill(app)
+def test_an_unknown_file_extension_is_refused_and_nothing_changes(app: Application, tmp_path: Path) -> None:
+    add_sample_members(app)
     before = dump_tables(app.store)
     with pytest.raises(UserError, match=r"export\.doc.*\.vcf"):
         app.overview.export_members(tmp_path / "export.doc")
@@ -281,10 +294,10 @@ def test_an_unknown_ending_is_refused_and_nothing_changes(app: Application, tmp_
 
 
 @pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
-def test_who_asked_for_no_letter_gets_none_from_the_next_file(
+def test_given_and_withdrawn_consents_import_back(
     app: Application, other: Application, tmp_path: Path, suffix: str
 ) -> None:
-    _fill(app)
+    add_sample_members(app)
     row = app.overview.rows()[0]
     with app.store.write("Consents") as unit:
         unit.add(
@@ -299,20 +312,23 @@ def test_who_asked_for_no_letter_gets_none_from_the_next_file(
         unit.add(Consent(party_id=row.id, purpose="publication", given_on=date(2026, 1, 12)))
         day = date(2026, 1, 5)
         unit.add(Consent(party_id=row.id, purpose="tenders", given_on=day, withdrawn_on=day, is_undated=True))
+
     app.overview.export_members(tmp_path / f"un{suffix}")
     other.imports.import_file(tmp_path / f"un{suffix}")
+
     original, reimported = (
         application.members.member(application.overview.rows()[0].id).consents for application in (app, other)
     )
-    assert [replace(consent, id=0) for consent in reimported] == [replace(contact, id=0) for contact in original]
+    assert [replace(consent, id=0) for consent in reimported] == [replace(consent, id=0) for consent in original]
 
 
 @pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
-def test_former_names_go_to_the_next_file(app: Application, other: Application, tmp_path: Path, suffix: str) -> None:
-    _fill(app)
+def test_former_names_import_back(app: Application, other: Application, tmp_path: Path, suffix: str) -> None:
+    add_sample_members(app)
     record = app.members.member(app.overview.rows()[0].id)
     names = ("Roy, Petit & Fils", "Atelier ; Cie")
     app.members.edit_member(EditMember(party_id=record.id, version=record.version, former_names=names))
+
     app.overview.export_members(tmp_path / f"un{suffix}")
     for _twice in range(2):
         other.imports.import_file(tmp_path / f"un{suffix}")

@@ -30,7 +30,7 @@ def test_the_list_shows_the_address_that_mail_uses(app: Application, families: F
 
 
 @pytest.mark.parametrize("name", ["list.csv", "list.vcf"])
-def test_an_export_reaches_the_parent_and_changes_nothing_when_imported(
+def test_an_export_holds_the_parents_details_and_changes_nothing_when_imported(
     app: Application, families: Families, tmp_path: Path, name: str
 ) -> None:
     app.overview.export_members(tmp_path / name)

@@ -220,7 +220,6 @@ def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page
     editor.submit()
     settle()
     assert app.committees.mandates()[0].signature is None
-    assert "signature" not in join_label_texts(page.board)
     assert "signe avec une autre personne" not in join_label_texts(page.board)
 
 

@@ -1,4 +1,4 @@
-"""« Subventions » in the real window."""
+"""Test the « Subventions » page."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ from tests.helpers.ui.windows import settle
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 
 
-def fill(window: MainWindow, user: SimulatedUser, **typed: str) -> None:
-    """Type over what stands in the fields of the form that is open, and send it."""
+def submit_form(window: MainWindow, user: SimulatedUser, **typed: str) -> None:
+    """Replace the text of the given fields in the open form, and submit it."""
     form = find_open_form(window)
     form.window().activateWindow()
     for key, text in typed.items():
@@ -47,11 +47,11 @@ def fill(window: MainWindow, user: SimulatedUser, **typed: str) -> None:
     assert QApplication.activeModalWidget() is None, form.values()
 
 
-def step(view: GrantsView, user: SimulatedUser, rank: int) -> None:
+def click_step(view: GrantsView, user: SimulatedUser, rank: int) -> None:
     user.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
 
 
-def choose(text: str) -> None:
+def choose_in_open_menu(text: str) -> None:
     menu = QApplication.activePopupWidget()
     assert isinstance(menu, QMenu)
     action = next(action for action in menu.actions() if action.text() == text)
@@ -59,12 +59,12 @@ def choose(text: str) -> None:
     action.trigger()
 
 
-def cautions(view: GrantsView) -> list[str]:
+def list_warnings(view: GrantsView) -> list[str]:
     return [" ".join(strip.text.text().split()) for strip in view.strips if strip.isVisible()]
 
 
-def prepared(window: MainWindow, user: SimulatedUser, target: Path) -> tuple[GrantDossierDialog, ZipFile]:
-    """Ctrl+Entrée opens the dossier, and saves it."""
+def open_then_save_dossier(window: MainWindow, user: SimulatedUser, target: Path) -> tuple[GrantDossierDialog, ZipFile]:
+    """Open the dossier, then save it, each with Ctrl+Return."""
     window.context.ask_save = lambda *_given: target
     window.activateWindow()
     window.current_page().steps.setFocus()  # type: ignore[union-attr]
@@ -78,60 +78,66 @@ def prepared(window: MainWindow, user: SimulatedUser, target: Path) -> tuple[Gra
     return dialog, ZipFile(target)
 
 
-def test_a_grant_is_followed_from_its_request_to_its_final_account(
+def test_a_grant_is_followed_from_its_request_to_its_final_report(
     demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     view = grants(demo_window)
     year = demo_window.context.today().year - 2
     user.click(view.create_button)
-    fill(demo_window, user, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
+    submit_form(demo_window, user, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
     assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à terminer")
 
+    # Enter the budget, then share an expense beyond 100 % and correct it.
     app = demo_window.context.opened
     book(app, -61_000, CategoryKey.SALARIES, date(year, 5, 4), description="Paies")
     settle(demo_window)
     user.click(view.budget.edit_button)
-    fill(demo_window, user, **{str(category_id(app, CategoryKey.SALARIES)): "30000"})
+    submit_form(demo_window, user, **{str(category_id(app, CategoryKey.SALARIES)): "30000"})
     user.click(view.costs.add_button)
     picker = QApplication.activeModalWidget().findChild(CheckableTableView)
     line = next(line for line, cost in enumerate(picker.shown_rows()) if cost.label == "Paies")
-    picker.scrollTo(index := picker.rows_model().index(line, 0))
+    index = picker.rows_model().index(line, 0)
+    picker.scrollTo(index)
     user.click(picker.viewport(), picker.visualRect(index).center())
-    fill(demo_window, user, percent="60", action0="Forum", percent0="30", action1="Prix", percent1="15")
-    assert cautions(view) == ["Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 €"]
+    submit_form(demo_window, user, percent="60", action0="Forum", percent0="30", action1="Prix", percent1="15")
+    assert list_warnings(view) == ["Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 €"]
     assert "Paies" in view.strips[0].detail.text()
     table = view.costs.table
     user.click(table.viewport(), table.visualRect(view.costs.model.index(0, 3)).center())
-    fill(demo_window, user, percent1="10")
-    assert (cautions(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
+    submit_form(demo_window, user, percent1="10")
+    assert (list_warnings(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
 
-    dialog, request = prepared(demo_window, user, home / "demande.zip")
+    # Send the request.
+    dialog, request = open_then_save_dossier(demo_window, user, home / "demande.zip")
     assert {"01-demande.pdf", "03-administrateurs.pdf"} < set(request.namelist())
     assert "02 · Statuts en vigueur" in request.read("00-a-fournir.txt").decode()
     assert view.pill.text == "Demande à terminer"
     user.click(dialog.sent_button)
-    fill(demo_window, user, done_on=f"02/01/{year}")
+    submit_form(demo_window, user, done_on=f"02/01/{year}")
     assert view.pill.text == "Décision attendue"
     assert (view.dossier_card.entries.isVisible(), "demande.zip" in view.dossier_card.copy.text()) == (False, True)
 
-    step(view, user, 1)
-    fill(demo_window, user, done_on=f"12/01/{year}", granted="24000")
-    assert "convention écrite" in cautions(view)[0]
-    step(view, user, 2)
-    fill(demo_window, user, done_on=f"12/03/{year}", cap_percent="75")
-    step(view, user, 3)
-    choose("Prévoir un versement…")
-    fill(demo_window, user, amount="14400")
+    # Record the decision and the agreement, and plan an advance.
+    click_step(view, user, 1)
+    submit_form(demo_window, user, done_on=f"12/01/{year}", granted="24000")
+    assert "convention écrite" in list_warnings(view)[0]
+    click_step(view, user, 2)
+    submit_form(demo_window, user, done_on=f"12/03/{year}", cap_percent="75")
+    click_step(view, user, 3)
+    choose_in_open_menu("Prévoir un versement…")
+    submit_form(demo_window, user, amount="14400")
 
+    # Link the advance to an income of the ledger.
     book(app, 14_400, CategoryKey.GRANTS, date(year, 4, 3))
     settle(demo_window)
     user.click(view.link_button)
-    fill(demo_window, user)
+    submit_form(demo_window, user)
     assert "14\u202f400\xa0€ reçus" in view.steps.accessibleDescription()
 
+    # Explain the gap with the budget, and attach the signed agreement.
     user.click(view.story.edit_button)
     gap = next(key for key in find_open_form(demo_window).fields if key != "story")
-    fill(demo_window, user, **{gap: "Un poste"})
+    submit_form(demo_window, user, **{gap: "Un poste"})
     (home / "signee.pdf").write_bytes(statutes_pdf())
     demo_window.context.ask_open = lambda *_given: home / "signee.pdf"
     user.click(view.dossier_card.entries.lines()[2])
@@ -145,14 +151,16 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     )
     assert dialog.preview_title.whole_text() == "Convention signée · page 2 sur 2"
     dialog.reject()
-    dialog, account = prepared(demo_window, user, home / "compte.zip")
+
+    # Send the report and receive the balance.
+    dialog, account = open_then_save_dossier(demo_window, user, home / "compte.zip")
     assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())
     left = account.read("00-a-fournir.txt").decode()
     assert ("04 · Justificatifs" in left, "Bilan de l’action" in left, "Convention" in left) == (True, False, False)
     user.click(dialog.sent_button)
-    fill(demo_window, user)
-    step(view, user, 5)
-    choose("Saisir un paiement…")
+    submit_form(demo_window, user)
+    click_step(view, user, 5)
+    choose_in_open_menu("Saisir un paiement…")
     save_payment(demo_window, paid_on="hier")
     assert view.row is not None
     assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (
@@ -172,9 +180,11 @@ def test_an_import_asks_for_its_columns_and_which_account_paid(
     settle(demo_window)
     dialog = QApplication.activeModalWidget()
     assert dialog.findChild(AccountComboBox).isVisible()
+
     user.click(dialog.import_button)
     settle(demo_window)
     assert "Choisissez la colonne" in dialog.problem.text.text()
+
     dialog.review.choosers[1].choose("paid")
     user.click(dialog.import_button)
     settle(demo_window)
@@ -195,11 +205,11 @@ def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_grant_and_back(
     assert (view.list.table.hasFocus(), view.list.isVisible()) == (True, True)
 
 
-def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
+def test_the_documents_of_a_dossier_are_browsed_and_ticked_with_the_keyboard(
     demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     grants(demo_window, 5)
-    dialog, _archive = prepared(demo_window, user, home / "d.zip")
+    dialog, _archive = open_then_save_dossier(demo_window, user, home / "d.zip")
     assert [column.title() for column in dialog.table.shown_columns()] == ["Pièce", "Pages", "État"]
     second = dialog.dossier.documents[1]
     user.press("Down", "Space")
@@ -217,20 +227,22 @@ def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
         if not grant.is_over and not grant.step(grant.dossier_step).done_on
     )
     grants(demo_window, id_)
-    dialog, archive = prepared(demo_window, user, home / "d.zip")
+    dialog, archive = open_then_save_dossier(demo_window, user, home / "d.zip")
     archive.close()
+
     demo_window.context.opened.service(GrantsService).save_answers(
         SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"})
     )
     settle(demo_window)
     assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (True, False)
+
     user.click(dialog.save_button)
     settle(demo_window)
     assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (False, True)
     dialog.reject()
 
 
-def test_the_beginning_of_a_known_name_is_doubted() -> None:
+def test_typing_the_beginning_of_a_known_name_suggests_that_name() -> None:
     check = build_new_name_check(["Salon du numérique"], "Nouvelle")
     assert check("Salon") == ("warning", "Nouvelle. Vouliez-vous dire « Salon du numérique » ?")
     assert (check("salon du numerique"), check("Forum")) == (None, ("help", "Nouvelle"))
