@@ -1,4 +1,4 @@
-"""Opening, refusing, copying and restoring association files."""
+"""Test opening, refusing, copying and restoring association files."""
 
 from __future__ import annotations
 
@@ -96,7 +96,7 @@ def test_a_file_cannot_be_created_in_a_missing_folder(tmp_path: Path) -> None:
         Store.create(tmp_path / "missing" / "a.secretariat")
 
 
-def test_files_carry_our_mark_and_sqlite_is_set_to_be_safe(file: Path) -> None:
+def test_file_has_the_application_id_and_safe_sqlite_settings(file: Path) -> None:
     store = Store.open(file)
     with store.read() as unit:
 
@@ -108,9 +108,10 @@ def test_files_carry_our_mark_and_sqlite_is_set_to_be_safe(file: Path) -> None:
     assert pragmas == {"application_id": APPLICATION_ID, "journal_mode": "wal", "synchronous": 2, "foreign_keys": 1}
 
 
-def test_a_closed_file_is_whole_by_itself(file: Path, tmp_path: Path) -> None:
+def test_closed_file_is_complete_without_its_write_ahead_log(file: Path, tmp_path: Path) -> None:
     add_category(file, "Entreprises")
     assert not file.with_name(file.name + "-wal").exists()
+
     copy = tmp_path / "copy.secretariat"
     shutil.copy(file, copy)
     store = Store.open(copy)
@@ -119,41 +120,45 @@ def test_a_closed_file_is_whole_by_itself(file: Path, tmp_path: Path) -> None:
     store.close()
 
 
-def test_a_file_broken_off_in_the_middle_of_a_change_opens_as_it_was_before(file: Path, tmp_path: Path) -> None:
-    """Ended by force while it changed the way of its journal, as restoring does."""
+def test_file_interrupted_in_a_transaction_is_rolled_back_on_opening(file: Path, tmp_path: Path) -> None:
+    """Test a kill while SQLite uses a rollback journal, as it does during a restore."""
     broken = tmp_path / "broken.secretariat"
     connection = sqlite3.connect(file, isolation_level=None)
-    # Without free pages, which restoring does not write to either: no journal brings back what nobody reads.
+    # Remove the free pages: the rollback journal would not bring their content back.
     connection.execute("PRAGMA user_version=0")
     connection.execute("VACUUM")
     connection.close()
     add_category(file, "Entreprises")
+
     connection = sqlite3.connect(file, isolation_level=None)
     for step in ("PRAGMA journal_mode=DELETE", "PRAGMA cache_size=1", "BEGIN", "CREATE TABLE a (b)"):
         connection.execute(step)
     connection.executemany("INSERT INTO a VALUES (?)", [("b" * 2_000,)] * 500)
-    for end in ("", "-journal"):
-        shutil.copy(f"{file}{end}", f"{broken}{end}")
+    for suffix in ("", "-journal"):
+        shutil.copy(f"{file}{suffix}", f"{broken}{suffix}")
     connection.close()
+
     store = Store.open(broken)
     assert (store.check_integrity(), store.is_altered) == ("ok", False)
     store.close()
 
 
-def test_a_busy_file_says_so(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_write_to_a_busy_file_mentions_another_window(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("secretariat.db.engines.BUSY_MS", 50)
     monkeypatch.setattr("secretariat.db.raw_sqlite.BUSY_MS", 50)
     blocker = sqlite3.connect(file, isolation_level=None)
     blocker.execute("BEGIN IMMEDIATE")
+
     store = Store.open(file)
     with pytest.raises(InfrastructureError, match=r"another window|autre fenêtre"), store.write("Added") as unit:
         unit.add(Category(name="Écoles"))
+
     blocker.rollback()
     blocker.close()
     store.close()
 
 
-def test_a_full_disk_says_so_and_nothing_is_half_written(file: Path) -> None:
+def test_write_to_a_full_disk_is_reported_and_saves_nothing(file: Path) -> None:
     store = Store.open(file)
     with store.engine.connect() as connection:
         pages = connection.execute(text("PRAGMA page_count")).scalar_one()
@@ -162,26 +167,27 @@ def test_a_full_disk_says_so_and_nothing_is_half_written(file: Path) -> None:
         ids = unit.allocate_ids(Category, 20_000)
         unit.insert_rows(Category, [{"id": category_id, "name": f"Catégorie {category_id}"} for category_id in ids])
     store.close()
-    again = Store.open(file)
-    with again.read() as unit:
+
+    reopened = Store.open(file)
+    with reopened.read() as unit:
         assert unit.session.query(Category).count() == 0
-    assert again.check_integrity() == "ok"
-    again.close()
+    assert reopened.check_integrity() == "ok"
+    reopened.close()
 
 
-def test_a_backup_is_listed_looked_at_and_restored(file: Path) -> None:
+def test_backup_is_listed_opened_read_only_and_restored(file: Path) -> None:
     add_category(file, "Entreprises")
     backup = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=184)
     assert [(entry.created_at, entry.member_count) for entry in list_backups(file)] == [(backup.created_at, 184)]
     assert backup.size == backup.path.stat().st_size > 0
     add_category(file, "Écoles")
 
-    look = Store.open(backup.path, read_only=True)
-    with look.read() as unit:
+    backup_store = Store.open(backup.path, read_only=True)
+    with backup_store.read() as unit:
         assert [row.name for row in unit.session.query(Category)] == ["Entreprises"]
-    with pytest.raises(ReadOnlyError), look.write("Added") as unit:
+    with pytest.raises(ReadOnlyError), backup_store.write("Added") as unit:
         unit.add(Category(name="Labos"))
-    look.close()
+    backup_store.close()
 
     replaced = restore_backup(backup.path, file, now=datetime(2027, 6, 2))
     store = Store.open(file)
@@ -203,13 +209,14 @@ def test_a_damaged_backup_is_not_restored(file: Path, tmp_path: Path) -> None:
     assert file.read_bytes() == before
 
 
-def test_a_restore_waits_for_other_windows(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_restore_is_refused_while_another_window_is_writing(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("secretariat.db.engines.BUSY_MS", 50)
     monkeypatch.setattr("secretariat.db.raw_sqlite.BUSY_MS", 50)
     backup = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=0)
     busy = sqlite3.connect(file, isolation_level=None)
     busy.execute("BEGIN IMMEDIATE")
     before = file.read_bytes()
+
     with pytest.raises(InfrastructureError, match=r"another window|autre fenêtre"):
         restore_backup(backup.path, file, now=datetime(2027, 6, 2))
     assert file.read_bytes() == before
@@ -235,8 +242,9 @@ def test_a_file_on_a_full_disk_can_be_copied_elsewhere(
     with store.write("Added") as unit:
         unit.add(Category(name="Entreprises"))
     copy = tmp_path / "copy.secretariat"
-    with monkeypatch.context() as full:
-        full.setattr(sqlite3, "connect", partial(sqlite3.connect, factory=DiskFullConnection))
+
+    with monkeypatch.context() as patch:
+        patch.setattr(sqlite3, "connect", partial(sqlite3.connect, factory=DiskFullConnection))
         export_database_copy(file, copy)
     store.close()
     assert sqlite3.connect(copy).execute("SELECT name FROM category").fetchall() == [("Entreprises",)]
@@ -247,6 +255,7 @@ def test_a_copy_that_was_opened_since_is_replaced_by_a_later_one(file: Path, tmp
     copy = tmp_path / "copy.secretariat"
     export_database_copy(file, copy)
     Store.open(copy).close()
+
     for name in ("Écoles", "Labos"):
         add_category(file, name)
         export_database_copy(file, copy)
@@ -262,6 +271,7 @@ def test_another_association_is_neither_replaced_by_a_copy_nor_touched(
     add_category(other, "Labos")
     add_category(file, "Entreprises")
     before = other.read_bytes()
+
     with pytest.raises(WrongFileError):
         export_database_copy(file, other)
     assert (other.read_bytes(), [path.name for path in tmp_path.glob("other*")]) == (before, ["other.secretariat"])
@@ -272,8 +282,10 @@ def test_a_copy_that_is_open_in_another_window_is_not_replaced(file: Path, tmp_p
     copy = tmp_path / "copy.secretariat"
     export_database_copy(file, copy)
     window = Store.open(copy)
+
     with pytest.raises(WrongFileError):
         export_database_copy(file, copy)
+
     window.close()
     export_database_copy(file, copy)
 
@@ -281,11 +293,11 @@ def test_a_copy_that_is_open_in_another_window_is_not_replaced(file: Path, tmp_p
 def test_backups_are_kept_seven_days_four_weeks_twelve_months() -> None:
     now = datetime(2027, 6, 1, 12)
     stamps = [now - timedelta(days=day, hours=hour) for day in range(500) for hour in (0, 3)]
-    stay = sorted(select_retained_backups(stamps), reverse=True)
-    assert stay[:7] == [now - timedelta(days=day) for day in range(7)]
-    assert len({instant.isocalendar()[:2] for instant in stay}) >= 4
-    assert len({(instant.year, instant.month) for instant in stay}) == 12
-    assert len(stay) <= 7 + 4 + 12
+    retained = sorted(select_retained_backups(stamps), reverse=True)
+    assert retained[:7] == [now - timedelta(days=day) for day in range(7)]
+    assert len({instant.isocalendar()[:2] for instant in retained}) >= 4
+    assert len({(instant.year, instant.month) for instant in retained}) == 12
+    assert len(retained) <= 7 + 4 + 12
 
 
 def test_an_application_reports_the_integrity_of_its_file(file: Path) -> None:
@@ -300,7 +312,9 @@ def test_an_address_of_another_kind_of_server_is_refused() -> None:
 
 
 @pytest.mark.parametrize(("name", "message"), [("amis.secretariat", "backup"), ("notes.txt", "ending in")])
-def test_a_file_that_lost_its_beginning_leads_to_the_backups(tmp_path: Path, name: str, message: str) -> None:
+def test_file_without_a_header_suggests_a_backup_only_if_it_has_our_extension(
+    tmp_path: Path, name: str, message: str
+) -> None:
     file = tmp_path / name
     file.write_bytes(bytes(4096))
     with pytest.raises(WrongFileError) as refused:
@@ -308,8 +322,8 @@ def test_a_file_that_lost_its_beginning_leads_to_the_backups(tmp_path: Path, nam
     assert message in refused.value.message
 
 
-def test_what_is_deleted_cannot_be_read_in_the_file(tmp_path: Path) -> None:
-    """Debian's SQLite wipes it by itself, that of Windows does not."""
+def test_deleted_text_cannot_be_read_in_the_file(tmp_path: Path) -> None:
+    """Test the secure deletion, which Debian's SQLite does by default and that of Windows does not."""
     file = tmp_path / "a.secretariat"
     store = Store.create(file)
     for statement in ("INSERT INTO counter VALUES ('secret-of-some-length', 1)", "DELETE FROM counter WHERE next = 1"):

@@ -1,4 +1,4 @@
-"""An operation has a number, and the service answers the same operation the same, also after a cut line."""
+"""Test that a retried operation is carried out once and returns the same result, even after a lost connection."""
 
 from __future__ import annotations
 
@@ -25,17 +25,17 @@ pytestmark = pytest.mark.both_databases
 TODAY = date(2027, 6, 1)
 
 
-def payment(party_id: int, amount: int = 100, **more: Any) -> RecordPayment:
+def build_payment(party_id: int, amount: int = 100, **more: Any) -> RecordPayment:
     return RecordPayment(party_id=party_id, paid_on=TODAY, amount=Decimal(amount), **more)
 
 
-def test_the_same_operation_is_answered_the_same_and_carried_out_once(app: Application) -> None:
+def test_retried_operation_returns_the_same_result_and_is_carried_out_once(app: Application) -> None:
     members = prepare_with_dues(app)
     operation = RetryableOperation()
 
     def work() -> tuple[int, int, int]:
-        first = app.dues.record_payment(payment(members["Caillou"]))
-        second = app.dues.record_payment(payment(members["Nacelle"]))
+        first = app.dues.record_payment(build_payment(members["Caillou"]))
+        second = app.dues.record_payment(build_payment(members["Nacelle"]))
         return first, second, len(app.dues.payments())
 
     with operation.activate():
@@ -45,42 +45,43 @@ def test_the_same_operation_is_answered_the_same_and_carried_out_once(app: Appli
     assert answer[2] == 2
 
 
-def test_another_operation_is_another_payment(app: Application) -> None:
+def test_separate_operations_record_separate_payments(app: Application) -> None:
     members = prepare_with_dues(app)
     for method in ("transfer", "cash"):
         with RetryableOperation().activate():
-            app.dues.record_payment(payment(members["Nacelle"], is_another=method == "cash"))
+            app.dues.record_payment(build_payment(members["Nacelle"], is_another=method == "cash"))
     assert len(app.dues.payments()) == 2
 
 
-def test_what_was_refused_is_asked_anew(app: Application) -> None:
+def test_refused_operation_runs_again_when_retried(app: Application) -> None:
     members = prepare_with_dues(app)
     operation = RetryableOperation()
     with operation.activate(), pytest.raises(UserError):
-        app.dues.record_payment(payment(members["Caillou"], 9_000))
+        app.dues.record_payment(build_payment(members["Caillou"], 9_000))
     with operation.activate():
-        app.dues.record_payment(payment(members["Caillou"]))
+        app.dues.record_payment(build_payment(members["Caillou"]))
     assert len(app.dues.payments()) == 1
 
 
-def test_the_same_amount_of_the_same_day_is_asked_about(app: Application) -> None:
-    """Also when somebody types it a second time."""
+def test_second_payment_with_the_same_payer_amount_and_day_needs_confirmation(app: Application) -> None:
     members = prepare_with_dues(app)
-    app.dues.record_payment(payment(members["Nacelle"]))
+    app.dues.record_payment(build_payment(members["Nacelle"]))
     with pytest.raises(DuplicatePaymentError, match="PAI-2027-0001"):
-        app.dues.record_payment(payment(members["Nacelle"]))
-    app.dues.record_payment(payment(members["Nacelle"], is_another=True))
-    app.dues.record_payment(payment(members["Nacelle"], 90))
-    app.dues.record_payment(payment(members["Caillou"]))
+        app.dues.record_payment(build_payment(members["Nacelle"]))
+
+    app.dues.record_payment(build_payment(members["Nacelle"], is_another=True))
+    app.dues.record_payment(build_payment(members["Nacelle"], 90))
+    app.dues.record_payment(build_payment(members["Caillou"]))
     assert len(app.dues.payments()) == 4
 
 
-def test_a_cheque_is_known_by_its_number(app: Application) -> None:
+def test_payment_with_a_known_cheque_number_is_a_duplicate(app: Application) -> None:
     members = prepare_with_dues(app)
-    app.dues.record_payment(payment(members["Nacelle"], cheque_number="4471208"))
-    app.dues.record_payment(payment(members["Nacelle"], cheque_number="4471209"))
+    app.dues.record_payment(build_payment(members["Nacelle"], cheque_number="4471208"))
+    app.dues.record_payment(build_payment(members["Nacelle"], cheque_number="4471209"))
+
     with pytest.raises(DuplicatePaymentError):  # the form proposes what is still owed
-        app.dues.record_payment(payment(members["Nacelle"], 90, cheque_number="4471208"))
+        app.dues.record_payment(build_payment(members["Nacelle"], 90, cheque_number="4471208"))
     with pytest.raises(DuplicatePaymentError):
         app.dues.record_payment(
             RecordPayment(
@@ -90,7 +91,7 @@ def test_a_cheque_is_known_by_its_number(app: Application) -> None:
 
 
 @pytest.fixture
-def served(server: str, clock: Any) -> Any:
+def server_app(server: str, clock: Any) -> Any:
     """Open the application on a fresh PostgreSQL database."""
     import psycopg
 
@@ -102,11 +103,11 @@ def served(server: str, clock: Any) -> Any:
     application.close_without_backup()
 
 
-def cut_at_commit(app: Application, is_committed: bool, then: Callable[[], None] = lambda: None) -> None:
+def drop_connection_at_commit(app: Application, is_committed: bool, then: Callable[[], None] = lambda: None) -> None:
     """Drop the connection at the next commit, after committing if ``is_committed``."""
 
-    def cut(connection: Any) -> None:
-        event.remove(app.store.engine, "commit", cut)
+    def drop_connection(connection: Any) -> None:
+        event.remove(app.store.engine, "commit", drop_connection)
         raw = connection.connection.driver_connection
         if is_committed:
             raw.commit()
@@ -114,61 +115,68 @@ def cut_at_commit(app: Application, is_committed: bool, then: Callable[[], None]
         then()
         raise OperationalError("COMMIT", {}, Exception("server closed the connection unexpectedly"))
 
-    event.listen(app.store.engine, "commit", cut)
+    event.listen(app.store.engine, "commit", drop_connection)
 
 
 @pytest.mark.postgresql
-def test_a_line_cut_just_after_the_commit_makes_one_payment(served: Application) -> None:
-    members = prepare_with_dues(served)
-    cut_at_commit(served, is_committed=True)
-    assert served.dues.record_payment(payment(members["Caillou"])) == served.dues.payments()[0].id
-    assert len(served.dues.payments()) == 1
+def test_connection_lost_just_after_the_commit_records_one_payment(server_app: Application) -> None:
+    members = prepare_with_dues(server_app)
+    drop_connection_at_commit(server_app, is_committed=True)
+    assert server_app.dues.record_payment(build_payment(members["Caillou"])) == server_app.dues.payments()[0].id
+    assert len(server_app.dues.payments()) == 1
 
 
 @pytest.mark.postgresql
-def test_a_line_cut_just_before_the_commit_is_said_and_tried_again(served: Application) -> None:
-    members = prepare_with_dues(served)
+def test_connection_lost_just_before_the_commit_raises_and_the_retry_records_the_payment(
+    server_app: Application,
+) -> None:
+    members = prepare_with_dues(server_app)
     operation = RetryableOperation()
-    cut_at_commit(served, is_committed=False)
+    drop_connection_at_commit(server_app, is_committed=False)
     with operation.activate(), pytest.raises(InfrastructureError):
-        served.dues.record_payment(payment(members["Caillou"]))
-    assert served.dues.payments() == ()
+        server_app.dues.record_payment(build_payment(members["Caillou"]))
+    assert server_app.dues.payments() == ()
+
     with operation.activate():
-        served.dues.record_payment(payment(members["Caillou"]))
-    assert len(served.dues.payments()) == 1
+        server_app.dues.record_payment(build_payment(members["Caillou"]))
+    assert len(server_app.dues.payments()) == 1
 
 
 @pytest.mark.postgresql
 @pytest.mark.parametrize("is_committed", [True, False])
-def test_while_the_server_is_away_nobody_knows_and_trying_again_looks_first(
-    served: Application, monkeypatch: pytest.MonkeyPatch, is_committed: bool
+def test_retry_fails_until_the_server_can_confirm_the_commit_then_leaves_one_payment(
+    server_app: Application, monkeypatch: pytest.MonkeyPatch, is_committed: bool
 ) -> None:
-    members = prepare_with_dues(served)
+    members = prepare_with_dues(server_app)
     operation = RetryableOperation()
-    away = InfrastructureError("away")
-    look = served.store._is_journaled
+    is_journaled = server_app.store._is_journaled
 
-    def nobody(_number: str) -> bool:
-        raise away
+    def fail_lookup(_number: str) -> bool:
+        raise InfrastructureError("away")
 
-    cut_at_commit(served, is_committed, lambda: monkeypatch.setattr(served.store, "_is_journaled", nobody))
+    drop_connection_at_commit(
+        server_app, is_committed, lambda: monkeypatch.setattr(server_app.store, "_is_journaled", fail_lookup)
+    )
+
     with operation.activate(), pytest.raises(InfrastructureError):
-        served.dues.record_payment(payment(members["Caillou"]))
+        server_app.dues.record_payment(build_payment(members["Caillou"]))
     with operation.activate(), pytest.raises(InfrastructureError):
-        served.dues.record_payment(payment(members["Caillou"]))
-    monkeypatch.setattr(served.store, "_is_journaled", look)
+        server_app.dues.record_payment(build_payment(members["Caillou"]))
+
+    monkeypatch.setattr(server_app.store, "_is_journaled", is_journaled)
     with operation.activate():
-        answer = served.dues.record_payment(payment(members["Caillou"]))
-    assert [row.id for row in served.dues.payments()] == [answer]
+        answer = server_app.dues.record_payment(build_payment(members["Caillou"]))
+    assert [row.id for row in server_app.dues.payments()] == [answer]
 
 
 @pytest.mark.postgresql
-def test_a_reading_on_a_server_sees_one_moment(served: Application) -> None:
-    """A colleague adds members while several tables are read one after the other."""
-    with served.store.read() as unit:
+def test_read_on_a_server_does_not_see_rows_added_meanwhile(server_app: Application) -> None:
+    with server_app.store.read() as unit:
         before = unit.session.query(Party).count()
-        with other_workstation(served) as other:
-            prepare_with_dues.__wrapped__(other)  # type: ignore[attr-defined]  # played: a copy would wait for who reads
+        with other_workstation(server_app) as other:
+            # Run the actions themselves: copying a prepared database would wait for the open read.
+            prepare_with_dues.__wrapped__(other)  # type: ignore[attr-defined]
         assert unit.session.query(Party).count() == before
-    with served.store.read() as unit:
+
+    with server_app.store.read() as unit:
         assert unit.session.query(Party).count() > before

@@ -1,4 +1,4 @@
-"""A large file is sealed, compared and copied without being held in memory."""
+"""Test that a large file is checksummed, verified and copied without being held in memory."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.release
 SIZE = 20_000_000
 
 
-def most_held(work: Callable[[], object]) -> int:
+def measure_peak_memory(work: Callable[[], object]) -> int:
     tracemalloc.start()
     try:
         work()
@@ -41,36 +41,37 @@ def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> P
     return path
 
 
-def test_it_is_sealed_compared_and_copied_piece_by_piece_while_it_is_open(file: Path, tmp_path: Path) -> None:
-    with raw_connection(file, mode="rw") as window:
-        window.execute("CREATE TABLE late AS SELECT 'only in the journal' AS said")
+def test_open_large_file_is_copied_and_verified_with_little_memory(file: Path, tmp_path: Path) -> None:
+    with raw_connection(file, mode="rw") as open_connection:
+        open_connection.execute("CREATE TABLE late AS SELECT 'only in the journal' AS said")
         for work in (lambda: copy_database(file, tmp_path / "a"), lambda: copy_database(file, tmp_path / "b")):
-            assert most_held(work) < SIZE / 4
-        assert most_held(lambda: verify_checksum(file)) < SIZE / 4
+            assert measure_peak_memory(work) < SIZE / 4
+        assert measure_peak_memory(lambda: verify_checksum(file)) < SIZE / 4
         assert verify_checksum(file) is ChecksumStatus.UNCHANGED
+
     for copy in (tmp_path / "a", tmp_path / "b"):
         assert is_intact(copy)
         with raw_connection(copy) as connection:
             assert connection.execute("SELECT said FROM late").fetchall() == [("only in the journal",)]
 
 
-def test_its_digest_is_the_one_that_it_has_in_memory(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_streamed_checksum_equals_the_checksum_computed_in_memory(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     checksum = write_checksum(file)
     monkeypatch.setattr("secretariat.db.checksum._MAX_IN_MEMORY_SIZE", 10 * SIZE)
     with raw_connection(file) as connection:
         assert compute_database_checksum(connection) == checksum
 
 
-def test_what_is_still_in_its_journal_counts(file: Path) -> None:
+def test_checksum_covers_changes_still_in_the_write_ahead_log(file: Path) -> None:
     before = write_checksum(file)
-    with raw_connection(file, mode="rw") as window:
-        window.execute("PRAGMA wal_autocheckpoint=0")
-        window.execute("UPDATE large SET zeros = CAST('x' || substr(zeros, 2) AS BLOB)")
-        window.commit()
-        assert compute_database_checksum(window) != before
+    with raw_connection(file, mode="rw") as open_connection:
+        open_connection.execute("PRAGMA wal_autocheckpoint=0")
+        open_connection.execute("UPDATE large SET zeros = CAST('x' || substr(zeros, 2) AS BLOB)")
+        open_connection.commit()
+        assert compute_database_checksum(open_connection) != before
 
 
-def test_one_changed_byte_of_it_is_told(file: Path, tmp_path: Path) -> None:
+def test_one_changed_byte_in_a_large_file_is_detected(file: Path, tmp_path: Path) -> None:
     write_checksum(file)
     with file.open("rb+") as pages:
         pages.seek(SIZE // 2 + 1_000)
@@ -88,7 +89,7 @@ def test_a_list_that_is_too_large_is_refused_unread(tmp_path: Path, monkeypatch:
         with pytest.raises(UserError, match="trop volumineux"):
             table_reader.read_import_file(tmp_path / "a.csv")
 
-    assert most_held(read) < SIZE / 4
+    assert measure_peak_memory(read) < SIZE / 4
 
 
 def test_a_csv_file_over_30_mb_is_refused(tmp_path: Path) -> None:

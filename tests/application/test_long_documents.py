@@ -1,12 +1,14 @@
-"""Long documents of a real meeting: four hundred members on an attendance sheet, a resolution of three pages."""
+"""Test long meeting documents: an attendance sheet of four hundred members, and a resolution of three pages."""
 
 from __future__ import annotations
 
 import io
 from itertools import combinations
+from typing import NamedTuple
 
 import pypdfium2
 import pytest
+from secretariat.features.members.list_rule_heights.members import ContactRoleKind, State
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -14,7 +16,6 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.members.commands import NewContact, NewMemberData
-from secretariat.features.members.rules.members import ContactRoleKind, State
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts
@@ -26,42 +27,52 @@ from tests.helpers.services.voting_sample import board_in_session
 pytestmark = pytest.mark.release  # scenarios across features
 
 MEMBERS = 400
-LONG = "Groupement des entreprises numériques, des écoles et des laboratoires du Massif central et de ses vallées"
+LONG_NAME = "Groupement des entreprises numériques, des écoles et des laboratoires du Massif central et de ses vallées"
 MM = 72 / 25.4
 
-Box = tuple[float, float, float, float]
+
+class Box(NamedTuple):
+    """The bounds of a piece of text, in points."""
+
+    left: float
+    bottom: float
+    right: float
+    top: float
 
 
-def boxes(page: pypdfium2.PdfPage) -> list[Box]:
-    """Where each piece of text of a page stands: left, bottom, right, top in points."""
+def list_text_boxes(page: pypdfium2.PdfPage) -> list[Box]:
     text = page.get_textpage()
-    return [text.get_rect(rank) for rank in range(text.count_rects())]
+    return [Box(*text.get_rect(rank)) for rank in range(text.count_rects())]
 
 
-def overlap(one: Box, other: Box) -> bool:
-    """Whether two pieces stand on each other by more than a point."""
-    width = min(one[2], other[2]) - max(one[0], other[0])
-    height = min(one[3], other[3]) - max(one[1], other[1])
+def overlap(first: Box, second: Box) -> bool:
+    """Return whether two pieces of text overlap by more than a point."""
+    width = min(first.right, second.right) - max(first.left, second.left)
+    height = min(first.top, second.top) - max(first.bottom, second.bottom)
     return width > 1 and height > 1.5
 
 
-def rules(page: pypdfium2.PdfPage) -> list[float]:
+def is_crossed_by_rule(box: Box, rule_heights: list[float]) -> bool:
+    return any(box.bottom < height - 1 < box.top - 2 for height in rule_heights)
+
+
+def list_rule_heights(page: pypdfium2.PdfPage) -> list[float]:
     """Return the y coordinates of the page's horizontal table rules."""
-    rectangles = []
+    heights = []
     for path in page.get_objects(filter=[pypdfium2.raw.FPDF_PAGEOBJ_PATH]):
         left, bottom, right, top = path.get_bounds()
         if top - bottom < 1.5 and right - left > 150 * MM:
-            rectangles.append((top + bottom) / 2)
-    return rectangles
+            heights.append((top + bottom) / 2)
+    return heights
 
 
-def members_in_bulk(app: Application, count: int) -> tuple[int, ...]:
-    """Members who may vote; every ninth has a name of several lines."""
+def add_voting_members(app: Application, count: int) -> tuple[int, ...]:
+    """Add members who may vote; every ninth has a name of several lines."""
     return tuple(
         app.members.add_members_in_bulk(
             [
                 NewMemberData(
-                    name=f"{LONG} n° {rank}" if rank % 9 == 0 else f"Atelier {rank:03d}",
+                    name=f"{LONG_NAME} n° {rank}" if rank % 9 == 0 else f"Atelier {rank:03d}",
                     category_id=HONORARY,
                     state=State.ACTIVE,
                     contacts=(
@@ -76,38 +87,42 @@ def members_in_bulk(app: Application, count: int) -> tuple[int, ...]:
     )
 
 
-def test_the_attendance_sheet_of_four_hundred_members_is_whole_and_nothing_stands_on_anything(
+def test_attendance_sheet_of_four_hundred_members_is_complete_without_overlapping_text(
     app: Application,
 ) -> None:
     sample = prepare(app)
-    people = members_in_bulk(app, MEMBERS)
+    people = add_voting_members(app, MEMBERS)
     for rank in range(0, 60, 3):
         for giver in (rank + 1, rank + 2):
             app.proxies.record(
                 RecordProxy(meeting_id=sample.meeting_id, giver_id=people[giver], holder_id=people[rank])
             )
+
     file = io.BytesIO()
     count = app.minutes.print_attendance_sheet(sample.meeting_id, file)
     pages = [flat(page) for page in texts(file.getvalue())]
     assert len(pages) == count
-    of_rows = [page for page in pages if "Person" in page]
-    assert len(of_rows) > 20
-    assert all("Adhérent et représentant" in page for page in of_rows)
+    row_pages = [page for page in pages if "Person" in page]
+    assert len(row_pages) > 20
+    assert all("Adhérent et représentant" in page for page in row_pages)
     assert all(f"Page {rank} sur {count}" in page for rank, page in enumerate(pages, start=1))
+
     for rank in range(MEMBERS):
-        # The member and who sits for it stand on one page: the line was not cut between two.
-        (page,) = [page for page in of_rows if f"Maxime Person{rank:03d}" in page]
-        assert (f"{LONG} n° {rank}" if rank % 9 == 0 else f"Atelier {rank:03d}") in page
-    assert any("Pouvoirs d’Atelier 004 et d’Atelier 005" in page for page in of_rows)
+        # The member and its representative are on the same page: the row was not split.
+        (page,) = [page for page in row_pages if f"Maxime Person{rank:03d}" in page]
+        assert (f"{LONG_NAME} n° {rank}" if rank % 9 == 0 else f"Atelier {rank:03d}") in page
+    assert any("Pouvoirs d’Atelier 004 et d’Atelier 005" in page for page in row_pages)
+
     document = pypdfium2.PdfDocument(file.getvalue())
     for number, page in enumerate(document, start=1):
         width, height = page.get_size()
-        rectangles = boxes(page)
-        for left, bottom, right, top in rectangles:
+        boxes = list_text_boxes(page)
+        rule_heights = list_rule_heights(page)
+        for left, bottom, right, top in boxes:
             assert 10 * MM < left < right < width - 10 * MM, number
             assert 5 * MM < bottom < top < height - 5 * MM, number
-        assert [pair for pair in combinations(rectangles, 2) if overlap(*pair)] == [], number
-        assert [box for box in rectangles if any(box[1] < rule - 1 < box[3] - 2 for rule in rules(page))] == [], number
+        assert [pair for pair in combinations(boxes, 2) if overlap(*pair)] == [], number
+        assert [box for box in boxes if is_crossed_by_rule(box, rule_heights)] == [], number
     document.close()
 
 
@@ -123,22 +138,25 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
     vote(app, clock, board.resolution, at(15, 30))
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(board.meeting)
+
     body = generate_minutes(app, board.meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=board.meeting, body=body, chaired_by="Alix Renard", secretary="Inès Carlier")
     )
     missing = [message for message, _values in app.minutes.missing_content(board.meeting)]
     assert not [message for message in missing if "resolution" in message]
+
     signed = app.minute_book.finish(board.meeting)
     pages = [flat(page) for page in texts(sealed_pdf(app, board.meeting))]
-    whole = " ".join(pages)
-    reached = -1
+    full_text = " ".join(pages)
+    last_position = -1
     for line in lines:
-        position = whole.find(line, reached + 1)
-        assert position > reached, line
-        reached = position
+        position = full_text.find(line, last_position + 1)
+        assert position > last_position, line
+        last_position = position
+
     assert sum("Les dispositions numéro" in page for page in pages) >= 3
     assert [page for page in pages if signed.fingerprint in page.replace(" ", "")] == pages[-1:]
-    assert "Résolution adoptée" in whole[reached:]
+    assert "Résolution adoptée" in full_text[last_position:]
     # Nobody signs a page that holds the signatures alone.
     assert all("Fait le " in page for page in pages if "Secrétaire de séance" in page)

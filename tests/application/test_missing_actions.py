@@ -1,4 +1,4 @@
-"""Actions that vanish with a replaced file are listed, and nothing else raises that alarm."""
+"""Test that the actions lost when a file is replaced are reported, and that nothing else raises that warning."""
 
 from __future__ import annotations
 
@@ -70,19 +70,22 @@ def read_logged_details() -> bytes:
 
 
 def test_every_command_names_the_actions_numbers_and_conflicted_copy_until_acknowledged(file: Path, run: Run) -> None:
-    theirs = make_colleague_version(file, 222)
+    colleague_version = make_colleague_version(file, 222)
     for amount in (111, 112):
         run("--db", file, "dues", "pay", "0001", amount, "--credit")
     file.rename(file.with_stem("asso-PC-MARIE"))
-    shutil.copy(theirs, file)
+    shutil.copy(colleague_version, file)
+
     for command in ("check", "history"):
         warning = run("--db", file, command).err
         assert "2 actions faites sur cet ordinateur ne sont pas dans ce fichier" in warning
         assert "asso-PC-MARIE.secretariat" in warning
+
     (report,) = list_missing_actions(file)
     assert [(number.lost.cents, number.current.cents) for number in report.duplicate_numbers] == [(11100, 22200)]
     assert [record.cents for record in report.reusable_numbers] == [11200]
     assert warning.count(report.duplicate_numbers[0].lost.title) == 2
+
     run("--db", file, "check", "--acknowledge")
     assert run("--db", file, "check").err == ""
     assert amounts(list_other_versions(file)) == [111, 112]
@@ -98,6 +101,7 @@ def test_a_copy_put_back_is_reported_from_the_backup_then_from_the_log(file: Pat
     pay(app, 2)
     app.close_without_backup()
     assert (b"Atelier" in read_logged_details()) is not is_protected
+
     file.write_bytes(yesterday)
     from_backup, from_log = open_and_report(file)
     assert (amounts([from_backup]), amounts([from_log]), from_log.version_file) == ([1], [2], None)
@@ -105,20 +109,22 @@ def test_a_copy_put_back_is_reported_from_the_backup_then_from_the_log(file: Pat
     assert from_log.actions[0].actor == "Marie"
 
 
-def test_the_dashboard_does_not_vouch_for_a_backup_of_the_lost_version(file: Path) -> None:
-    theirs = make_colleague_version(file, 222)
+def test_backup_of_the_lost_version_does_not_count_as_the_latest_backup(file: Path) -> None:
+    colleague_version = make_colleague_version(file, 222)
     shutil.rmtree(backups_root())
     pay_and_close("Marie", file, 111)
-    shutil.copy(theirs, file)
+    shutil.copy(colleague_version, file)
+
     app = open_as("Marie", file)
     assert [backup.is_other_version for backup in app.backups()] == [True]
     assert app.backup_manager.status().created_at is None
     assert len(app.backup_manager.backup_dates()) == 2  # the backup, and the version kept from it
+
     app.close()
     assert app.backup_manager.status().created_at is not None
 
 
-def test_a_loss_is_told_even_if_the_backups_are_gone(file: Path) -> None:
+def test_lost_actions_are_reported_even_if_the_backups_are_gone(file: Path) -> None:
     yesterday = file.read_bytes()
     pay_and_close("Marie", file, 1)
     shutil.rmtree(backups_root())
@@ -129,24 +135,29 @@ def test_a_loss_is_told_even_if_the_backups_are_gone(file: Path) -> None:
 
 @posix_only
 @pytest.mark.parametrize("how", ["renamed over", "overwritten"])
-@pytest.mark.parametrize("is_at_rest", [False, True])
+@pytest.mark.parametrize("is_idle", [False, True])
 @pytest.mark.parametrize("is_protected", [False, True])
-def test_a_file_replaced_while_open_takes_no_write_and_stays_sound(
-    file: Path, how: str, is_at_rest: bool, is_protected: bool
+def test_file_replaced_while_open_refuses_writes_and_stays_intact(
+    file: Path, how: str, is_idle: bool, is_protected: bool
 ) -> None:
     if is_protected:
         protect(file)
-    theirs = make_colleague_version(file, 222)
-    content = theirs.read_bytes()
+    colleague_version = make_colleague_version(file, 222)
+    content = colleague_version.read_bytes()
     app = open_as("Marie", file)
     app.store.stop_background_checkpoints()
     pay(app, 111)
-    if is_at_rest:
+    if is_idle:
         app.store._write_checksum()
-    theirs.replace(file) if how == "renamed over" else file.write_bytes(content)
+
+    if how == "renamed over":
+        colleague_version.replace(file)
+    else:
+        file.write_bytes(content)
     for attempt in (app.store.poll, lambda: pay(app, 5)):
         with pytest.raises(ReopenRequiredError):
             attempt()
+
     app.close_without_backup()
     assert file.read_bytes() == content
     assert amounts(open_and_report(file)) == [111]
@@ -167,22 +178,24 @@ def test_a_newer_version_written_over_the_open_file_is_noticed_and_nothing_is_mi
 def test_a_file_replaced_after_a_crash_is_not_taken_for_damaged(file: Path, is_protected: bool) -> None:
     if is_protected:
         protect(file)
-    theirs = make_colleague_version(file, 222)
+    colleague_version = make_colleague_version(file, 222)
     app = open_as("Marie", file)
     app.store.stop_background_checkpoints()
     pay(app, 111)
     wal = Path(f"{file}-wal").read_bytes()
     app.close_without_backup()
-    shutil.copy(theirs, file)
+
+    shutil.copy(colleague_version, file)
     Path(f"{file}-wal").write_bytes(wal)
     assert amounts(open_and_report(file)) == [111]
 
 
 def test_a_conflicted_copy_that_appears_is_kept_at_the_next_poll(file: Path) -> None:
-    theirs = make_colleague_version(file, 222)
+    colleague_version = make_colleague_version(file, 222)
     app = open_as("Marie", file)
     pay(app, 111)
-    shutil.copy(theirs, file.with_stem("asso (copie en conflit de Paul)"))
+
+    shutil.copy(colleague_version, file.with_stem("asso (copie en conflit de Paul)"))
     os.utime(file.parent, (0, 0))  # the folder's time may be too coarse for a test
     app.store.poll()
     assert app.store.has_new_version
@@ -196,6 +209,7 @@ def test_a_member_number_given_in_both_versions_is_named(file: Path, run: Run, t
     for version, name in ((file, "Boulangerie"), (other, "Garage")):
         members.write_text(f"Raison sociale\n{name}\n", encoding="utf-8")
         run("--db", version, "members", "import", members)
+
     keep_version(other, file)
     (number,) = list_missing_actions(file)[0].duplicate_numbers
     assert (number.lost.title, number.lost.name, number.current.name) == (
@@ -206,12 +220,13 @@ def test_a_member_number_given_in_both_versions_is_named(file: Path, run: Run, t
 
 
 def test_an_acknowledged_action_is_not_reported_through_a_longer_version(file: Path) -> None:
-    theirs = make_colleague_version(file, 1)
-    keep_version(theirs, file)
+    colleague_version = make_colleague_version(file, 1)
+    keep_version(colleague_version, file)
     acknowledge_reports(file, list_missing_actions(file))
+
     with on_other_computer():
-        pay_and_close("Paul", theirs, 2)
-    keep_version(theirs, file)
+        pay_and_close("Paul", colleague_version, 2)
+    keep_version(colleague_version, file)
     keep_version(file, file)
     assert amounts(list_missing_actions(file)) == [2]
 
@@ -222,6 +237,7 @@ def test_a_moved_file_is_still_compared_but_a_second_copy_is_not(file: Path) -> 
     pay_and_close("Marie", trial, 9)
     pay_and_close("Marie", file, 1)
     assert open_and_report(file) == open_and_report(trial) == []
+
     file.unlink()
     moved = file.with_stem("club")
     moved.write_bytes(yesterday)
@@ -250,9 +266,14 @@ def test_no_name_stays_readable_in_the_log(file: Path, event: str) -> None:
     app = open_as("Marie", file)
     pay(app, 1)
     assert b"Atelier" in read_logged_details()
-    if event == "erasure":
+
+    if event == "backup":
+        app.close()
+    elif event == "erasure":
         app.privacy.wipe()
-    app.close() if event == "backup" else app.close_without_backup()
-    if event == "encryption":
+        app.close_without_backup()
+    else:
+        app.close_without_backup()
         protect(file)
+
     assert b"Atelier" not in read_logged_details()

@@ -1,4 +1,4 @@
-"""A second computer, or someone who may not write, can only look at a file."""
+"""Test that a second computer, or a user without write permission, can only read a file."""
 
 from __future__ import annotations
 
@@ -37,19 +37,21 @@ def read_folder(folder: Path) -> dict[str, tuple[int, int]]:
     return {path.name: (path.stat().st_size, path.stat().st_mtime_ns) for path in folder.iterdir()}
 
 
-def test_a_computer_that_does_not_see_the_shared_memory_can_only_look(
+def test_computer_that_does_not_see_the_shared_memory_can_only_read(
     file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The share is a second folder of hard links, without the ``-shm``."""
+    """Simulate a network share with a second folder of hard links, without the ``-shm`` file."""
     marie = open_as("Marie", file)
     mounted = tmp_path / "mounted"
     marie.store.stop_background_checkpoints()
     pay(marie, 1)
+
     mounted.mkdir()
     for path in file.parent.iterdir():
         if not path.name.endswith("-shm"):
             os.link(path, mounted / path.name)
     before = read_folder(mounted)
+
     with monkeypatch.context() as patch:
         patch.setenv("SECRETARIAT_HOME", str(tmp_path / "paul"))
         paul = open_as("Paul", mounted / file.name)
@@ -59,6 +61,7 @@ def test_a_computer_that_does_not_see_the_shared_memory_can_only_look(
         paul.close()
     assert read_folder(mounted) == before
     assert not list((tmp_path / "paul").rglob("*.secretariat"))
+
     pay(marie, 3)
     marie.close()
     assert list(file.parent.iterdir()) == [file]
@@ -68,10 +71,12 @@ def test_the_first_computer_stops_writing_once_the_file_is_taken_over(file: Path
     marie = open_as("Marie", file)
     marie.store.stop_background_checkpoints()
     pay(marie, 1)
+
     with on_other_computer():
         paul = open_as("Paul", file, takes_over=True)
         paul.store.stop_background_checkpoints()
         pay(paul, 2)
+
     with pytest.raises(FileInUseError, match="Paul travaille"), marie.store.write("Perdu"):
         pass
     with pytest.raises(ReopenRequiredError, match="Paul travaille"):
@@ -79,6 +84,7 @@ def test_the_first_computer_stops_writing_once_the_file_is_taken_over(file: Path
     before = read_folder(file.parent)
     marie.close()
     assert read_folder(file.parent) == before
+
     with on_other_computer():
         pay(paul, 3)
         assert (count_payments(paul), paul.store.check_integrity()) == (3, "ok")
@@ -90,6 +96,7 @@ def test_processes_of_one_computer_work_together_and_the_last_removes_the_note(f
     marie = open_as("Marie", file)
     assert run("--db", file, "dues", "pay", "0001", "5", "--credit").code == 0
     pay(marie, 1)
+
     marie.store.stop_background_checkpoints()  # that thread would share the other computer's identity
     with on_other_computer():
         assert "travaille dans ce fichier" in run("--db", file, "dues", "pay", "0001", "6", "--credit").err
@@ -104,6 +111,7 @@ def test_the_note_left_by_a_crash_never_blocks_this_computer(file: Path, is_unwr
     note = get_note_file(file).read_bytes()
     marie.close()
     get_note_file(file).write_bytes(bytes(len(note)) if is_unwritten else note)
+
     moved = file.parent.rename(file.parent.with_name("moved")) / file.name
     pay_and_close("Marie", moved, 1)
     assert not get_note_file(moved).exists()
@@ -118,7 +126,7 @@ def test_the_note_of_a_protected_file_hides_the_name(file: Path) -> None:
 
 
 @pytest.fixture
-def protected(file: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def read_only_file(file: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Make the file's folder look write-protected, as permissions do not bind an administrator."""
     access = os.access
     monkeypatch.setattr(
@@ -127,25 +135,28 @@ def protected(file: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return file
 
 
-def test_a_write_protected_file_is_read_copied_and_restored_from(protected: Path, run: Run, tmp_path: Path) -> None:
-    before = read_folder(protected.parent)
-    assert "Atelier Un" in run("--db", protected, "members", "list").out
-    assert "Vous ne pouvez que consulter" in run("--db", protected, "dues", "pay", "0001", "5", "--credit").err
-    assert run("--db", protected, "backup", tmp_path / "copy.secretariat").code == 0
-    assert run("restore", protected, tmp_path / "copy.secretariat").code == 0
-    assert read_folder(protected.parent) == before
+def test_a_write_protected_file_is_read_copied_and_restored_from(
+    read_only_file: Path, run: Run, tmp_path: Path
+) -> None:
+    before = read_folder(read_only_file.parent)
+    assert "Atelier Un" in run("--db", read_only_file, "members", "list").out
+    assert "Vous ne pouvez que consulter" in run("--db", read_only_file, "dues", "pay", "0001", "5", "--credit").err
+    assert run("--db", read_only_file, "backup", tmp_path / "copy.secretariat").code == 0
+    assert run("restore", read_only_file, tmp_path / "copy.secretariat").code == 0
+    assert read_folder(read_only_file.parent) == before
 
 
 def test_an_older_write_protected_file_is_upgraded_in_its_private_copy_only(
-    protected: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    read_only_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = Path(shutil.copytree(migrate.get_migrations_folder(), tmp_path / "migrations"))
     script = f'revision, down_revision = "9999", "{migrate.get_head_revision()}"\ndef upgrade(): pass\n'
     (folder / "versions" / "9999_next.py").write_text(script, encoding="utf-8")
     monkeypatch.setattr(migrate, "get_migrations_folder", lambda: folder)
-    before = read_folder(protected.parent)
-    with closing(open_as("Marie", protected)) as app:
+
+    before = read_folder(read_only_file.parent)
+    with closing(open_as("Marie", read_only_file)) as app:
         assert migrate.read_current_revision(app.store.engine) == "9999"
         with pytest.raises(ReadOnlyError):
             pay(app, 1)
-    assert read_folder(protected.parent) == before
+    assert read_folder(read_only_file.parent) == before

@@ -1,4 +1,4 @@
-"""Somebody who can write in the folder cannot weaken the protection of a colleague's file."""
+"""Test that somebody who can write in the shared folder cannot weaken the protection of a colleague's file."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.helpers.shared_association import Volunteer, create_club, list_amount
 pytestmark = pytest.mark.gate
 
 
-def visit(volunteer: Volunteer, *answers: bool) -> Path:
+def open_and_close(volunteer: Volunteer, *answers: bool) -> Path:
     """Open and close the association, which must ask one question per answer, and return the local file."""
     asked: list[ActionQuestion] = []
 
@@ -48,12 +48,13 @@ def decrypt_file(file: Path) -> None:
 def test_a_colleague_removes_the_protection_only_if_the_user_agrees(
     marie: Volunteer, paul: Volunteer, shared_file: Path, answers: tuple[bool, ...]
 ) -> None:
-    key = encrypt_file(visit(marie))
-    visit(marie)
-    decrypt_file(visit(paul))
+    key = encrypt_file(open_and_close(marie))
+    open_and_close(marie)
+    decrypt_file(open_and_close(paul))
     pay(paul.open(), 1)
     paul.close()
-    files = visit(marie, *answers), visit(paul), visit(marie), shared_file
+
+    files = open_and_close(marie, *answers), open_and_close(paul), open_and_close(marie), shared_file
     assert {read_file_key(file) for file in files} == {None if all(answers) else key}
     assert list_amounts(marie.open()) == ([1] if answers[0] else [])
     assert not marie.app.store.is_read_only
@@ -62,44 +63,49 @@ def test_a_colleague_removes_the_protection_only_if_the_user_agrees(
 def test_a_former_key_never_comes_back_even_to_a_computer_that_joined_later(
     marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:
-    former = encrypt_file(visit(marie))
+    former = encrypt_file(open_and_close(marie))
     forged = Path(shutil.copy(marie.file, tmp_path / "forged"))
     key = encrypt_file(marie.file)
-    visit(marie)
-    visit(paul)
+    open_and_close(marie)
+    open_and_close(paul)
+
     decrypt_file(forged)
     change_file_key(forged, former, now=read_system_time(), actor="Marie", workstation="Marie")
     shutil.copy(forged, shared_file)
-    assert read_file_key(visit(paul, True)) == read_file_key(shared_file) == key
+    assert read_file_key(open_and_close(paul, True)) == read_file_key(shared_file) == key
+
     shutil.copy(forged, shared_file)
     forget_keys()
     register_key(key)
-    marie.open(takes_over=True)  # she is not asked for the former sheet
+    marie.open(takes_over=True)  # she is not asked for the former key
     assert read_file_key(shared_file) == key
 
 
 def test_a_computer_that_missed_a_change_of_key_still_takes_the_newer_key(
     marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:
-    encrypt_file(visit(marie))
-    visit(marie)
-    visit(paul)
+    encrypt_file(open_and_close(marie))
+    open_and_close(marie)
+    open_and_close(paul)
+
     newer_key = encrypt_file(marie.file)
     decrypted = Path(shutil.copy(marie.file, tmp_path / "decrypted"))
     decrypt_file(decrypted)
     shutil.copy(decrypted, shared_file)
-    visit(paul, True, False)  # he keeps his key, with a journal that calls both keys former
-    visit(marie, False)
-    assert read_file_key(visit(paul)) == read_file_key(shared_file) == newer_key
+
+    open_and_close(paul, True, False)  # he keeps his key, with a journal that calls both keys former
+    open_and_close(marie, False)
+    assert read_file_key(open_and_close(paul)) == read_file_key(shared_file) == newer_key
 
 
 def test_a_plain_conflicted_copy_is_kept_encrypted_and_removed_but_not_taken(
     marie: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:
     shutil.copy(shared_file, shared_file.with_stem("Club-ancien"))
-    key = encrypt_file(visit(marie))
+    key = encrypt_file(open_and_close(marie))
     decrypt_file(Path(shutil.copy(marie.file, shared_file.with_stem("Club-PC"))))
-    assert read_file_key(visit(marie)) == key
+
+    assert read_file_key(open_and_close(marie)) == key
     assert [read_file_key(file) for file in list_version_files(marie.file)] == [key, key]
     assert find_readable_files(shared_file.parent, ["Durand"]) == set()
 
@@ -111,25 +117,26 @@ def test_a_plain_file_in_the_place_of_the_shared_copy_is_not_opened_instead(
     encrypt_file(local_file)
     marie.file = shared_file
     shutil.copy(create_club(tmp_path / "Sosie.secretariat", marie.settings), shared_file)
-    assert visit(marie) == local_file
+    assert open_and_close(marie) == local_file
+
     shutil.rmtree(get_notes_folder(shared_file))
-    assert visit(marie) == local_file
+    assert open_and_close(marie) == local_file
 
 
 def test_a_lost_local_file_does_not_lose_the_protection(marie: Volunteer, shared_file: Path) -> None:
     key = encrypt_file(marie.file)
     marie.file.unlink()
-    assert read_file_key(visit(marie, False)) == read_file_key(shared_file) == key
+    assert read_file_key(open_and_close(marie, False)) == read_file_key(shared_file) == key
 
 
 def test_a_restored_plain_backup_is_published_under_the_key_of_the_folder(
     marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:
     backup = Path(shutil.copy(shared_file, tmp_path / "backup.secretariat"))
-    restore_backup(backup, visit(paul), now=read_system_time().astimezone())
-    key = encrypt_file(visit(marie))
-    visit(marie)
-    assert read_file_key(visit(paul)) == read_file_key(shared_file) == key
+    restore_backup(backup, open_and_close(paul), now=read_system_time().astimezone())
+    key = encrypt_file(open_and_close(marie))
+    open_and_close(marie)
+    assert read_file_key(open_and_close(paul)) == read_file_key(shared_file) == key
 
 
 def test_a_plain_note_does_not_send_a_protected_association_to_a_server(marie: Volunteer) -> None:
@@ -145,8 +152,10 @@ def test_a_command_asks_before_it_uses_a_file_that_lost_its_protection(
     file = Path(shutil.copy(plain, tmp_path / "seul.secretariat"))
     key = encrypt_file(file)
     shutil.copy(plain, file)
+
     result = run("--db", file, "history")
     assert (result.code, "terminal" in result.err, read_file_key(file)) == (1, True, None)
+
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
     monkeypatch.setattr("builtins.input", lambda: "1")
     assert (run("--db", file, "history").code, read_file_key(file)) == (0, key)
@@ -164,7 +173,7 @@ def test_an_old_plain_copy_is_replaced_without_waiting_for_a_change(marie: Volun
 def test_without_sqlcipher_a_protected_shared_copy_is_not_replaced_by_the_plain_one(
     marie: Volunteer, paul: Volunteer, shared_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    visit(marie)
+    open_and_close(marie)
     protect_then_hide_sqlcipher(shared_file, monkeypatch)
     before = shared_file.read_bytes()
 

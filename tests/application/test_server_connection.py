@@ -1,4 +1,4 @@
-"""A real server is reached over TLS, and each of its refusals is explained whatever its language."""
+"""Test that a real server is reached over TLS, and that each refusal is explained whatever the server's language."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ class TestOfficeServer:
         assert received == b""
         assert "prouvé son identité" in str(caught.value)
 
-    def test_a_server_that_is_down_does_not_answer(self, office: OfficeServer) -> None:
+    def test_server_that_is_down_is_reported_as_not_responding(self, office: OfficeServer) -> None:
         with pytest.raises(InfrastructureError, match="ne répond pas"):
             Store.open(replace(office, port=find_free_port()).url("gestion", "amis"))
 
@@ -136,7 +136,7 @@ class TestOfficeServer:
         finally:
             switch_tls("on")
 
-    def test_a_full_disk_is_the_servers(self, office: OfficeServer) -> None:
+    def test_full_disk_is_reported_as_the_disk_of_the_server(self, office: OfficeServer) -> None:
         store = Store.open(office.url("gestion", "amis"))
         with pytest.raises(InfrastructureError, match="disque du serveur"), store.write("Added") as unit:
             unit.session.execute(text("DO 'BEGIN RAISE disk_full; END'"))
@@ -145,11 +145,12 @@ class TestOfficeServer:
     @pytest.mark.parametrize(
         ("user", "options"), [("reader", {}), ("gestion", {"options": "-c default_transaction_read_only=on"})]
     )
-    def test_a_login_that_cannot_write_opens_to_read(
+    def test_login_that_cannot_write_opens_the_database_read_only(
         self, office: OfficeServer, user: str, options: dict[str, str]
     ) -> None:
         app = open_association(office.url(user, "amis", **options), Settings())
         assert "Vous ne pouvez que consulter" in str(app.store.read_only_error)
+
         app.store.read_only_error = None  # as if the right were withdrawn after the opening
         with pytest.raises(ReadOnlyError, match="Vous ne pouvez que consulter") as caught, app.store.write() as unit:
             if user != "reader":
