@@ -30,10 +30,10 @@ class SmtpBehaviour:
     takes_any_text: bool = False  # even after rejecting the recipient, as RFC 2920 warns
     rcpt_replies: dict[str, str] = field(default_factory=dict)
     data_replies: dict[str, str] = field(default_factory=dict)
-    on_sender: str = "250 ok"
-    cuts_in_text: frozenset[int] = frozenset()
-    cuts_before_answer: frozenset[int] = frozenset()
-    wait: threading.Event | None = None  # before each answer to a text
+    on_sender: str = "250 ok"  # the reply to MAIL FROM
+    cuts_in_text: frozenset[int] = frozenset()  # hangs up while receiving these messages
+    cuts_before_answer: frozenset[int] = frozenset()  # hangs up after receiving these, without a reply
+    wait: threading.Event | None = None  # awaited before each reply to a message
     max_per_connection: int = 0  # replies 421 afterwards
 
 
@@ -62,6 +62,7 @@ class MailServer(socketserver.ThreadingTCPServer):
 
     @property
     def readers(self) -> list[str]:
+        """Return the recipient of each accepted message."""
         return [recipient for recipient, _text in self.accepted]
 
     def message(self, recipient: str) -> EmailMessage:
@@ -84,9 +85,11 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
         if self.server.is_wrapped:
             self._encrypt()
         self._reply("220 localhost")
+
         self._recipient = ""
         self._is_authenticated = False
         self._sent = 0
+
         while line := self.rfile.readline():
             command = line.decode().strip()
             if not self._answer(command, *command.upper().split()[:1]):
@@ -98,48 +101,77 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
         self.wfile = self.request.makefile("wb", 0)
 
     def _reply(self, text: str) -> bool:
+        """Send one line. Always returns ``True``, which the callers pass on to keep the connection open."""
         self.server.reply_count += 1
         self.wfile.write(f"{text}\r\n".encode())
         return True
 
     def _answer(self, line: str, verb: str = "") -> bool:
-        behaviour = self.server.behaviour
-        is_encrypted = isinstance(self.request, ssl.SSLSocket)
-        if verb == "EHLO":
-            extensions = ["localhost", f"SIZE {behaviour.size}", *(["PIPELINING"] if behaviour.pipelines else [])]
-            if is_encrypted:
-                extensions.append("AUTH PLAIN LOGIN")
-            elif behaviour.offers_tls:
-                extensions.append("STARTTLS")
-            return all(
-                self._reply(f"250{' ' if extension is extensions[-1] else '-'}{extension}") for extension in extensions
-            )
-        if verb == "STARTTLS":
-            self._reply("220 go ahead")
-            self._encrypt()
-            return True
-        if verb == "AUTH":
-            assert is_encrypted, "a password in clear"
-            self._is_authenticated = b64decode(line.split()[-1]).decode() == f"\0{USER}\0{PASSWORD}"
-            return self._reply("235 welcome" if self._is_authenticated else "535 5.7.8 wrong user or password")
-        if verb == "MAIL":
-            if behaviour.max_per_connection and self._sent >= behaviour.max_per_connection:
-                self._reply("421 4.7.0 enough for one line")
+        """Answer one command, and return whether the connection stays open."""
+        match verb:
+            case "EHLO":
+                return self._list_extensions()
+            case "STARTTLS":
+                self._reply("220 go ahead")
+                self._encrypt()
+                return True
+            case "AUTH":
+                return self._authenticate(line)
+            case "MAIL":
+                return self._answer_sender()
+            case "RCPT":
+                return self._answer_recipient(line)
+            case "DATA":
+                return self._answer_data()
+            case "QUIT":
+                self._reply("221 bye")
                 return False
-            return self._reply(behaviour.on_sender if self._is_authenticated else "530 5.7.0 who are you?")
-        if verb == "RCPT":
-            self._recipient = line.partition("<")[2].partition(">")[0]
-            self._reply(behaviour.rcpt_replies.get(self._recipient, "250 ok"))
-            return not (behaviour.hangs_up_on_refusal and self._recipient in behaviour.rcpt_replies)
-        if verb == "DATA":
-            is_for_nobody = self._recipient in behaviour.rcpt_replies or not (
-                self._is_authenticated and behaviour.on_sender.startswith("250")
-            )
-            if is_for_nobody and not behaviour.takes_any_text:
-                return self._reply("554 5.5.1 no reader")
-            return self._receive_message()
-        self._reply("221 bye" if verb == "QUIT" else "250 ok")
-        return verb != "QUIT"
+            case _:
+                return self._reply("250 ok")
+
+    @property
+    def _is_encrypted(self) -> bool:
+        return isinstance(self.request, ssl.SSLSocket)
+
+    def _list_extensions(self) -> bool:
+        behaviour = self.server.behaviour
+        lines = ["localhost", f"SIZE {behaviour.size}"]
+        if behaviour.pipelines:
+            lines.append("PIPELINING")
+        if self._is_encrypted:
+            lines.append("AUTH PLAIN LOGIN")
+        elif behaviour.offers_tls:
+            lines.append("STARTTLS")
+
+        for line in lines[:-1]:
+            self._reply(f"250-{line}")
+        return self._reply(f"250 {lines[-1]}")
+
+    def _authenticate(self, line: str) -> bool:
+        assert self._is_encrypted, "a password in clear"
+        self._is_authenticated = b64decode(line.split()[-1]).decode() == f"\0{USER}\0{PASSWORD}"
+        return self._reply("235 welcome" if self._is_authenticated else "535 5.7.8 wrong user or password")
+
+    def _answer_sender(self) -> bool:
+        behaviour = self.server.behaviour
+        if behaviour.max_per_connection and self._sent >= behaviour.max_per_connection:
+            self._reply("421 4.7.0 enough for one line")
+            return False
+        return self._reply(behaviour.on_sender if self._is_authenticated else "530 5.7.0 who are you?")
+
+    def _answer_recipient(self, line: str) -> bool:
+        behaviour = self.server.behaviour
+        self._recipient = line.partition("<")[2].partition(">")[0]
+        self._reply(behaviour.rcpt_replies.get(self._recipient, "250 ok"))
+        return not (behaviour.hangs_up_on_refusal and self._recipient in behaviour.rcpt_replies)
+
+    def _answer_data(self) -> bool:
+        behaviour = self.server.behaviour
+        is_sender_accepted = self._is_authenticated and behaviour.on_sender.startswith("250")
+        is_for_nobody = self._recipient in behaviour.rcpt_replies or not is_sender_accepted
+        if is_for_nobody and not behaviour.takes_any_text:
+            return self._reply("554 5.5.1 no reader")
+        return self._receive_message()
 
     def _receive_message(self) -> bool:
         server = self.server
@@ -147,6 +179,7 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
         with server.lock:
             rank = server.texts
             server.texts += 1
+
         self._reply("354 go on")
         text = bytearray(b"\r\n")
         while not text.endswith(b"\r\n.\r\n"):
@@ -155,10 +188,13 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
                 return False
             text += piece
         assert text.count(b"\r\n.\r\n") == 1, "a point alone on its line ends a text"
+
         reply = behaviour.data_replies.get(self._recipient, "250 taken")
         if reply.startswith("250"):
+            message = bytes(text).replace(b"\n..", b"\n.").removeprefix(b"\r\n").removesuffix(b".\r\n")
             with server.lock:
-                server.accepted.append((self._recipient, bytes(text[:-3].replace(b"\n..", b"\n.")[2:])))
+                server.accepted.append((self._recipient, message))
+
         if behaviour.wait is not None:
             behaviour.wait.wait(30)
         if rank in behaviour.cuts_before_answer:

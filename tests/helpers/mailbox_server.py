@@ -14,7 +14,9 @@ from datetime import date, datetime
 
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER
 
-_WANTED = re.compile(rb"^(?:From|Subject|Content-Type):[^\r]*(?:\r\n[ \t][^\r]*)*", re.IGNORECASE | re.MULTILINE)
+_FETCHED_HEADERS = re.compile(
+    rb"^(?:From|Subject|Content-Type):[^\r]*(?:\r\n[ \t][^\r]*)*", re.IGNORECASE | re.MULTILINE
+)
 
 
 @dataclass
@@ -59,8 +61,10 @@ class _ImapHandler(socketserver.StreamRequestHandler):
         self.request = self.server.context.wrap_socket(self.request, server_side=True)
         self.rfile = self.request.makefile("rb")
         self.wfile = self.request.makefile("wb")
+
         self._is_authenticated = self._is_open = False
         self._reply("* OK localhost")
+
         while line := self.rfile.readline().decode().strip():
             tag, _space, request = line.partition(" ")
             command = request.upper().removeprefix("UID ").split()[0]
@@ -79,23 +83,27 @@ class _ImapHandler(socketserver.StreamRequestHandler):
         """Handle a command and return its tagged status; an empty string means OK."""
         box = self.server.box
         if command == "CAPABILITY":
-            self._reply(f"* CAPABILITY IMAP4rev1{' AUTH=PLAIN' * box.offers_plain}")
+            self._reply("* CAPABILITY IMAP4rev1 AUTH=PLAIN" if box.offers_plain else "* CAPABILITY IMAP4rev1")
             return ""
         if command == "LOGOUT":
             self._reply("* BYE bye")
             return ""
+
         if command in ("AUTHENTICATE", "LOGIN"):
             return self._authenticate(request)
+
         if command == "EXAMINE" and self._is_authenticated:
             self._is_open = True
             self._reply(f"* {len(box.messages)} EXISTS", f"* OK [UIDVALIDITY {box.validity}] as ever")
             return "OK [READ-ONLY] look"
+
         if command == "SEARCH" and self._is_open:
             box.search_received.set()
             if box.silence is not None:
                 box.silence.wait(30)
             self._reply(f"* SEARCH {' '.join(map(str, self._search(request)))}")
             return ""
+
         if command == "FETCH" and self._is_open:
             return self._fetch(request)
         return "BAD not here, not now"
@@ -107,33 +115,41 @@ class _ImapHandler(socketserver.StreamRequestHandler):
         else:
             _login, user, password = request.split(" ", 2)
             credentials = f"\0{user}\0{password[1:-1]}"
+
         self._is_authenticated = credentials == f"\0{USER}\0{PASSWORD}" and not self.server.box.on_password
-        return "" if self._is_authenticated else self.server.box.on_password or "NO [AUTHENTICATIONFAILED] wrong"
+        if self._is_authenticated:
+            return ""
+        return self.server.box.on_password or "NO [AUTHENTICATIONFAILED] wrong"
 
     def _search(self, request: str) -> list[int]:
         """Return the matching UIDs; as IMAP requires, « 12:* » always includes the last message."""
         box = self.server.box
         numbers = sorted(box.messages)
-        if since := re.search(r"SINCE (\S+)", request):
-            day = datetime.strptime(since[1], "%d-%b-%Y").date()
+        if since := re.search(r"SINCE (?P<day>\S+)", request):
+            day = datetime.strptime(since["day"], "%d-%b-%Y").date()
             return [number for number in numbers if box.arrived_on.get(number, date.max) >= day]
-        first = int(re.search(r"UID (\d+):\*", request)[1])  # type: ignore[index]
+
+        first = int(re.search(r"UID (?P<first>\d+):\*", request)["first"])  # type: ignore[index]
         return [number for number in numbers if number >= first] or numbers[-1:]
 
     def _fetch(self, request: str) -> str:
         box = self.server.box
         if "PEEK" not in request:
             return "NO it would be marked as read"
-        for number in map(int, request.split()[2].split(",")):
+
+        _uid, _fetch, numbers, *_items = request.split()
+        for number in map(int, numbers.split(",")):
             text = box.messages.get(number)
             if text is None:
                 continue
+
             if "HEADER" in request:
                 head = text.partition(b"\r\n\r\n")[0]
-                text = b"".join([*(line + b"\r\n" for line in _WANTED.findall(head + b"\r\n")), b"\r\n"])
+                text = b"".join(line + b"\r\n" for line in _FETCHED_HEADERS.findall(head + b"\r\n")) + b"\r\n"
             else:
                 box.opened.append(number)
-                text = text[: int(re.search(r"<0\.(\d+)>", request)[1])]  # type: ignore[index]
+                text = text[: int(re.search(r"<0\.(?P<length>\d+)>", request)["length"])]  # type: ignore[index]
+
             # Servers may send the UID before or after the body.
             before, after = (f"UID {number} ", "") if number % 2 else ("", f" UID {number}")
             self.wfile.write(f"* {number} FETCH ({before}BODY[] {{{len(text)}}}\r\n".encode() + text)

@@ -1,4 +1,4 @@
-"""Shortcuts for tests that hold a vote or read minutes."""
+"""Provide shortcuts for tests that hold a vote or read minutes."""
 
 from __future__ import annotations
 
@@ -24,10 +24,12 @@ def vote_all_for(app: Application, resolution_id: int) -> None:
     voters = [
         voter for voter in detail.voters if voter.way in (VoteChannel.ROOM, VoteChannel.REMOTE, VoteChannel.PROXY)
     ]
+
     if detail.resolution.method is VoteProcedure.ROLL_CALL:
         choices = {voter.party_id: BallotChoice.FOR for voter in voters}
         app.voting.record_named_votes(RecordNamedVotes(resolution_id=resolution_id, choices=choices))
         return
+
     totals: Counter[tuple[str, VoteChannel]] = Counter()
     for voter in voters:
         totals[voter.college if detail.colleges else "", voter.way] += voter.votes

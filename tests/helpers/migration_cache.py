@@ -27,6 +27,7 @@ def cache_empty_file_migrations() -> None:
         if not scripts or connection.dialect.name != "sqlite" or inspect(connection).get_table_names():
             run_migrations(connection, revision)
             return
+
         cached_prefix = max((known for known in dumps if scripts[: len(known)] == known), key=len)
         for sql, parameters in dumps[cached_prefix]:
             connection.exec_driver_sql(sql, parameters)

@@ -52,9 +52,11 @@ def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
             secretary="B",
         )
     )
+
     draft = read_minutes_draft(app, meeting_id)
     facts = app.minutes.facts(meeting_id)
     today = app.today
+
     with app.store.write("Sealed") as unit:
         meeting = unit.get(Meeting, meeting_id)
         minutes = unit.session.scalars(select(MeetingMinutes).where(MeetingMinutes.meeting_id == meeting_id)).one()
@@ -74,6 +76,7 @@ def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
                 "facts": build_meeting_snapshot(unit.session, meeting),
             }
         )
+
         fingerprint = compute_chain_fingerprint("", content)
         pdf = io.BytesIO()
         write_minutes(pdf, replace(build_full_minutes(draft, facts), mark=f"Registre n° 1 · SHA-256 {fingerprint}"))
@@ -96,9 +99,8 @@ def send_minutes(app: Application, text: Correspondence, count: int | None = Non
 
     Returns the mailing id.
     """
-    recipients = [
-        addressee.party_id for addressee in text.addressees if addressee.email and addressee.exclusion_reason is None
-    ][:count]
+    reachable = [addressee for addressee in text.addressees if addressee.email and addressee.exclusion_reason is None]
+    recipients = [addressee.party_id for addressee in reachable[:count]]
     ticked = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]
     mailing: int = queue_mailing(app, text, dict.fromkeys(recipients, (Channel.EMAIL,)), enclosures=ticked)
     return mailing
@@ -109,6 +111,7 @@ def forge_minute_book(app: Application, meeting_id: int) -> None:
     with app.store.read() as unit:
         documents = unit.session.scalars(select(SignedDocument).order_by(SignedDocument.id))
         order = [(document.meeting_id, document.signed_on) for document in documents]
+
     with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
         for statement in (
             "DELETE FROM seal",
@@ -119,6 +122,7 @@ def forge_minute_book(app: Application, meeting_id: int) -> None:
             "UPDATE minutes SET body = replace(body, 'adoptée** par 15', 'rejetée** par 15') WHERE meeting_id = :id",
         ):
             connection.execute(text(statement), {"id": meeting_id})
+
     for signed_meeting_id, signed_on in order:
         app.minute_book.finish(signed_meeting_id, signed_on)
 

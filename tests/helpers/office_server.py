@@ -42,12 +42,14 @@ class OfficeServer:
         return url
 
     def prepare(self, data: Path) -> dict[str, str]:
+        """Write the access rules, a certificate and a French locale in the data folder; return the server's settings."""
         self.data = data
         (data / "pg_hba.conf").write_text(_ACCESS_RULES)
         make_certificate(data / "server.crt", data / "server.key")
         shutil.chown(data / "server.key", data.stat().st_uid)
         with (data / "postgresql.conf").open("a") as settings:
             settings.write("ssl = on\n")
+
         (data / "locales").mkdir()
         build = ["localedef", "-i", "fr_FR", "-f", "ISO-8859-15", data / "locales" / "fr_FR"]
         has_french = shutil.which("localedef") and subprocess.run(build, capture_output=True).returncode == 0
@@ -71,6 +73,7 @@ def run_office_server() -> Iterator[OfficeServer]:
     bin_folder = postgresql.find_bin_folder()
     if bin_folder is None or not shutil.which("openssl"):
         pytest.skip("PostgreSQL or openssl is not installed here")
+
     server = OfficeServer(port=find_free_port())
     with postgresql.run_server(bin_folder, server.prepare) as server.pattern:
         server.execute("CREATE ROLE gestion LOGIN CREATEROLE CREATEDB PASSWORD 'secret'")

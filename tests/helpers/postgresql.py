@@ -48,6 +48,7 @@ def run_server(bin_folder: Path, prepare: Callable[[Path], dict[str, str]] | Non
     if os.geteuid() == 0:  # PostgreSQL refuses to be started by root
         shutil.chown(folder, "postgres")
         as_user += ["--reuid", "postgres", "--regid", "postgres", "--clear-groups"]
+
     data = folder / "data"
     log = folder / "log"
     try:
@@ -61,14 +62,18 @@ def run_server(bin_folder: Path, prepare: Callable[[Path], dict[str, str]] | Non
             data,
         ]
         subprocess.run([*as_user, *create], check=True, stdout=subprocess.DEVNULL, cwd=folder)
+
         chosen = _SETTINGS | (prepare(data) if prepare else {})
         settings = [f"--{name}={value}" for name, value in chosen.items()]
         with log.open("wb") as log_file:
             start = [*as_user, bin_folder / "postgres", "-D", data, "-k", folder, *settings]
             environment = {**os.environ, "LOCPATH": str(data / "locales")} if prepare else None
             server = subprocess.Popen(start, stdout=log_file, stderr=log_file, cwd=folder, env=environment)
+
         try:
-            address = f"postgresql://postgres@/{{name}}?host={folder}" + (f"&port={chosen['port']}" if prepare else "")
+            address = f"postgresql://postgres@/{{name}}?host={folder}"
+            if prepare:
+                address += f"&port={chosen['port']}"
             _wait_for(address.format(name="postgres"), server, log)
             yield address
         finally:

@@ -38,15 +38,19 @@ def proofread_letter(text: Correspondence, addressee: Addressee, page_count: int
     printed = extract_pdf_text(pages.getvalue(), page_count)
     plain = render_letter_text(email)
     web = html.unescape(re.sub(r"<style.*?</style>|<[^>]+>", " ", render_letter_html(email)))
-    lines = [
-        _COLUMNS.sub(" ", line) if len(_COLUMNS.findall(line)) > 1 or " " * 4 in line else line
-        for line in plain.partition("\n-- \n")[0].split("\n")
-    ]
+
+    lines = []
+    without_signature, _separator, _signature = plain.partition("\n-- \n")
+    for line in without_signature.split("\n"):
+        is_table_row = len(_COLUMNS.findall(line)) > 1 or " " * 4 in line
+        lines.append(_COLUMNS.sub(" ", line) if is_table_row else line)
     body = re.sub(r" ?\n(?!\n)", " ", "\n".join(lines))
+
     for rendered in (email.subject, body, " ".join(printed.split())):
         for fault, pattern in _FAULTS.items():
             match = re.search(pattern, rendered, re.IGNORECASE)
             assert match is None, (fault, rendered[max(0, match.start() - 40) : match.end() + 40])
+
     for paragraph in (email.subject, *(part for part in body.split("  ") if part)):
         # Ignore punctuation: plain text has a colon after a label where HTML has a column.
         assert re.sub(r"\W", "", paragraph) in re.sub(r"\W", "", web), paragraph

@@ -29,6 +29,7 @@ def find_readable_files(folder: Path, texts: Collection[str]) -> set[str]:
     # A text can only lie in a long enough run of the bytes that the texts use, and encrypted files have few such runs.
     alphabet = re.escape(bytes(set(b"".join(needles))))
     possible_text = re.compile(b"[%b]{%d,}" % (alphabet, min(map(len, needles))))
+
     readable = set()
     for file in folder.rglob("*"):
         content = file.name.encode() + (file.read_bytes() if file.is_file() else b"")

@@ -107,9 +107,9 @@ def amend_quorums(sample: PastSample) -> None:
 
 def replace_committee_members(sample: PastSample) -> None:
     for committee in ("Conseil", "Commission Gala"):
-        seat_id = sample.find_seat_id(committee, "Hugo")
-        sample.app.committees.end_mandate(EndMandate(mandate_id=seat_id, ended_on=sample.app.today))
-        sample.add_seat(committee, "Félix", replaces_id=seat_id)
+        mandate_id = sample.find_mandate_id(committee, "Hugo")
+        sample.app.committees.end_mandate(EndMandate(mandate_id=mandate_id, ended_on=sample.app.today))
+        sample.add_mandate(committee, "Félix", replaces_id=mandate_id)
 
 
 def create_commission(sample: PastSample) -> None:
@@ -125,7 +125,7 @@ def change_employer(sample: PastSample) -> None:
                 contact_id=sample.app.members.member(sample.ids["Emma"]).contacts[0].id,
                 organisation_id=sample.ids["Anne"],
                 since=sample.app.today,
-                clubs=frozenset({sample.find_seat_id("Commission Gala", "Emma")}),
+                clubs=frozenset({sample.find_mandate_id("Commission Gala", "Emma")}),
             )
         )
 

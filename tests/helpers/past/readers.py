@@ -30,7 +30,7 @@ def read_cards(sample: PastSample) -> list[object]:
 
 
 def read_roll(sample: PastSample) -> list[object]:
-    roll = sample.app.meetings.detail_and_roll(sample.assembly_id)[1]
+    _detail, roll = sample.app.meetings.detail_and_roll(sample.assembly_id)
     return [*roll.entries, roll.quorum]
 
 
@@ -38,14 +38,17 @@ def read_frozen_roll(sample: PastSample) -> list[object]:
     """Read the roll of an assembly with ticks, its count, and what « Mettre la liste à jour » would change."""
     meetings = sample.app.meetings
     meeting_id = sample.ticked_assembly_id
-    roll = meetings.detail_and_roll(meeting_id)[1]
+    _detail, roll = meetings.detail_and_roll(meeting_id)
     return [*roll.entries, meetings.quorum(meeting_id, roll), *meetings.roll_differences(meeting_id)]
 
 
 def read_committee_rolls(sample: PastSample) -> list[object]:
-    rolls = [sample.app.meetings.detail_and_roll(meeting_id)[1] for meeting_id in sample.committee_meeting_ids]
-    assert all(roll.entries for roll in rolls)
-    return [line for roll in rolls for line in (*roll.entries, roll.quorum)]
+    lines: list[object] = []
+    for meeting_id in sample.committee_meeting_ids:
+        _detail, roll = sample.app.meetings.detail_and_roll(meeting_id)
+        assert roll.entries
+        lines += [*roll.entries, roll.quorum]
+    return lines
 
 
 def read_seats(sample: PastSample) -> list[object]:
@@ -87,12 +90,11 @@ def read_export(sample: PastSample) -> list[object]:
     target = sample.folder / "adherents.csv"
     sample.app.overview.export_members(target, year=YEAR)
     rows = csv.DictReader(target.read_text(encoding="utf-8-sig").splitlines(), delimiter=";")
-    return [
-        (index, title, cell)
-        for index, row in enumerate(rows)
-        for title, cell in row.items()
-        if cell and title != "Foyer"
-    ]
+
+    cells: list[object] = []
+    for index, row in enumerate(rows):
+        cells += [(index, title, cell) for title, cell in row.items() if cell and title != "Foyer"]
+    return cells
 
 
 def read_dues_list(sample: PastSample) -> list[object]:
@@ -125,6 +127,7 @@ def read_receipts(sample: PastSample) -> list[object]:
     """Read to whom each receipt is addressed, and for what."""
     payment_ids = [row.id for row in sample.app.dues.payments() if row.slip_id == sample.slip_id]
     letters = sample.app.dues_letters.prepare_receipts(payment_ids)
+
     receipts = []
     for addressee in letters.addressees:
         payer = letters.payers[addressee.party_id]

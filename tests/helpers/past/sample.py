@@ -73,6 +73,7 @@ class PastSample:
             "admitted_by": "CA",
             "email": f"membre{len(self.ids)}@example.org",
         }
+
         if self.is_club:
             born_on = date(2015 if name == "Chloé" else 1990, 5, 4)
             self.ids[name] = add_person(self.app, f"{name} Marin", born_on=born_on, **fields)
@@ -87,8 +88,8 @@ class PastSample:
     def add_committee(self, name: str, kind: CommitteeKind) -> None:
         self.ids[name] = self.app.committees.save_committee(SaveCommittee(name=name, kind=kind))
 
-    def add_seat(self, committee: str, name: str, **fields: Any) -> None:
-        """Seat a member, or its representative, from today."""
+    def add_mandate(self, committee: str, name: str, **fields: Any) -> None:
+        """Give a member, or its representative, a mandate from today."""
         self.app.committees.save_mandate(
             SaveMandate(
                 body_id=self.ids[committee],
@@ -99,9 +100,9 @@ class PastSample:
             )
         )
 
-    def find_seat_id(self, committee: str, name: str) -> int:
-        seats = self.app.committees.mandates(self.ids[committee])
-        return next(seat.id for seat in seats if seat.person_id == self.person_ids[name])
+    def find_mandate_id(self, committee: str, name: str) -> int:
+        mandates = self.app.committees.mandates(self.ids[committee])
+        return next(mandate.id for mandate in mandates if mandate.person_id == self.person_ids[name])
 
     def add_meeting(self, kind: MeetingKind, body_id: int | None = None) -> int:
         """Add a meeting held today, and return its id."""
@@ -115,6 +116,7 @@ class PastSample:
         )
 
     def call_dues(self, year: int) -> None:
+        """Call the dues of the season that starts in ``year``."""
         call = self.app.dues.campaign_draft(year)
         assert call.scale_id is not None
         self.app.dues.call_dues(
@@ -187,14 +189,14 @@ def _create_committees(sample: PastSample) -> None:
     sample.add_committee("Conseil", CommitteeKind.BOARD)
     offices = {"Anne": MandateFunction.PRESIDENT, "Bruno": MandateFunction.TREASURER}
     for name in ("Anne", "Bruno", "Emma", "Hugo"):
-        sample.add_seat(
+        sample.add_mandate(
             "Conseil", name, function=offices.get(name, MandateFunction.MEMBER), planned_end_on=date(2027, 3, 1)
         )
 
     sample.add_committee("Commission Gala", CommitteeKind.COMMISSION)
-    sample.add_seat("Commission Gala", "Emma", function=MandateFunction.LEADER)
+    sample.add_mandate("Commission Gala", "Emma", function=MandateFunction.LEADER)
     for name in ("Gaëlle", "Hugo"):
-        sample.add_seat("Commission Gala", name)
+        sample.add_mandate("Commission Gala", name)
 
 
 def _hold_other_meetings(sample: PastSample) -> None:

@@ -1,4 +1,4 @@
-"""Provide shared test setup: other documents."""
+"""Build sample lists, attendance sheets and minutes for the PDF tests."""
 
 from __future__ import annotations
 

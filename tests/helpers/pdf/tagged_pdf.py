@@ -48,9 +48,8 @@ def _check_pdf_a(data: bytes, reader: pypdf.PdfReader) -> None:
     assert data.count(b"endstream\nendobj") == data.count(b"\nendstream\nendobj")
 
 
-def read_tagged_elements(data: bytes) -> list[TaggedElement]:
-    """Return the elements in reading order; fail if content is tagged twice, or is neither tagged nor an artifact."""
-    reader = pypdf.PdfReader(io.BytesIO(data))
+def _check_catalogue(reader: pypdf.PdfReader) -> None:
+    """Check that the document declares its tags, its language, its title and PDF/UA."""
     root = reader.trailer["/Root"]
     assert root["/MarkInfo"]["/Marked"]
     assert root["/Lang"] == "fr-FR"
@@ -59,43 +58,53 @@ def read_tagged_elements(data: bytes) -> list[TaggedElement]:
     assert "<pdfuaid:part>1</pdfuaid:part>" in metadata
     assert reader.metadata is not None
     assert reader.metadata.title
-    _check_pdf_a(data, reader)
-    pages = {page.indirect_reference.idnum: number for number, page in enumerate(reader.pages)}
-    marked = [_read_marked_content_ids(page) for page in reader.pages]
-    numbers = root["/StructTreeRoot"]["/ParentTree"]["/Nums"]
-    parents = {int(numbers[index]): numbers[index + 1] for index in range(0, len(numbers), 2)}
-    assert sorted(parents) == list(parents)
-    page_texts = _read_marked_texts(data)
-    elements: list[TaggedElement] = []
-    seen: set[tuple[int, int]] = set()
 
-    annotation_ids = {click.idnum for page in reader.pages for click in page.get("/Annots", [])}
 
-    def walk(reference: Any, parent: Any, around: tuple[str, ...]) -> None:
+def _check_heading_levels(elements: list[TaggedElement]) -> None:
+    """Check that no heading skips a level."""
+    previous_level = 0
+    for element in elements:
+        if element.kind.startswith("H"):
+            level = int(element.kind[1])
+            assert level <= previous_level + 1
+            previous_level = level
+
+
+class _StructureWalker:
+    """Collect the elements of a structure tree, checking each against its parent and its page."""
+
+    def __init__(self, data: bytes, reader: pypdf.PdfReader) -> None:
+        self.elements: list[TaggedElement] = []
+        self.seen_content: set[tuple[int, int]] = set()  # (page number, marked-content id)
+        self.unseen_annotation_ids = {link.idnum for page in reader.pages for link in page.get("/Annots", [])}
+        self._page_numbers = {page.indirect_reference.idnum: number for number, page in enumerate(reader.pages)}
+        self._page_texts = _read_marked_texts(data)
+
+        # The parent tree is a flat list of keys and values, which must be sorted by key.
+        numbers = reader.trailer["/Root"]["/StructTreeRoot"]["/ParentTree"]["/Nums"]
+        self._parents = {int(numbers[index]): numbers[index + 1] for index in range(0, len(numbers), 2)}
+        assert sorted(self._parents) == list(self._parents)
+
+    def walk(self, reference: Any, parent: Any, around: tuple[str, ...]) -> None:
         element = reference.get_object()
         kind = str(element["/S"])
         assert element.raw_get("/P") == parent
-        assert _REQUIRED_PARENT.get(kind, around[-1] if around else "") == (around[-1] if around else "")
+        if kind in _REQUIRED_PARENT:
+            assert around[-1:] == (_REQUIRED_PARENT[kind],)
+
         kids = element.get("/K", [])
         texts = []
         for kid in kids if isinstance(kids, list) else [element.raw_get("/K")]:
-            pdf_object = kid.get_object()
-            if isinstance(pdf_object, dict) and "/S" in pdf_object:
-                walk(kid, reference, (*around, kind))
-                continue
-            if isinstance(pdf_object, dict) and pdf_object["/Type"] == "/OBJR":
-                annotation = pdf_object["/Obj"]
-                assert annotation["/Contents"]
-                assert parents[int(annotation["/StructParent"])] == reference
-                annotation_ids.discard(pdf_object.raw_get("/Obj").idnum)
-                continue
-            page = (pdf_object if isinstance(pdf_object, dict) else element).raw_get("/Pg")
-            content_key = pages[page.idnum], int(pdf_object["/MCID"] if isinstance(pdf_object, dict) else pdf_object)
-            assert content_key not in seen
-            seen.add(content_key)
-            page_parents = parents[int(page.get_object()["/StructParents"])].get_object()
-            assert page_parents[content_key[1]] == reference
-            texts.append(page_texts[content_key[0]].get(content_key[1], ""))
+            child = kid.get_object()
+            if not isinstance(child, dict):
+                texts.append(self._read_content(reference, element.raw_get("/Pg"), int(child)))
+            elif "/S" in child:
+                self.walk(kid, reference, (*around, kind))
+            elif child["/Type"] == "/OBJR":
+                self._check_annotation(reference, child)
+            else:
+                texts.append(self._read_content(reference, child.raw_get("/Pg"), int(child["/MCID"])))
+
         if kind == "/Figure":
             assert element["/Alt"].strip()
             texts = [str(element["/Alt"])]
@@ -103,18 +112,43 @@ def read_tagged_elements(data: bytes) -> list[TaggedElement]:
             widths = {len(row.get_object()["/K"]) for row in kids}
             assert len(widths) == 1, "rows of a table have as many cells as its titles"
         if texts:
-            elements.append(TaggedElement(kind[1:], tuple(tag[1:] for tag in around), "".join(texts)))
+            self.elements.append(TaggedElement(kind[1:], tuple(tag[1:] for tag in around), "".join(texts)))
 
-    tree = root.raw_get("/StructTreeRoot")
-    walk(tree.get_object().raw_get("/K"), tree, ())
-    assert seen == {(page, number) for page, marks in enumerate(marked) for number in marks}
-    assert not annotation_ids, "links outside the structure"
-    level = 0
-    for tagged in elements:
-        if tagged.kind[0] == "H":
-            assert int(tagged.kind[1]) <= level + 1
-            level = int(tagged.kind[1])
-    return elements
+    def _check_annotation(self, parent: Any, object_reference: Any) -> None:
+        annotation = object_reference["/Obj"]
+        assert annotation["/Contents"]
+        assert self._parents[int(annotation["/StructParent"])] == parent
+        self.unseen_annotation_ids.discard(object_reference.raw_get("/Obj").idnum)
+
+    def _read_content(self, parent: Any, page: Any, content_id: int) -> str:
+        """Return the text of marked content, checking that it belongs to ``parent`` alone."""
+        page_number = self._page_numbers[page.idnum]
+        assert (page_number, content_id) not in self.seen_content
+        self.seen_content.add((page_number, content_id))
+
+        page_parents = self._parents[int(page.get_object()["/StructParents"])].get_object()
+        assert page_parents[content_id] == parent
+        return self._page_texts[page_number].get(content_id, "")
+
+
+def read_tagged_elements(data: bytes) -> list[TaggedElement]:
+    """Return the elements in reading order; fail if content is tagged twice, or is neither tagged nor an artifact."""
+    reader = pypdf.PdfReader(io.BytesIO(data))
+    _check_catalogue(reader)
+    _check_pdf_a(data, reader)
+
+    marked_content = set()
+    for page_number, page in enumerate(reader.pages):
+        marked_content |= {(page_number, content_id) for content_id in _read_marked_content_ids(page)}
+
+    walker = _StructureWalker(data, reader)
+    tree = reader.trailer["/Root"].raw_get("/StructTreeRoot")
+    walker.walk(tree.get_object().raw_get("/K"), tree, ())
+
+    assert walker.seen_content == marked_content
+    assert not walker.unseen_annotation_ids, "links outside the structure"
+    _check_heading_levels(walker.elements)
+    return walker.elements
 
 
 def _read_marked_content_ids(page: pypdf.PageObject) -> list[int]:
@@ -122,18 +156,21 @@ def _read_marked_content_ids(page: pypdf.PageObject) -> list[int]:
     inside: list[str | int] = []
     content_ids: list[int] = []
     stream = ContentStream(page["/Contents"], page.pdf)
+
     for operands, operator in stream.operations:
         if operator in (b"BMC", b"BDC"):
             assert not inside, "marked content inside marked content"
             if operands[0] == "/Artifact":
-                inside.append("ornament")
+                inside.append("artifact")
             else:
-                inside.append(int(operands[1]["/MCID"]))
-                content_ids.append(int(operands[1]["/MCID"]))
+                _tag, properties = operands
+                inside.append(int(properties["/MCID"]))
+                content_ids.append(int(properties["/MCID"]))
         elif operator == b"EMC":
             inside.pop()
         elif operator in _PAINTING:
             assert inside, (operands, operator)
+
     assert not inside
     assert len(set(content_ids)) == len(content_ids)
     return content_ids
