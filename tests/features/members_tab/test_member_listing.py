@@ -1,4 +1,4 @@
-"""The list of members, one member whole, the key figures and the search."""
+"""Test the list of members, the record of one member, the key figures and the search."""
 
 from __future__ import annotations
 
@@ -36,6 +36,7 @@ from secretariat.features.members.commands import (
     EditMember,
     NewContact,
     NewMemberData,
+    Readmit,
     SaveCategory,
     SetHeadcount,
 )
@@ -51,7 +52,7 @@ pytestmark = pytest.mark.both_databases
 MARCH = date(2027, 3, 1)
 
 
-def new(name: str, category: int, **changes: object) -> NewMemberData:
+def build_member(name: str, category: int, **changes: object) -> NewMemberData:
     values: dict[str, object] = {"joined_on": date(2020, 1, 1), "name": name, "category_id": category}
     return NewMemberData(**(values | changes))  # type: ignore[arg-type]
 
@@ -63,7 +64,7 @@ def cluster(app: Application) -> dict[str, int]:
 
 @cached_setup
 def _create_cluster(app: Application) -> dict[str, int]:
-    """Create four members of two départements: one paid, one late, one candidate, one without anything told."""
+    """Create four members: one who has paid, one who is late, a candidate, and one with only a name."""
     companies = app.members.save_category(SaveCategory(name="Entreprises"))
     julien = NewContact(
         first_name="Julien",
@@ -73,7 +74,7 @@ def _create_cluster(app: Application) -> dict[str, int]:
         roles=(ContactRoleKind.REPRESENTATIVE,),
     )
     rows = [
-        new(
+        build_member(
             "SAS Cobalt Sécurité",
             companies,
             number="0047",
@@ -86,11 +87,14 @@ def _create_cluster(app: Application) -> dict[str, int]:
             domains=("Cybersécurité", "Audit"),
             contacts=(julien,),
         ),
-        new("Abeille Data", companies, postcode="86000", city="Poitiers", headcount=8, headcount_on=date(2026, 1, 1)),
-        new("Bocage", companies, postcode="86000", city="Poitiers", state=State.CANDIDATE, joined_on=None),
-        new("Œuvre d’Été", companies),
+        build_member(
+            "Abeille Data", companies, postcode="86000", city="Poitiers", headcount=8, headcount_on=date(2026, 1, 1)
+        ),
+        build_member("Bocage", companies, postcode="86000", city="Poitiers", state=State.CANDIDATE, joined_on=None),
+        build_member("Œuvre d’Été", companies),
     ]
     ids = dict(zip(("cobalt", "abeille", "bocage", "oeuvre"), app.members.add_members_in_bulk(rows), strict=True))
+
     with app.store.write("Dues") as unit:
         scale = unit.add(Scale(name="2027", effective_on=date(2027, 1, 1)))
         campaign = unit.add(
@@ -131,11 +135,11 @@ def _create_cluster(app: Application) -> dict[str, int]:
     return ids
 
 
-def by_id(app: Application, on: date | None = None) -> dict[int, MemberRow]:
+def load_rows_by_id(app: Application, on: date | None = None) -> dict[int, MemberRow]:
     return {row.id: row for row in app.overview.rows(on)}
 
 
-def statements_of(app: Application, action: Callable[[], object]) -> int:
+def count_statements(app: Application, action: Callable[[], object]) -> int:
     sent: list[str] = []
 
     def note(_connection: object, _cursor: object, statement: str, *_rest: object) -> None:
@@ -149,8 +153,10 @@ def statements_of(app: Application, action: Callable[[], object]) -> int:
     return len(sent)
 
 
-def test_a_row_joins_a_member_with_what_others_know_of_it(app: Application, cluster: dict[str, int]) -> None:
-    row = by_id(app)[cluster["cobalt"]]
+def test_a_row_holds_the_representative_headcount_dues_and_domains_of_its_member(
+    app: Application, cluster: dict[str, int]
+) -> None:
+    row = load_rows_by_id(app)[cluster["cobalt"]]
     assert (row.number, row.representative, row.headcount, row.departement) == ("0047", "Julien Marchand", 22, "16")
     assert (row.standing, row.status, row.called, row.balance) == (
         DuesStatus.UP_TO_DATE,
@@ -159,16 +165,19 @@ def test_a_row_joins_a_member_with_what_others_know_of_it(app: Application, clus
         Decimal(0),
     )
     assert (row.domains, row.category, row.college) == (("Audit", "Cybersécurité"), "Entreprises", "")
-    late = by_id(app)[cluster["abeille"]]
+
+    late = load_rows_by_id(app)[cluster["abeille"]]
     assert (late.status, late.balance, late.headcount) == (MemberStatus.LATE, Decimal(600), 8)
-    assert by_id(app)[cluster["bocage"]].status is MemberStatus.CANDIDATE
-    assert by_id(app)[cluster["oeuvre"]].headcount is None
+    assert load_rows_by_id(app)[cluster["bocage"]].status is MemberStatus.CANDIDATE
+    assert load_rows_by_id(app)[cluster["oeuvre"]].headcount is None
 
 
-def test_rows_are_those_of_the_day_asked_for(app: Application, cluster: dict[str, int]) -> None:
-    before = by_id(app, date(2026, 6, 1))
+def test_rows_for_a_past_day_have_the_headcount_and_status_of_that_day(
+    app: Application, cluster: dict[str, int]
+) -> None:
+    before = load_rows_by_id(app, date(2026, 6, 1))
     assert (before[cluster["cobalt"]].headcount, before[cluster["abeille"]].headcount) == (None, 8)
-    assert by_id(app, MARCH)[cluster["cobalt"]].status is MemberStatus.LATE
+    assert load_rows_by_id(app, MARCH)[cluster["cobalt"]].status is MemberStatus.LATE
 
 
 def test_rows_are_sorted_by_name_without_legal_form_or_accents(app: Application, cluster: dict[str, int]) -> None:
@@ -201,18 +210,17 @@ def test_every_column_is_searched_without_accents(app: Application, cluster: dic
     assert cluster["cobalt"] in matching_ids
 
 
-def test_members_put_away_are_listed_apart(app: Application, cluster: dict[str, int]) -> None:
+def test_archived_members_are_listed_separately(app: Application, cluster: dict[str, int]) -> None:
     app.members.archive_members([cluster["abeille"]])
-    assert cluster["abeille"] not in by_id(app)
+    assert cluster["abeille"] not in load_rows_by_id(app)
     assert [row.id for row in app.overview.rows(archived=True)] == [cluster["abeille"]]
 
 
 def test_a_member_who_came_back_is_listed_once(app: Application, cluster: dict[str, int]) -> None:
-    from secretariat.features.members.commands import Readmit
-
     party = cluster["abeille"]
     app.members.change_state(ChangeState(party_id=party, state=State.RESIGNED, since=date(2027, 4, 1)))
-    assert by_id(app)[party].status is MemberStatus.RESIGNED
+    assert load_rows_by_id(app)[party].status is MemberStatus.RESIGNED
+
     category = app.members.categories()[0].id
     app.members.readmit(Readmit(party_id=party, category_id=category, joined_on=date(2027, 5, 1)))
     assert [row.joined_on for row in app.overview.rows() if row.id == party] == [date(2027, 5, 1)]
@@ -221,13 +229,13 @@ def test_a_member_who_came_back_is_listed_once(app: Application, cluster: dict[s
 def test_the_list_takes_the_same_number_of_statements_for_any_number_of_members(
     app: Application, cluster: dict[str, int]
 ) -> None:
-    few = statements_of(app, app.overview.rows)
+    few = count_statements(app, app.overview.rows)
     category = app.members.categories()[0].id
-    app.members.add_members_in_bulk([new(f"Société {index}", category, headcount=2) for index in range(60)])
-    assert statements_of(app, app.overview.rows) == few <= 54
+    app.members.add_members_in_bulk([build_member(f"Société {index}", category, headcount=2) for index in range(60)])
+    assert count_statements(app, app.overview.rows) == few <= 54
 
 
-def test_the_list_and_the_key_figures_call_up_to_date_whoever_has_nothing_past_its_due_date(
+def test_a_member_with_no_overdue_due_is_up_to_date_in_the_list_and_the_key_figures(
     app: Application, cluster: dict[str, int]
 ) -> None:
     for day, expected in (
@@ -235,7 +243,7 @@ def test_the_list_and_the_key_figures_call_up_to_date_whoever_has_nothing_past_i
         (date(2027, 3, 1), {"oeuvre"}),
         (date(2027, 3, 12), {"cobalt", "oeuvre"}),
     ):
-        rows = by_id(app, day)
+        rows = load_rows_by_id(app, day)
         assert {name for name, id_ in cluster.items() if rows[id_].is_up_to_date} == expected
         counts = app.overview.counts(day)
         assert (counts.up_to_date, counts.late) == (len(expected), 3 - len(expected))
@@ -246,13 +254,14 @@ def test_key_figures_count_active_members_only(app: Application, cluster: dict[s
     assert (counts.members, counts.jobs_represented, counts.counted) == (3, 30, 2)
     assert (counts.up_to_date, counts.late, counts.candidates) == (2, 1, 1)
     assert [(row.code, row.members, row.jobs) for row in counts.departements] == [("16", 1, 22), ("86", 1, 8)]
+
     app.members.set_headcount(SetHeadcount(party_id=cluster["cobalt"], count=25, counted_on=MARCH))
     app.members.change_state(ChangeState(party_id=cluster["abeille"], state=State.RESIGNED, since=date(2027, 4, 1)))
     counts = app.overview.counts()
     assert (counts.members, counts.jobs_represented) == (2, 25)
 
 
-def test_what_an_action_changed_is_told_with_as_many_statements_for_one_member_as_for_all(
+def test_describing_a_change_takes_as_many_statements_for_one_member_as_for_all(
     app: Application, cluster: dict[str, int]
 ) -> None:
     other = app.members.save_category(SaveCategory(name="Partenaires"))
@@ -260,12 +269,12 @@ def test_what_an_action_changed_is_told_with_as_many_statements_for_one_member_a
     for party_ids in ((cluster["cobalt"],), tuple(cluster.values())):
         app.members.bulk_change(BulkChange(party_ids=party_ids, category_id=other))
         entries.append(app.history(limit=1)[0].id)
-    counted = [statements_of(app, lambda id_=id_: app.overview.describe_changes([id_])) for id_ in entries]
+    counted = [count_statements(app, lambda id_=id_: app.overview.describe_changes([id_])) for id_ in entries]
     assert len(app.overview.describe_changes(entries)[entries[1]]) == 3
     assert counted[0] == counted[1]
 
 
-def test_one_member_is_shown_whole(app: Application, cluster: dict[str, int]) -> None:
+def test_the_detail_of_a_member_gives_headcount_dues_and_attendance(app: Application, cluster: dict[str, int]) -> None:
     party = cluster["cobalt"]
     noon = datetime(2027, 4, 2, 12, tzinfo=ZoneInfo("Europe/Paris"))
     with app.store.write("Attended") as unit:
@@ -294,6 +303,7 @@ def test_one_member_is_shown_whole(app: Application, cluster: dict[str, int]) ->
         unit.add(
             Attendance(meeting_id=meeting.id, party_id=party, name="Julien Marchand", presence=AttendanceStatus.PRESENT)
         )
+
     detail = app.overview.detail(party)
     assert (detail.detail.name, detail.headcount, detail.headcount_on) == ("SAS Cobalt Sécurité", 22, date(2027, 1, 1))
     assert (detail.status, detail.dues_status.standing) == (MemberStatus.UP_TO_DATE, DuesStatus.UP_TO_DATE)
@@ -302,6 +312,10 @@ def test_one_member_is_shown_whole(app: Application, cluster: dict[str, int]) ->
         (GatheringKind.EVENT, date(2027, 4, 2), "Présent"),
         (GatheringKind.MEETING, date(2026, 6, 12), "Présent"),
     ]
+
+
+@pytest.mark.usefixtures("cluster")
+def test_the_detail_of_an_unknown_member_is_not_found(app: Application) -> None:
     with pytest.raises(NotFoundError):
         app.overview.detail(9999)
 
@@ -318,6 +332,7 @@ def test_the_history_says_in_french_what_changed(app: Application, cluster: dict
     app.undo()
     app.members.change_state(ChangeState(party_id=party, state=State.SUSPENDED, since=date(2027, 5, 1)))
     app.members.add_contact(AddContact(organisation_id=party, contact=NewContact(last_name="Roy")))
+
     history = app.overview.detail(party).history
     assert [line.label.replace("\u00a0", " ") for line in history] == [
         "Contact Roy ajouté à Œuvre d’Été",
@@ -340,7 +355,7 @@ def test_one_member_is_shown_in_a_constant_number_of_statements(app: Application
     for name in ("cobalt", "abeille"):
         app.members.edit_member(EditMember(party_id=cluster[name], version=1, city="Niort"))
     counted = {
-        statements_of(app, lambda name=name: app.overview.detail(cluster[name])) for name in ("cobalt", "abeille")
+        count_statements(app, lambda name=name: app.overview.detail(cluster[name])) for name in ("cobalt", "abeille")
     }
     assert len(counted) == 1
     assert counted.pop() <= 45
@@ -369,6 +384,7 @@ def test_the_search_finds_members_persons_events_and_meetings(app: Application, 
         (SearchGroup.PEOPLE, "SAS Cobalt Sécurité"),
         (SearchGroup.OCCASIONS, "Forum de la sécurité"),
     ]
+
     (person,) = search("marchand JULIEN")
     julien = next(
         contact for contact in app.members.member(cluster["cobalt"]).contacts if contact.last_name == "Marchand"
@@ -377,6 +393,7 @@ def test_the_search_finds_members_persons_events_and_meetings(app: Application, 
         MemberRoute(cluster["cobalt"], julien.person_id),
         "Gérant · SAS Cobalt Sécurité",
     )
+
     assert [row.route for row in search("0047")] == [MemberRoute(cluster["cobalt"])]
     assert [row.route for row in search("123 456 782 00010")] == [MemberRoute(cluster["cobalt"])]
     assert [row.title for row in search("assemblee ordinaire")] == ["Assemblée générale ordinaire"]
@@ -390,24 +407,23 @@ def test_the_search_finds_members_persons_events_and_meetings(app: Application, 
 
 def test_a_deleted_member_leaves_the_list_and_comes_back_by_undo(app: Application, cluster: dict[str, int]) -> None:
     assert_undoable(app, lambda: app.members.delete_members([cluster["bocage"]]))
-    assert cluster["bocage"] not in by_id(app)
+    assert cluster["bocage"] not in load_rows_by_id(app)
     app.undo()
-    assert cluster["bocage"] in by_id(app)
+    assert cluster["bocage"] in load_rows_by_id(app)
 
 
-def test_the_list_and_the_convocation_write_to_a_member_at_one_address(
-    app: Application, cluster: dict[str, int]
-) -> None:
-    """That of the contact where the company has none of its own."""
+def test_the_list_and_the_convocation_use_the_same_email_address(app: Application, cluster: dict[str, int]) -> None:
+    """Test that both use the contact's address when the company has none."""
     app.association.create_association(CreateAssociation(name="Arvenne", city="Clairvent"))
     companies = app.members.categories()[0].id
     anne = NewContact(
         first_name="Anne", last_name="Roux", email="anne@quai.example.org", roles=(ContactRoleKind.REPRESENTATIVE,)
     )
-    quai = app.members.add_member(new("Quai Libre", companies, contacts=(anne,)))
+    quai = app.members.add_member(build_member("Quai Libre", companies, contacts=(anne,)))
     meeting = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2027, 6, 24), starts=time(18, 30))
     )
+
     listed = {row.id: row.email for row in app.overview.rows()}
     convened = {row.id: row.email for row in app.meetings.convocation_draft(meeting).recipients}
     assert listed[quai] == "anne@quai.example.org"
@@ -427,7 +443,7 @@ def test_a_renamed_member_is_found_by_both_names_and_its_town_by_both_spellings(
     assert before.name in app.members.member(before.id).format_extra_fields(()).values()
 
 
-def test_a_letter_put_right_makes_no_former_name(app: Application, cluster: dict[str, int]) -> None:
+def test_correcting_one_letter_of_a_name_records_no_former_name(app: Application, cluster: dict[str, int]) -> None:
     before = app.members.member(cluster["bocage"])
     app.members.edit_member(EditMember(party_id=before.id, version=before.version, name=f"{before.name}s"))
     assert app.members.member(before.id).former_names == ()

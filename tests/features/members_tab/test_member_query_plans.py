@@ -1,4 +1,4 @@
-"""What concerns one member is found without going through those of all the others: a filter comes before a sum."""
+"""Test that the cost of reading one member does not grow with the number of members."""
 
 from __future__ import annotations
 
@@ -18,23 +18,27 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.queries.season_members import load_season_members
 
 
-def _growing() -> set[str]:
+def list_growing_tables() -> set[str]:
     """Return the names of the tables that grow with the number of members."""
-    table_names = {"party", "due", "payment", "message"}  # these are of nobody known at times
+    table_names = {"party", "due", "payment", "message"}  # their link to a party is not always required
     for table in Base.metadata.sorted_tables:
         if any(key.column.table.name in table_names and not key.parent.nullable for key in table.foreign_keys):
             table_names.add(table.name)
-    table_names.remove("instalment")  # its first row is looked at, to learn whether there is any
+    table_names.remove("instalment")  # only its first row is read, to learn whether there is any
     return table_names
 
 
-def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, tmp_path: Path) -> None:
+def test_loading_a_record_and_recording_a_payment_scan_no_growing_table(demonstration: Path, tmp_path: Path) -> None:
     file = Path(shutil.copy(demonstration, tmp_path))
     app = open_association(file, Settings())
     detail = app.dues.season_list()
     due = next(row.due for row in detail.rows if row.balance > 0)
-    asked: dict[str, Any] = {}
-    event.listen(app.store.engine, "before_cursor_execute", lambda *args: asked.setdefault(args[2], args[3]))
+    parameters_by_sql: dict[str, Any] = {}
+
+    def record(_connection: object, _cursor: object, sql: str, parameters: object, *_details: object) -> None:
+        parameters_by_sql.setdefault(sql, parameters)
+
+    event.listen(app.store.engine, "before_cursor_execute", record)
     app.overview.load_record(due.party_id)
     app.dues.payment_draft(due.party_id)
     app.dues.record_payment(
@@ -42,20 +46,26 @@ def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, t
     )
     app.dues.refresh_season_list(detail, {due.id})
     app.close_without_backup()
-    growing = _growing()
-    walked = {}
+
+    growing = list_growing_tables()
+    sql_by_scanned_table = {}
     with raw_connection(file) as connection:
-        for statement in (sql for sql in asked if sql.startswith("SELECT")):
-            plan = "\n".join(row[-1] for row in connection.execute(f"EXPLAIN QUERY PLAN {statement}", asked[statement]))
-            walked |= dict.fromkeys(growing.intersection(re.findall(r"^SCAN (\w+?)(?:_\d+)?\b", plan, re.M)), statement)
-    assert len(asked) > 20
-    assert not walked
+        for sql, parameters in parameters_by_sql.items():
+            if not sql.startswith("SELECT"):
+                continue
+            plan = "\n".join(step for *_ids, step in connection.execute(f"EXPLAIN QUERY PLAN {sql}", parameters))
+            scanned = re.findall(r"^SCAN (\w+?)(?:_\d+)?\b", plan, re.M)
+            sql_by_scanned_table |= dict.fromkeys(growing.intersection(scanned), sql)
+
+    assert len(parameters_by_sql) > 20
+    assert not sql_by_scanned_table
 
 
 def test_season_rates_take_work_in_proportion_to_the_members(demonstration: Path, tmp_path: Path) -> None:
     app = open_association(Path(shutil.copy(demonstration, tmp_path)), Settings())
     member_count = len(app.overview.rows())
     last_year = app.today.year - 1
+
     instructions = []
     with app.store.read() as unit:
         connection = unit.session.connection().connection.driver_connection
@@ -63,5 +73,6 @@ def test_season_rates_take_work_in_proportion_to_the_members(demonstration: Path
         load_season_members(unit.session, last_year)
         connection.set_progress_handler(None, 1)
     app.close_without_backup()
+
     # Comparing each member with all the others takes more SQLite instructions than there are pairs.
     assert member_count < len(instructions) < member_count**2

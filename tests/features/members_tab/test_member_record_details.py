@@ -1,4 +1,4 @@
-"""What is kept of a member can be found and read: telephones, notes, and every change in its history."""
+"""Test that phone numbers and notes are found by the search, and that the history shows every change."""
 
 from __future__ import annotations
 
@@ -72,9 +72,9 @@ def search_members(app: Application, text: str) -> list[int]:
         "12 34 56 01",
     ],
 )
-def test_who_calls_is_found_by_any_number_typed_in_any_way(app: Application, member: int, typed: str) -> None:
-    same = app.members.categories()[0].id
-    app.members.add_member(AddMember(name="Abeille", category_id=same, phone="05 36 49 11 22", mobile="0650441234"))
+def test_a_member_is_found_by_any_of_its_phone_numbers_in_any_format(app: Application, member: int, typed: str) -> None:
+    category = app.members.categories()[0].id
+    app.members.add_member(AddMember(name="Abeille", category_id=category, phone="05 36 49 11 22", mobile="0650441234"))
     assert search_members(app, typed) == [member]
     assert {answer.route.party_id for answer in app.search.find(typed).results} == {member}  # type: ignore[attr-defined]
 
@@ -85,7 +85,7 @@ def test_notes_and_contacts_are_found_by_the_search(app: Application, member: in
 
 
 def test_the_history_names_every_field_that_was_changed(app: Application, member: int) -> None:
-    """Each field of the record, found in the request that changes them."""
+    """Test each field of ``EditMember``, so that a new field is covered too."""
     group = app.members.add_member(AddMember(name="Groupe Azur", category_id=app.members.categories()[0].id))
     app.dues.save_activities([PricedActivity(name="Veille", amount=Decimal(100))])
     values = {
@@ -117,24 +117,24 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
         "activity_ids": (app.dues.activities()[0].activity_id,),
         "discount": Discount(percent=10),
     }
-    silent = []
+
+    unreported = []
     for field in fields(EditMember):
         if field.name in ("party_id", "version", "membership_version", "territory"):
             continue
-        if field.name in (
-            "housemate_id",
-            "guardian",
-            "guardian_details",
-        ):  # links between persons, and this member is an organisation
+        # These link persons, and this member is an organisation.
+        if field.name in ("housemate_id", "guardian", "guardian_details"):
             continue
         detail = app.members.member(member)
         value = values.get(field.name, f"Nouveau {field.name}")
         app.members.edit_member(EditMember(party_id=member, version=detail.version, **{field.name: value}))  # type: ignore[arg-type]
         if not app.overview.detail(member).history[0].details:
-            silent.append(field.name)
-    assert not silent
+            unreported.append(field.name)
+    assert not unreported
+
     app.members.set_headcount(SetHeadcount(party_id=member, count=12, counted_on=date(2027, 1, 1)))
     app.members.set_headcount(SetHeadcount(party_id=member, count=26, counted_on=date(2027, 2, 1)))
+
     history_lines = [line for entry in app.overview.detail(member).history for line in entry.details]
     plain = [line.replace("\u00a0", " ").replace("\u202f", " ") for line in history_lines]
     assert "Parrain : — → Roy" in plain
@@ -148,7 +148,7 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
 @pytest.mark.parametrize(
     ("numbers", "expected"),
     [
-        ([str(at) for at in range(1, 57)], "57"),
+        ([str(rank) for rank in range(1, 57)], "57"),
         (["0001", "0002"], "0003"),
         ([], "0001"),
         (["0999", "1000"], "1001"),
@@ -157,24 +157,28 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
         (["1", "2", "3", "0004"], "5"),
     ],
 )
-def test_the_next_number_is_written_like_the_others(app: Application, numbers: list[str], expected: str) -> None:
+def test_the_next_member_number_is_padded_like_the_existing_ones(
+    app: Application, numbers: list[str], expected: str
+) -> None:
     category = app.members.save_category(SaveCategory(name="Entreprises"))
     rows = [
-        NewMemberData(name=f"Société {at}", category_id=category, number=number) for at, number in enumerate(numbers)
+        NewMemberData(name=f"Société {rank}", category_id=category, number=number)
+        for rank, number in enumerate(numbers)
     ]
     if rows:
         app.members.add_members_in_bulk(rows)
+
     assert app.members.next_number() == expected
     added = app.members.member(app.members.add_member(AddMember(name="Nouvelle", category_id=category)))
     assert added.membership is not None
     assert added.membership.number == expected
 
 
-def test_a_list_may_call_its_columns_as_it_likes(app: Application, member: int) -> None:
-    """« created_on: 03/02/2024 10:12 », from another program, closed the card of the member for good."""
+def test_a_custom_field_named_like_a_date_is_shown_as_typed_when_it_is_no_date(app: Application, member: int) -> None:
     detail = app.members.member(member)
     extra = {"created_on": "03/02/2024 10:12", "charter_signed_on": "2024-02-03"}
     app.members.edit_member(EditMember(party_id=member, version=detail.version, extra=extra))
+
     member_detail = app.overview.detail(member)
     texts = member_detail.detail.format_extra_fields([ExtraField(name=name) for name in extra])
     assert list(texts.values()) == ["03/02/2024 10:12", "03/02/2024"]

@@ -22,7 +22,7 @@ def club(app):
     return RenewingClub(app)
 
 
-def require(app, kind=ExtraKind.YES_NO, validity=PaperValidity.SEASON, **options):
+def require_paper(app, kind=ExtraKind.YES_NO, validity=PaperValidity.SEASON, **options):
     app.members.save_custom_field(SaveCustomField(name=NAME, kind=kind, validity=validity, **options))
 
 
@@ -56,14 +56,14 @@ def import_answer(app, folder, answer, year):
         ("yes_no", "years", "Oui (2024-2025)", ""),
     ],
 )
-def test_a_paper_is_judged_by_its_own_date_or_season(app, club, kind, validity, value, state):
-    require(app, kind, validity, validity_years=3)
+def test_the_validity_of_a_paper_follows_its_own_date_or_season(app, club, kind, validity, value, state):
+    require_paper(app, kind, validity, validity_years=3)
     hand_in(app, club.anne, value)
     assert read_state(app, club.anne) == state
 
 
 def test_a_yes_imported_in_june_for_the_next_season_lasts_through_that_season(app, club, tmp_path):
-    require(app)
+    require_paper(app)
     hand_in(app, club.anne, "Oui (2026-2027)")
     club.open_next_season()
     import_answer(app, tmp_path, "", 2027)
@@ -78,22 +78,22 @@ def test_a_yes_imported_in_june_for_the_next_season_lasts_through_that_season(ap
 
 
 def test_existing_yeses_get_a_season_once_when_the_field_becomes_required(app, club):
-    require(app, validity=None)
+    require_paper(app, validity=None)
     hand_in(app, club.anne, True)
     for day in (date(2027, 6, 22), date(2027, 10, 1)):
         club.go_to(day)
         (field,) = app.members.custom_fields()
-        require(app, id=field.id, version=field.version)
+        require_paper(app, id=field.id, version=field.version)
         assert app.members.member(club.anne).extra == {NAME: "Oui (2026-2027)"}
 
 
 def test_a_validity_in_years_needs_their_number(app, club):
     with pytest.raises(UserError):
-        require(app, validity=PaperValidity.YEARS)
+        require_paper(app, validity=PaperValidity.YEARS)
 
 
 def test_the_home_page_does_not_count_those_who_have_not_renewed(app, club):
-    require(app)
+    require_paper(app)
     assert load_member_figures(app, app.today).lacking_papers_count == 5
     club.go_to(date(2027, 9, 20))
     assert load_member_figures(app, app.today).lacking_papers_count == 0
@@ -102,7 +102,7 @@ def test_the_home_page_does_not_count_those_who_have_not_renewed(app, club):
 @pytest.mark.both_databases
 def test_a_family_gets_one_letter_with_its_own_papers(app, club):
     family = add_families(app)
-    require(app, audience=PaperAudience.MINORS)
+    require_paper(app, audience=PaperAudience.MINORS)
     hand_in(app, family.lea, "Oui (2025-2026)")
     (adult,) = app.member_letters.build_letters([family.monique], "missing_papers").addressees
     assert not adult.may_be_included
@@ -115,14 +115,14 @@ def test_a_family_gets_one_letter_with_its_own_papers(app, club):
 
 def test_a_queued_request_is_not_sent_once_the_paper_has_come(app, club):
     family = add_families(app)
-    require(app)
+    require_paper(app)
     write_to(app, [family.hugo], "missing_papers")
     hand_in(app, family.hugo, "Oui (2026-2027)")
     assert send_emails(app) == []
 
 
 def test_the_paper_of_a_late_joiner_covers_only_the_season_she_joined_for(app, club):
-    require(app, ExtraKind.DATE)
+    require_paper(app, ExtraKind.DATE)
     late = add_person(app, "Zoé Tardy", joined_on=app.today)
     for party_id in (late, club.anne):
         hand_in(app, party_id, "2027-06-21")
@@ -135,7 +135,7 @@ def test_the_paper_of_a_late_joiner_covers_only_the_season_she_joined_for(app, c
 
 
 def test_the_paper_of_a_june_joiner_for_september_covers_that_season(app, club, tmp_path):
-    require(app, ExtraKind.DATE)
+    require_paper(app, ExtraKind.DATE)
     club.open_next_season()
     rows = [("Nom", "Prénom", "Date d'adhésion", "E-mail"), ("Tardy", "Zoé", "21/06/2027", "zoe@example.org")]
     app.imports.import_file(csv_file(tmp_path / "liste.csv", rows), answers=ImportAnswers(year=2027))
@@ -156,7 +156,7 @@ def test_the_paper_of_a_june_joiner_for_september_covers_that_season(app, club, 
     ],
 )
 def test_a_merge_keeps_the_later_paper_whichever_was_typed_last(app, club, kind, better, other):
-    require(app, kind)
+    require_paper(app, kind)
     hand_in(app, club.paul, better)
     hand_in(app, club.anne, other)
     merge(app, club.anne, club.paul)
@@ -164,7 +164,7 @@ def test_a_merge_keeps_the_later_paper_whichever_was_typed_last(app, club, kind,
 
 
 def test_a_paper_handed_in_on_the_joining_day_is_imported(app, club, tmp_path):
-    require(app, kind=ExtraKind.DATE)
+    require_paper(app, kind=ExtraKind.DATE)
     path = tmp_path / "list.csv"
     path.write_text(f"Nom;Prénom;Date d'adhésion;{NAME}\nNeuve;Nina;05/09/2026;05/09/2026\n", encoding="utf-8")
 

@@ -61,7 +61,7 @@ def test_a_saved_list_remembers_the_former_pupils(page: MembersPage) -> None:
     assert page.toolbar.list_name == "Jazz"
 
 
-def test_those_to_renew_can_be_filtered_by_their_former_class(page: MembersPage) -> None:
+def test_members_to_renew_can_be_filtered_by_their_former_class(page: MembersPage) -> None:
     page.toolbar.chips.choose(NOT_RENEWED)
     assert read_names(page) == ["Bea"]
 
@@ -74,7 +74,7 @@ def test_choosing_a_season_shows_its_class(page: MembersPage) -> None:
     assert page.season_note.text() == "Situation au 31/08/2027"
 
 
-def test_a_record_outside_the_chosen_season_brings_back_the_running_one(page: MembersPage) -> None:
+def test_opening_a_record_outside_the_chosen_season_returns_to_the_current_season(page: MembersPage) -> None:
     (cyril,) = page.view.shown_rows()
     page.show_season(2026)
     assert read_names(page) == ["Bea"]

@@ -61,7 +61,7 @@ class Screen:
         return editor
 
 
-def read(widget: QWidget) -> str:
+def read_text(widget: QWidget) -> str:
     return " ".join(widget.text().split())
 
 
@@ -82,9 +82,9 @@ def screen(club: DanceClub, app_theme: Theme) -> Iterator[Screen]:
 def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(dialog.fields.activities.boxes[club.jazz])
-    assert read(dialog.fields.total.text) == "Total pour 2026-2027 : 70,00 € au lieu de 370,00 €"
+    assert read_text(dialog.fields.total.text) == "Total pour 2026-2027 : 70,00 € au lieu de 370,00 €"
     screen.type(dialog.fields.amount, "170")
-    assert read(dialog.refund) == "Rembourser 200,00 €"
+    assert read_text(dialog.refund) == "Rembourser 200,00 €"
     screen.click(dialog.refund)
     screen.click(dialog.record)
 
@@ -107,10 +107,10 @@ def test_in_june_the_season_is_asked_with_both_amounts(club: DanceClub, screen: 
     screen.click(dialog.fields.activities.boxes[club.jazz])
     screen.click(dialog.record)
     assert dialog.form.invalid_keys() == ("season_year",)
-    assert list(map(read, seasons.values())) == ["2026-2027 (70,00 €)", "2027-2028 (70,00 €)"]
+    assert list(map(read_text, seasons.values())) == ["2026-2027 (70,00 €)", "2027-2028 (70,00 €)"]
 
     screen.click(seasons[2027])
-    assert read(dialog.record) == "Inscrire"
+    assert read_text(dialog.record) == "Inscrire"
     if enrols:
         screen.click(dialog.record)
         assert club.asked() == {2026: 370, 2027: 70}
@@ -132,7 +132,7 @@ def test_a_season_that_has_ended_asks_for_the_date(club: DanceClub, screen: Scre
     assert [due.balance for due in club.app.dues.debts(date(2027, 1, 15))] == [200]
 
 
-def test_ticked_members_keep_what_was_not_changed(club: DanceClub, screen: Screen) -> None:
+def test_editing_several_enrolments_keeps_the_fields_that_were_not_changed(club: DanceClub, screen: Screen) -> None:
     anne = add_person(club.app, "Anne Roy", category_id=club.rates["Soutien"], activity_ids=(club.eveil,))
     screen.wait()
     screen.page.actions_.change_enrolment(screen.page.model.rows)
@@ -145,7 +145,7 @@ def test_ticked_members_keep_what_was_not_changed(club: DanceClub, screen: Scree
 
 def test_a_new_sister_has_a_running_total_and_owes_her_class(club: DanceClub, screen: Screen) -> None:
     editor = screen.type_sister(club)
-    total = read(editor.member_form.enrolment.total.text)
+    total = read_text(editor.member_form.enrolment.total.text)
     assert total == "Total du foyer pour 2026-2027 : 570,00 € au lieu de 370,00 €"
     screen.click(editor.record)
     assert club.asked() == {2026: 570}
@@ -173,10 +173,12 @@ def test_a_childs_birth_date_replaces_the_proposed_adult_rate(club: DanceClub, s
     screen.type(editor.form.fields["born_on"].control, "05/05/2018")
 
     assert editor.member_form.enrolment.rate.currentText() == "Enfant"
-    assert read(editor.member_form.enrolment.total.text) == "Total pour 2026-2027 : 60,00 €"
+    assert read_text(editor.member_form.enrolment.total.text) == "Total pour 2026-2027 : 60,00 €"
 
 
-def test_a_groups_discount_warns_that_it_replaces_somebodys_own(club: DanceClub, screen: Screen) -> None:
+def test_a_discount_for_several_members_warns_that_it_replaces_an_individual_one(
+    club: DanceClub, screen: Screen
+) -> None:
     lea = add_person(club.app, "Lea Roy", discount=Discount(percent=10))
     open_enrolment_dialog(screen.page, [club.bea, lea], 2026)
     screen.wait()
@@ -184,5 +186,5 @@ def test_a_groups_discount_warns_that_it_replaces_somebodys_own(club: DanceClub,
 
     screen.type(dialog.fields.discount.number, "5")
 
-    assert any("1 adhérent a déjà une réduction" in read(text) for text in dialog.findChildren(QLabel))
+    assert any("1 adhérent a déjà une réduction" in read_text(text) for text in dialog.findChildren(QLabel))
     screen.click(dialog.record)

@@ -1,4 +1,4 @@
-"""The photograph on a member's record: chosen, dropped, pasted, removed or imported."""
+"""Test the photo on a member's record: chosen, dropped, pasted, removed or imported."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -64,6 +64,7 @@ def test_photo_is_chosen_then_removed_from_its_menu(page: MembersPage, picture: 
     page.context.ask_open = lambda *_arguments: picture
     choose_in_photo_menu(page, "Choisir un fichier…")
     qtbot.waitUntil(lambda: page.inspector.identity.photo.has_photo)
+
     choose_in_photo_menu(page, "Retirer la photo")
     qtbot.waitUntil(lambda: not page.inspector.identity.photo.has_photo)
 
@@ -75,6 +76,7 @@ def test_picture_dropped_on_the_name_is_the_photo_and_a_document_is_attached(
     document.write_bytes(b"Apte")
     drop_on_name(page, document)
     settle(page, qtbot)
+
     drop_on_name(page, picture)
     qtbot.waitUntil(lambda: page.inspector.identity.photo.has_photo)
     assert page.inspector.record is not None
@@ -87,6 +89,7 @@ def test_picture_is_pasted_on_the_record_and_text_in_its_note(page: MembersPage,
     QApplication.clipboard().setText("Rappeler")
     QTest.keyClick(note, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
     assert note.toPlainText() == "Rappeler"
+
     button = page.inspector.identity.photo
     button.setFocus()
     QApplication.clipboard().setImage(QImage.fromData(draw_portrait()))

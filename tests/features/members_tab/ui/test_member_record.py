@@ -1,4 +1,4 @@
-"""A record under the hands of who answers the telephone."""
+"""Test notes, calls, tasks and the journal on a member's record."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.leaves_home
 
 @pytest.fixture
 def page(demo_window: MainWindow, user: SimulatedUser) -> MembersPage:
-    """At the second member, of whom nothing is noted."""
+    """Open the members page on the second member, who has no note."""
     demo_window.resize(1366, 728)
     demo_window.go_to(MembersRoute())
     user.wait(300)
@@ -44,15 +44,17 @@ def task_texts(page: MembersPage) -> list[str]:
     return [label.text() for line, label in page.inspector.composer.tasks if line.isVisible()]
 
 
-def test_a_call_is_noted_once_with_the_task_that_was_shown(
+def test_a_call_submitted_twice_saves_one_note_and_the_proposed_task(
     demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     row = page.view.shown_rows()[5]
     caller = page.app.members.member(row.id).contacts[-1]
-    with user.slow_computer():  # who types does not wait for the record
+
+    with user.slow_computer():  # the user types before the record is loaded
         demo_window.go_to(LogCallRoute(row.id, caller.person_id))
         user.type("Rappeler demain")
     assert task_texts(page)[0].endswith(f"rappeler {caller.name}")
+
     user.press_twice("Ctrl+Return")
     (note,) = page.app.notes.notes_of(row.id)
     (task,) = page.app.notes.tasks(row.id)
@@ -60,12 +62,13 @@ def test_a_call_is_noted_once_with_the_task_that_was_shown(
     composer = page.inspector.composer
     assert (composer.text.toPlainText(), composer.problem.text(), page.context.drafts.names()) == ("", "", ())
     assert [line.task for line in page.inspector.pinned_box.tasks.lines()] == [task]
+
     user.press("Ctrl+Z")
     assert (page.app.notes.notes_of(row.id), page.inspector.pinned_box.isVisible()) == ((), False)
 
 
 @pytest.mark.parametrize("size", [(1366, 728), (911, 485)])
-def test_the_telephone_is_in_sight_once(
+def test_the_phone_number_is_fully_visible_exactly_once(
     demo_window: MainWindow, page: MembersPage, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
     demo_window.resize(*size)
@@ -77,18 +80,22 @@ def test_the_telephone_is_in_sight_once(
 
 
 @pytest.mark.parametrize("is_typing", [True, False])
-def test_a_note_follows_its_record_into_a_merge(page: MembersPage, user: SimulatedUser, is_typing: bool) -> None:
+def test_draft_notes_of_two_records_are_joined_when_the_records_are_merged(
+    page: MembersPage, user: SimulatedUser, is_typing: bool
+) -> None:
     app = page.app
     kept, absorbed = (
         app.members.add_member(AddMember(name=name, category_id=app.members.categories()[0].id))
         for name in ("Zinc", "Plomb")
     )
+
     for party_id, text in ((kept, "Devis"), (absorbed, "Un st")):
         page.go_to(LogCallRoute(party_id))
         user.wait(300)
         user.type(text)
     if not is_typing:
         page.go_to(LogCallRoute(kept))
+
     merge(app, kept, absorbed)
     user.wait(500)
     user.type("and")
@@ -96,7 +103,7 @@ def test_a_note_follows_its_record_into_a_merge(page: MembersPage, user: Simulat
     assert ([note.text for note in app.notes.notes_of(kept)], page.context.drafts.names()) == (["Devis\nUn stand"], ())
 
 
-def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(
+def test_a_call_submitted_before_the_members_are_loaded_is_still_saved(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.opened
@@ -110,23 +117,30 @@ def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(
     assert [task.text for task in app.notes.tasks(row.id)] == [f"Rappeler {caller.name}"]
 
 
-def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, user: SimulatedUser) -> None:
+def test_a_draft_note_and_its_dismissed_task_are_remembered_for_their_member(
+    page: MembersPage, user: SimulatedUser
+) -> None:
     composer = page.inspector.composer
     row = page.view.current_row()
     user.press("Ctrl+J", "Ctrl+Return")
     assert composer.problem.isVisible(), "an empty note says what is lacking"
+
     user.type("Relancer")
-    user.click(composer.tasks[0][0].children()[-1])
+    task_line, _label = composer.tasks[0]
+    user.click(task_line.children()[-1])  # the button that dismisses the proposed task
+
     user.press("Esc", "Down")
     assert (composer.text.toPlainText(), page.split.is_panel_shown) == ("", True)
+
     user.press("Up", "Ctrl+J")
     assert (composer.text.toPlainText(), task_texts(page)) == ("Relancer", [])
+
     user.press("Ctrl+Return")
     assert (len(page.app.notes.notes_of(row.id)), page.app.notes.tasks(row.id)) == (1, ())
 
 
 @pytest.mark.parametrize("size", [(1366, 728), (1200, 600), (911, 500)])
-def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
+def test_a_second_line_in_a_note_enlarges_the_record_and_escape_restores_the_list(
     demo_window: MainWindow, page: MembersPage, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
     demo_window.resize(*size)
@@ -134,6 +148,7 @@ def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
     user.press("Ctrl+J")
     columns = page.view.shown_columns()
     inspector = page.inspector
+
     user.type("Rappeler")
     user.press("Return")
     user.type("ok")
@@ -142,18 +157,21 @@ def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
     assert_no_cut_text(demo_window, allow_elided=True)
     assert_accessible(demo_window)
     assert_within_reach(demo_window)
+
     user.press("Ctrl+Return")
     assert inspector.journal.view.isVisible()
     page.save_state()
     assert "dues" not in demo_window.settings.ui["members"]["columns"]["hidden"]
+
     user.press("Esc")
     assert (inspector.is_large, page.view.shown_columns(), page.toolbar.isVisible()) == (False, columns, True)
+
     user.press("Return", "Down")
     user.wait(300)
     assert (inspector.is_large, inspector.name.text()) == (True, page.view.shown_rows()[2].name)
 
 
-def test_the_journal_is_narrowed_and_a_note_changed_and_removed_by_keys(
+def test_the_journal_is_filtered_and_a_note_edited_pinned_and_deleted(
     demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     party_id = page.view.current_row().id
@@ -162,26 +180,28 @@ def test_the_journal_is_narrowed_and_a_note_changed_and_removed_by_keys(
     user.wait(300)
     pane = page.inspector.journal
     assert pane.view.current_line().note.id == note_id
+
     user.press("Ctrl+F")
     user.type("videop")
     counts = [pane.chips.chip(key).text() for key in ("all", "exchanges", "money")]
     assert counts == ["Tous 1", "Échanges 1", "Paiements 0"]
+
     user.press("Down", "F2")
     user.type("s")
     user.press("Ctrl+Return")
     assert page.app.notes.notes_of(party_id)[0].text.endswith("vidéoprojecteurs")
-    next(
-        call
-        for label, _icon, call in page.note_actions.build_line_actions(pane.view.current_line())
-        if label == "Épingler"
-    )()
+
+    actions = page.note_actions.build_line_actions(pane.view.current_line())
+    pin = next(action for label, _icon, action in actions if label == "Épingler")
+    pin()
     user.wait()
     assert page.inspector.pinned_box.note.first.text().startswith("Titre")
+
     user.press("Del")
     assert page.app.notes.notes_of(party_id) == ()
 
 
-def test_a_payment_of_the_journal_is_opened_to_be_read(
+def test_opening_a_payment_from_the_journal_shows_it_on_the_dues_page(
     demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     line = next(entry for entry in page.inspector.record.journal if entry.key.startswith("payment"))
@@ -192,34 +212,38 @@ def test_a_payment_of_the_journal_is_opened_to_be_read(
     assert dues.payments.inspector.isVisible()
 
 
-def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, user: SimulatedUser, tmp_path: Path) -> None:
+def test_a_file_dropped_on_a_record_is_attached_to_it(page: MembersPage, user: SimulatedUser, tmp_path: Path) -> None:
     (tmp_path / "liste.csv").write_text("Nom\nRoy", encoding="utf-8")
     files = QMimeData()
     row = page.view.current_row()
     files.setUrls([QUrl.fromLocalFile(str(tmp_path / "liste.csv"))])
-    how = (Qt.DropAction.CopyAction, files, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
-    QApplication.sendEvent(page.inspector, QDragEnterEvent(QPoint(40, 200), *how))
+    event_arguments = (Qt.DropAction.CopyAction, files, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
+
+    QApplication.sendEvent(page.inspector, QDragEnterEvent(QPoint(40, 200), *event_arguments))
     assert (page.note_actions.drop_overlay.isVisible(), page.note_actions.drop_overlay.accessibleName()) == (
         True,
         f"Joindre à la fiche de {row.name}",
     )
-    QApplication.sendEvent(page.inspector, QDropEvent(QPointF(40, 200), *how))
+
+    QApplication.sendEvent(page.inspector, QDropEvent(QPointF(40, 200), *event_arguments))
     user.wait()
     assert not page.note_actions.drop_overlay.isVisible()
     assert "liste.csv" in [line.text() for line in page.inspector.history.lines()]
 
 
-def test_neither_a_change_of_the_list_nor_the_editor_disturbs_what_is_noted(
+def test_a_note_being_typed_survives_a_reload_of_the_list_and_the_editor(
     page: MembersPage, user: SimulatedUser
 ) -> None:
     first = page.view.shown_rows()[0]
     text = page.inspector.composer.text
     user.press("Return", "Ctrl+J")
     user.type("Un ")
+
     page.app.members.edit_member(EditMember(party_id=first.id, version=first.version, name="Zèbre"))
     user.wait(300)
     user.type("stand")
     assert (text.toPlainText(), text.hasFocus()) == ("Un stand", True)
+
     user.press("F2")
     assert page.editing.is_open
     user.press("Esc")
@@ -237,41 +261,50 @@ def test_an_archived_record_takes_no_note(page: MembersPage, user: SimulatedUser
     assert (text.isEnabled(), text.placeholderText()) == (False, "Fiche archivée")
 
 
-def test_my_tasks_are_typed_and_ticked_on_the_first_page(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_tasks_are_added_and_ticked_on_the_home_page(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.opened
     app.notes.save_task(SaveTask(text="Pour Léa", due_on=app.today, assignee="Léa Roy"))
     app.notes.save_task(SaveTask(text="En retard", due_on=app.today - timedelta(days=1)))
+
     demo_window.go_to(NewTaskRoute("Poster"))
     user.wait()
-    user.type(" demain")  # after what the search handed over, not in its place
+    user.type(" demain")  # is added to the text that the route gave
     user.press("Ctrl+Return")
+
     demo_window.go_to(HomeRoute())
     card = demo_window.current_page().tasks  # type: ignore[attr-defined]
     late, typed, *_others = card.list.lines()
     assert (late.when.text(), late.when.property("tone")) == ("hier", "bad")
     assert (typed.task.text, typed.when.text(), typed.task.assignee) == ("Poster", "demain", app.store.actor)
+
     user.double_click(late.box)
     assert [task.text for task in app.notes.tasks(done=True) if not (task.objective or task.meeting_id)] == [
         "En retard"
     ]
-    assert (late.task.text, late.box.isChecked()) == ("En retard", True), "nothing slides under the hand"
+    assert (late.task.text, late.box.isChecked()) == ("En retard", True), "a ticked line stays in its place"
+
     user.press("Ctrl+Z")
     assert not late.box.isChecked()
+
     card.scope.set_value("all")
     user.wait()
     assert "Pour Léa, pour Léa Roy" in [line.text_button.accessibleName() for line in card.list.lines()]
 
 
-def test_a_long_journal_comes_by_pages_and_a_new_line_moves_nothing(qtbot: Any, page: MembersPage) -> None:
+def test_a_long_journal_loads_by_pages_and_a_new_line_keeps_the_selection_in_place(
+    qtbot: Any, page: MembersPage
+) -> None:
     today = page.setting.today
     view = MemberTimelineView()
     lines = [
-        MemberTimelineEntry(str(at), None, "note", "neutral", "Note", "", today - timedelta(at)) for at in range(5_000)
+        MemberTimelineEntry(str(rank), None, "note", "neutral", "Note", "", today - timedelta(rank))
+        for rank in range(5_000)
     ]
     qtbot.addWidget(view)
     view.set_lines(lines, today, is_same=False)
     view.show()
     assert view.lines.rowCount() == PAGE_SIZE
+
     view.select_line("450")
     rect = view.visualRect(view.currentIndex())
     view.set_lines([replace(lines[0], key="new"), *lines], today, is_same=True)

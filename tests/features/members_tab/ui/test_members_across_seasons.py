@@ -40,6 +40,7 @@ class Club:
             self.ids[name] = self.app.members.add_member(member)
         self.app.members.group_into_household([self.ids["Annie"], self.ids["Michel"]])
         self.app.dues.mark_paid([self.ids["Ava"], self.ids["Annie"]], PaymentMethod.CHEQUE, self.app.today)
+
         self.questions: list[str] = []
         self.answer: bool | None = False
         context.member_kind = MemberKind.PERSONS
@@ -103,6 +104,7 @@ def test_cancelling_the_question_keeps_the_form_which_can_then_change_this_seaso
     club.answer = None
     club.edit("Michel", "housemate_id", None)
     assert club.app.members.member(club.ids["Michel"]).household
+
     club.answer = True
     club.page.editing.editor.submit()
     club.wait()
@@ -124,6 +126,7 @@ def test_a_discount_given_to_ticked_members_is_kept_next_season(club: Club) -> N
     QTest.keyClicks(dialog.fields.discount.number, "10")
     club.submit_dialog()
     assert club.questions == []
+
     club.open_in_september(2027)
     assert club.read_statuses() == {
         "Annie": "À renouveler (58,50 €)",
@@ -139,6 +142,7 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
     club.open_in_september(2028)
     page.toolbar.chips.choose(NOT_RENEWED)
     assert list(club.read_statuses()) == list(club.ids)
+
     page.show_record(club.ids["Ava"])
     page.load_current_record()
     club.wait()
@@ -146,6 +150,7 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
     page.inspector.paid.click()
     club.submit_dialog()
     assert list(club.read_statuses()) == ["Annie", "Michel", "Paul", "Zoé"]
+
     page.view.selectAll()
     page.footer_controller.update_counts()
     assert page.toolbar.departure.isVisible()
