@@ -1,4 +1,4 @@
-"""Each user of an association on a server has a login, and the server itself enforces « read only »."""
+"""Test that each user of a server has a login, and that the server itself enforces read-only access."""
 
 from __future__ import annotations
 
@@ -76,6 +76,7 @@ def test_the_server_refuses_a_raw_update_to_a_reader(office: OfficeServer, app: 
     assert is_allowed(office, app, login, "SELECT * FROM party")
     for statement in ("UPDATE party SET version = 1", "DELETE FROM journal_entry", "SELECT nextval('party_id_seq')"):
         assert not is_allowed(office, app, login, statement)
+
     reader = open_as(office, app, login)
     assert (reader.store.person, reader.store.role) == (f"Paul {login}", Role.READ_ONLY)
     assert "Vous ne pouvez que consulter" in str(reader.store.read_only_error)
@@ -89,6 +90,7 @@ def test_a_working_role_writes_everything_but_the_users(office: OfficeServer, ap
         unit.add(Category(name="Écoles"))
     assert not treasurer.privacy.wipe()
     treasurer.close_without_backup()
+
     assert not is_allowed(office, app, "tresor", "UPDATE user_account SET role = 'full'")
     with app.store.engine.begin() as connection:  # as a later migration would
         connection.exec_driver_sql("CREATE TABLE later (id bigserial)")
@@ -99,8 +101,10 @@ def test_rights_follow_a_change_a_removal_and_their_undo(office: OfficeServer, a
     user_id = add_user(app, "paul", Role.SECRETARIAT)
     change_user(app, user_id, role=Role.READ_ONLY)
     assert not is_allowed(office, app, "paul", "UPDATE party SET version = 1")
+
     app.undo()
     assert is_allowed(office, app, "paul", "UPDATE party SET version = 1")
+
     app.users.remove(user_id)
     assert not is_allowed(office, app, "paul", "SELECT * FROM party")
     with pytest.raises(InfrastructureError, match="pas accès"):
@@ -140,7 +144,7 @@ def test_creating_a_login_needs_createrole(office: OfficeServer, app: Applicatio
         office.execute("ALTER ROLE gestion CREATEROLE")
 
 
-def test_only_the_owner_takes_access_away(office: OfficeServer, app: Application) -> None:
+def test_only_the_owner_of_the_tables_can_remove_a_user(office: OfficeServer, app: Application) -> None:
     reader_id = add_user(app, "lecteur", Role.READ_ONLY)
     add_user(app, "adjoint", Role.FULL)
     deputy = open_as(office, app, "adjoint")

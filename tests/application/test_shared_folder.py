@@ -1,4 +1,4 @@
-"""Volunteers take turns in an association that they share through a folder, and nobody's work vanishes in silence."""
+"""Test that volunteers take turns in an association shared through a folder, and that lost work is reported."""
 
 from __future__ import annotations
 
@@ -57,12 +57,13 @@ def test_volunteers_who_take_turns_see_each_others_payments(
         pay(app, amount)
         assert [path.suffix for path in shared_file.parent.iterdir() if path.is_file()] == [".secretariat"]
         volunteer.close()
+
     app = marie.open()
     assert list_amounts(app) == [1, 2, 3, 4]
     assert (app.store.check_integrity(), list_missing_actions(app.store.file)) == ("ok", [])
 
 
-def test_the_second_person_reads_who_is_working_and_can_only_look(marie: Volunteer, paul: Volunteer) -> None:
+def test_second_volunteer_can_only_read_and_sees_who_is_working(marie: Volunteer, paul: Volunteer) -> None:
     pay(marie.open(), 1)
     marie.app.shared_folder.publish()
     app = paul.open()
@@ -71,7 +72,7 @@ def test_the_second_person_reads_who_is_working_and_can_only_look(marie: Volunte
         pay(app, 2)
 
 
-def test_the_sentence_gives_the_date_unless_it_is_today() -> None:
+def test_busy_message_gives_the_date_unless_it_is_today() -> None:
     set_language("fr")
     since = datetime(2026, 9, 3, 9, 12).astimezone()
     today, later = (str(build_busy_error("Marie", since, since + timedelta(hours=hours))) for hours in (1, 30))
@@ -82,12 +83,15 @@ def test_the_sentence_gives_the_date_unless_it_is_today() -> None:
 def test_a_take_over_stops_the_first_writer_whose_last_payment_still_arrives(marie: Volunteer, paul: Volunteer) -> None:
     pay(marie.open(), 1)
     paul.open(takes_over=True)
+
     marie.refresh()
     with pytest.raises(ReadOnlyError, match="Paul travaille"):
         pay(marie.app, 2)
+
     paul.refresh()
     with pytest.raises(ReadOnlyError, match="plus récente"):
         pay(paul.app, 3)
+
     assert list_amounts(paul.open()) == [1]
     pay(paul.app, 3)
 
@@ -99,25 +103,29 @@ def test_a_fork_lists_the_missing_payments_and_the_number_used_twice(marie: Volu
     paul.close()
     with pytest.raises(NotPublishedError):
         marie.close()
+
     app = marie.open()
     assert list_amounts(app) == [222]
     (report,) = list_missing_actions(app.store.file)
     assert [action.actor for action in report.actions] == ["Marie", "Marie"]
     assert [(number.lost.cents, number.current.cents) for number in report.duplicate_numbers] == [(11100, 22200)]
-    kept = bootstrap.open_association(report.version_file, marie.settings, read_only=True)
-    assert list_amounts(kept) == [111, 112]
-    kept.close()
+
+    version_app = bootstrap.open_association(report.version_file, marie.settings, read_only=True)
+    assert list_amounts(version_app) == [111, 112]
+    version_app.close()
 
 
-def test_mail_queued_before_a_fork_does_not_leave_by_itself(marie: Volunteer, paul: Volunteer) -> None:
+def test_mail_queued_before_a_fork_is_marked_uncertain(marie: Volunteer, paul: Volunteer) -> None:
     app = marie.open()
     mailing = queue_messages(app, build_email(add_recipient(app, "Brume", "a@example.org"), "Brume", "a@example.org"))
     app.shared_folder.publish()
     pay(app, 111)  # this version is lost, with whatever it sent
+
     pay(paul.open(takes_over=True), 222)
     paul.close()
     with pytest.raises(NotPublishedError):
         marie.close()
+
     assert states(marie.open().outbox.messages(mailing)) == {"Brume": "uncertain"}
 
 
@@ -126,10 +134,12 @@ def test_work_done_without_the_stick_is_published_at_the_next_opening(
 ) -> None:
     unplugged = shared_file.parent.rename(shared_file.parent.with_name("ailleurs"))
     assert "introuvable" in str(marie.open().store.read_only_error)
+
     pay(marie.open(takes_over=True), 1)
     with pytest.raises(NotPublishedError, match="gardées sur cet ordinateur"):
         marie.close()
     assert not shared_file.parent.exists()
+
     unplugged.rename(shared_file.parent)
     marie.open()
     marie.close()
@@ -154,8 +164,10 @@ def test_nobody_starts_before_the_last_copy_has_arrived(
     pay(marie.open(), 1)
     marie.close()
     latest = shared_file.read_bytes()
+
     shared_file.write_bytes(former[: int(len(former) * arrived)])
     assert "pas encore arrivé" in str(paul.open().store.read_only_error)
+
     shared_file.write_bytes(latest)
     assert list_amounts(paul.open()) == [1]
     assert not paul.app.store.is_read_only
@@ -170,6 +182,7 @@ def test_a_conflicted_copy_is_reported_as_soon_as_it_appears(
     paul.close()
     conflicted = shared_file.rename(shared_file.with_name("Club-PC-PAUL.secretariat"))
     shared_file.write_bytes(former)
+
     marie.refresh()
     (report,) = list_missing_actions(marie.file)
     assert (report.origin, [action.actor for action in report.actions]) == ("Club-PC-PAUL", ["Paul"])
@@ -177,7 +190,9 @@ def test_a_conflicted_copy_is_reported_as_soon_as_it_appears(
     assert not find_shared_original(shared_file)
 
 
-def test_a_restored_backup_stays_restored_and_the_others_are_told(marie: Volunteer, paul: Volunteer) -> None:
+def test_restored_backup_is_published_and_the_colleague_sees_his_lost_actions(
+    marie: Volunteer, paul: Volunteer
+) -> None:
     pay(marie.open(), 1)
     backup = marie.app.backup_now()
     marie.close()
@@ -185,9 +200,11 @@ def test_a_restored_backup_stays_restored_and_the_others_are_told(marie: Volunte
     paul.close()
     marie.open()
     marie.close()
+
     restore_backup(backup.path, marie.file, now=read_system_time().astimezone())
     assert list_amounts(marie.open()) == [1]
     marie.close()
+
     assert list_amounts(paul.open()) == [1]
     (report,) = list_missing_actions(paul.app.store.file)
     assert [action.actor for action in report.actions] == ["Paul"]
@@ -201,12 +218,15 @@ def test_a_password_set_by_one_volunteer_protects_the_folder_and_the_others_file
     paul.close()
     marie.open()
     marie.close()
+
     key = EncryptionKey.generate()
     register_key(key)
     change_file_key(marie.file, key, now=read_system_time(), actor="Marie", workstation="Marie")
+
     marie.open()
     content = b"".join(file.read_bytes() for file in shared_file.parent.rglob("*") if file.is_file())
     assert [name for name in (b"Marie", b"Paul", b"Durand") if name in content] == []
+
     app = paul.open()
     assert read_file_key(app.store.file) == key
     assert "Marie travaille" in str(app.store.read_only_error)
@@ -235,7 +255,7 @@ def test_another_association_put_in_the_folder_is_neither_taken_nor_overwritten(
     assert shared_file.read_bytes() == before
 
 
-def test_typing_on_after_a_publication_is_no_fork(marie: Volunteer, paul: Volunteer) -> None:
+def test_autosave_after_a_publication_is_not_a_fork(marie: Volunteer, paul: Volunteer) -> None:
     def type_text(text: str) -> None:
         with marie.app.store.write("Typed") as unit:
             unit.session.scalars(select(Association)).one().tagline = text
@@ -265,11 +285,13 @@ def test_a_repaired_file_is_never_published_over_a_sound_copy(marie: Volunteer, 
     marie.open()
     marie.close()
     paul.close()
+
     with raw_connection(marie.file) as connection:
         (page,) = connection.execute("SELECT rootpage FROM sqlite_master WHERE name = 'payment'").fetchone()
     with marie.file.open("rb+") as stream:
         stream.seek((page - 1) * 4096)
         stream.write(bytes(4096))
+
     marie.activate()
     repair_file(marie.file, now=read_system_time().astimezone())
     pay(marie.open(), 12)
@@ -280,40 +302,46 @@ def test_a_repaired_file_is_never_published_over_a_sound_copy(marie: Volunteer, 
 @needs_sqlcipher
 def test_a_fork_does_not_undo_the_password(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
     pay(paul.open(), 1)
+
     marie.activate()
     key = EncryptionKey.generate()
     register_key(key)
     change_file_key(marie.file, key, now=read_system_time(), actor="Marie", workstation="Marie")
+
     paul.close()
     with answering(lambda _question: True):
         assert list_amounts(marie.open()) == [1]
     assert (read_file_key(marie.file), read_file_key(shared_file), list_missing_actions(marie.file)) == (key, key, [])
 
 
-def test_a_note_under_an_unknown_key_means_that_a_copy_is_on_its_way(paul: Volunteer, shared_file: Path) -> None:
+def test_note_under_an_unknown_key_is_reported_as_a_copy_not_yet_arrived(paul: Volunteer, shared_file: Path) -> None:
     (get_notes_folder(shared_file) / "Marie.json").write_bytes(encrypt_bytes(b"{}", EncryptionKey.generate()))
     assert "pas encore arrivée" in str(paul.open().store.read_only_error)
     paul.open(takes_over=True)
     assert not paul.open().store.is_read_only
 
 
-def test_sharing_a_file_where_it_lies_does_not_undo_an_earlier_restore(paul: Volunteer, tmp_path: Path) -> None:
+def test_sharing_a_file_in_its_own_folder_does_not_undo_an_earlier_restore(paul: Volunteer, tmp_path: Path) -> None:
     (tmp_path / "OneDrive").mkdir()
     paul.file = create_club(tmp_path / "OneDrive" / "Judo.secretariat", paul.settings)
-    paul.open().copy_to(backup := tmp_path / "backup.secretariat")
+    backup = tmp_path / "backup.secretariat"
+    paul.open().copy_to(backup)
     pay(paul.app, 99)
     paul.close()
+
     shutil.copyfile(paul.file, paul.file.with_stem("Judo - copie"))
     restore_backup(backup, paul.file, now=read_system_time().astimezone())
+
     start_sharing(paul.file, paul.file.parent)
     assert list_amounts(paul.open()) == []
 
 
-def test_restoring_over_work_that_she_has_not_seen_lists_it(marie: Volunteer, paul: Volunteer) -> None:
+def test_restoring_over_unseen_work_of_a_colleague_reports_it_as_missing(marie: Volunteer, paul: Volunteer) -> None:
     backup = marie.open().backup_now()
     marie.close()
     pay(paul.open(), 2)
     paul.close()
+
     marie.activate()
     restore_backup(backup.path, marie.file, now=read_system_time().astimezone())
     assert not marie.open().store.is_read_only
@@ -328,7 +356,7 @@ def test_someone_whose_role_only_reads_blocks_nobody(marie: Volunteer, paul: Vol
     pay(marie.open(), 1)
 
 
-def test_a_command_beside_the_window_does_not_let_the_others_in(marie: Volunteer, paul: Volunteer) -> None:
+def test_closing_a_command_keeps_the_others_out_while_the_window_is_open(marie: Volunteer, paul: Volunteer) -> None:
     marie.open()
     bootstrap.open_association(marie.file, marie.settings).close()
     assert "Marie travaille" in str(paul.open().store.read_only_error)
@@ -336,7 +364,9 @@ def test_a_command_beside_the_window_does_not_let_the_others_in(marie: Volunteer
     assert not paul.open().store.is_read_only
 
 
-def test_a_file_copied_back_from_a_server_is_no_stray_copy(marie: Volunteer, shared_file: Path) -> None:
+def test_file_copied_back_from_a_server_is_not_taken_for_a_copy_of_the_shared_file(
+    marie: Volunteer, shared_file: Path
+) -> None:
     marie.activate()
     copy = marie.file.with_name("Retour.secretariat")
     copy.write_bytes(shared_file.read_bytes())

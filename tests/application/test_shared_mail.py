@@ -1,4 +1,4 @@
-"""An e-mail leaves once, whatever the shared folder and the clock do."""
+"""Test that an e-mail is sent only once, despite forks of the shared folder and wrong clocks."""
 
 from __future__ import annotations
 
@@ -57,19 +57,24 @@ def test_a_computer_sends_only_what_it_queued_or_took_over(marie: Volunteer, pau
     mailing = _queue(marie.open(), "Aube", "Brume")
     _send_next(marie.app, MessageState.REFUSED)
     marie.close()
+
     app = paul.open()
     assert (_send_next(app), app.outbox.find_next_due_time([USER])) == (None, None)
     app.outbox.resend([app.outbox.messages(mailing)[0].id], held_s=0)
     assert [_send_next(app), _send_next(app)] == ["Aube", None]
+
     assert app.outbox.mailing(mailing).hold == "elsewhere"
     assert app.outbox.release(mailing) == 1
     paul.close()
+
     marie.open().shared_folder.stop_sharing()
     assert _send_next(marie.open()) is None
     assert _send_next(paul.open()) == "Brume"
 
 
-def test_mail_sent_in_a_lost_version_is_sent_and_the_rest_is_held_back(marie: Volunteer, paul: Volunteer) -> None:
+def test_mail_sent_in_a_lost_version_counts_as_sent_and_the_rest_is_uncertain(
+    marie: Volunteer, paul: Volunteer
+) -> None:
     mailing = _queue(marie.open(), "Aube", "Brume")
     marie.app.shared_folder.publish()
     _send_next(marie.app)
@@ -79,19 +84,21 @@ def test_mail_sent_in_a_lost_version_is_sent_and_the_rest_is_held_back(marie: Vo
     assert states(paul.open().outbox.messages(mailing)) == {"Aube": "accepted", "Brume": "uncertain"}
 
 
-def test_a_lost_mailing_comes_back_once_and_is_not_filed_under_somebody_else(marie: Volunteer, paul: Volunteer) -> None:
+def test_lost_mailing_is_recovered_once_and_not_filed_under_another_member(marie: Volunteer, paul: Volunteer) -> None:
     app = marie.open()
     member_id = app.overview.rows()[0].id
     lost_id = add_recipient(app, "Brume", "b@example.org")
     emails = build_email(member_id, "Atelier", "a@example.org"), build_email(lost_id, "Brume", "b@example.org")
     queue_messages(app, *emails)
     assert [_send_next(app), _send_next(app)] == ["Atelier", "Brume"]
+
     _lose_version(marie, paul)
     app = marie.open()
     (mailing,) = app.outbox.mailings()
     rows = app.outbox.messages(mailing.id)
     assert [(row.party_id, row.state) for row in rows] == [(member_id, "accepted"), (0, "accepted")]
     assert app.outbox.message_content(rows[1].id).text == emails[1].text
+
     report = format_reports(app.store.list_missing_actions(), "Marie", UTC)
     assert "Ces 2 e-mails sont déjà partis : ne les renvoyez pas." in " ".join(report.split())
 
@@ -118,6 +125,7 @@ def test_a_recovered_reminder_is_not_offered_again_and_undoes_no_erasure(app: Ap
     with app.store.write("Erased") as unit:
         unit.add(Erasure(party_id=members["Yann"], erased_on=app.today, erased_by="Paul"))
     assert addressee(app.dues_letters.prepare_reminders(), members["Awa"]).exclusion_reason is None
+
     app.outbox.recover_sent_mail(version)
     assert addressee(app.dues_letters.prepare_reminders(), members["Awa"]).exclusion_reason is not None
     assert app.outbox.party_messages(members["Yann"]) == ()
@@ -139,11 +147,14 @@ def test_recovered_convocations_convene_the_meeting(app: Application, tmp_path: 
 def test_a_wrong_clock_neither_sends_nor_drops_queued_mail(app: Application, clock: FixedClock, days: int) -> None:
     add_association(app)
     mailing = _queue(app, "Aube", "Brume")
+
     clock.instant += timedelta(days=days)
     assert (_send_next(app), app.outbox.find_next_due_time([USER])) == (None, None)
     assert app.outbox.mailing(mailing).hold == "date"
+
     clock.instant -= timedelta(days=days)
     assert _send_next(app) == "Aube"
+
     clock.instant += timedelta(days=days)
     app.outbox.release(mailing)
     assert _send_next(app) == "Brume"

@@ -1,4 +1,4 @@
-"""Names, titles and places are texts of one line, however they were pasted."""
+"""Test that names, titles and places are stored on one line, however they were pasted."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def test_no_table_keeps_several_lines_where_one_is_expected(kind: type[Record]) 
     assert [name for name in names if len(getattr(row, name).splitlines()) != 1] == []
 
 
-def test_a_list_pasted_as_a_name_leaves_the_sign_in_sheet_writable(app: Application, tmp_path: Path) -> None:
+def test_multiline_names_are_flattened_and_the_attendance_sheet_is_written(app: Application, tmp_path: Path) -> None:
     with app.store.write("Association") as unit:
         unit.add(Association(name="Arvenne\nNumérique"))
     event = app.events.create_event(
@@ -41,15 +41,17 @@ def test_a_list_pasted_as_a_name_leaves_the_sign_in_sheet_writable(app: Applicat
         )
     )
     app.events.register(RegisterParticipant(event_id=event, name=PASTED, organisation_name=PASTED))
+
     detail = app.events.detail(event)
     assert detail.row.title == "Dîner de fin d’année"
     assert [len(registration.name.splitlines()) for registration in detail.registrations] == [1]
+
     target = tmp_path / "sheet.pdf"
     assert app.events.write_attendance_sheet(event, target) == 1
     assert "Julie Petit" in flat(texts(target.read_bytes())[0])
 
 
-def test_rows_added_in_bulk_follow_the_same_rule(app: Application) -> None:
+def test_bulk_insert_flattens_titles_but_not_descriptions(app: Application) -> None:
     with app.store.write("Two events") as unit:
         now = unit.now
         rows = [
@@ -65,15 +67,14 @@ def test_rows_added_in_bulk_follow_the_same_rule(app: Application) -> None:
             for id_, title in zip(unit.allocate_ids(Event, 2), ("A\nB", "C"), strict=True)
         ]
         unit.insert_rows(Event, rows)
+
     with app.store.read() as unit:
-        assert set(map(tuple, unit.session.execute(select(Event.title, Event.description)))) == {
-            ("A B", "a\nb"),
-            ("C", "a\nb"),
-        }
+        stored = {(row.title, row.description) for row in unit.session.execute(select(Event.title, Event.description))}
+    assert stored == {("A B", "a\nb"), ("C", "a\nb")}
 
 
 @pytest.mark.parametrize("count", [49, 50, 500, 1_101])
-def test_rows_that_go_in_together_all_arrive_in_their_order(app: Application, count: int) -> None:
+def test_bulk_insert_keeps_every_row_in_order(app: Application, count: int) -> None:
     with app.store.write("Colleges") as unit:
         unit.insert_rows(College, [{"name": f"n°\n{rank}", "weight": "1\n/2"} for rank in range(count)])
     with app.store.read() as unit:

@@ -1,4 +1,4 @@
-"""Lists of members, of participants and of expenses agree on what a total is."""
+"""Test that the imports of members, participants and expenses agree on which rows are totals."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ FIRMS = ("Total Énergies", "TotalEnergies SE", "Total Direct Énergie", "Statio
 
 
 @pytest.mark.parametrize("name", [*TOTALS, *FIRMS])
-def test_a_total_is_told_from_a_firm(name: str) -> None:
+def test_total_label_is_distinguished_from_a_company_name(name: str) -> None:
     assert is_total_label(name) == is_summary_label(name) == (name in TOTALS)
 
 
-def test_a_supplier_stays_among_the_expenses_unless_its_line_sums_others_up(app: Application) -> None:
+def test_supplier_named_total_stays_an_expense_unless_its_amount_sums_the_others(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     lines = [
         *zip(FIRMS, (1, 20, 300, 4000, 50_000), strict=True),
@@ -46,7 +46,7 @@ def test_a_supplier_stays_among_the_expenses_unless_its_line_sums_others_up(app:
     assert tuple(expense.label for expense in expenses) == FIRMS
 
 
-def expenses(app: Application, table: str) -> list[str]:
+def parse_expense_labels(app: Application, table: str) -> list[str]:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     lines = [line.split(";") for line in table.split("|")]
     return [
@@ -55,22 +55,20 @@ def expenses(app: Application, table: str) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    "foot",
+    "footer",
     ["6132;Total compte 6132;300", ";Coût total;300", ";Dépenses totales;300", "74;Région;900|;Total subventions;900"],
 )
-def test_a_sum_is_no_expense_however_it_is_called(app: Application, foot: str) -> None:
-    assert expenses(app, f"6132;Loyer;200|6132;Salle;100|{foot}") == ["Loyer", "Salle"]
+def test_total_row_is_not_an_expense_whatever_its_label(app: Application, footer: str) -> None:
+    assert parse_expense_labels(app, f"6132;Loyer;200|6132;Salle;100|{footer}") == ["Loyer", "Salle"]
 
 
 @pytest.mark.parametrize("table", [";Total locaux;300|;Loyer;200|;Salle;100", ";Loyer;200|;Salle;99|;Total locaux;300"])
-def test_a_total_that_its_figures_do_not_prove_is_not_taken_for_a_supplier(app: Application, table: str) -> None:
+def test_total_that_does_not_sum_the_rows_above_is_refused(app: Application, table: str) -> None:
     with pytest.raises(UserError, match="Total locaux"):
-        expenses(app, table)
+        parse_expense_labels(app, table)
 
 
-def test_the_sum_of_some_participants_is_nobody(app: Application) -> None:
+def test_total_row_is_not_imported_as_a_participant(app: Application) -> None:
     lines = ("Nom;Payé", "Luc Roy;90", "Total Énergies;90", "Total chèques;180")
-    assert [step.money for step in plan_list_import(app, build_list_import(prepare_workshop(app), *lines)).steps] == [
-        90,
-        90,
-    ]
+    plan = plan_list_import(app, build_list_import(prepare_workshop(app), *lines))
+    assert [step.money for step in plan.steps] == [90, 90]

@@ -1,4 +1,4 @@
-"""What was typed is printed as it was typed, whatever signs are in it."""
+"""Test that typed text is printed unchanged, even if it looks like HTML or Markdown."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def french() -> Iterator[None]:
     set_language(before)
 
 
-def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
+def hold_assembly(app: Application, clock: FixedClock, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
     """Hold an assembly with ``typed`` in its text fields; return the document writers by name."""
     sample = meetings_sample.prepare(app)
     meeting = sample.meeting_id
@@ -56,6 +56,7 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     app.meetings.set_attendees_listed(meeting, True)
     company = meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
     set_rule(app, "requires_up_to_date", False, MeetingKind.ORDINARY)
+
     item = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=typed, presenter=typed))
     app.meetings.save_document(SaveDocument(meeting_id=meeting, title=typed, content=b"%PDF-1.4"))
     app.decisions.save_decision(SaveDecision(meeting_id=meeting, text=typed, responsible=typed))
@@ -65,6 +66,7 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     body = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=4))
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title=typed))
     app.voting.save_candidate(SaveCandidate(election_id=election, name=typed))
+
     clock.instant = at(18, 0)
     for party_id in (members["Abeille"], company):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=party_id))
@@ -73,6 +75,7 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=company))
     clock.instant = at(19, 0)
     app.live_meeting.close_meeting(meeting)
+
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=generate_minutes(app, meeting)))
     return {
         "minutes": lambda file: app.minute_book.print_minutes(meeting, file),
@@ -98,7 +101,7 @@ def prepare_documents(app: Application, typed: str) -> dict[str, Callable[[io.By
     }
 
 
-def printed(write_document: Callable[[io.BytesIO], int]) -> str:
+def print_to_text(write_document: Callable[[io.BytesIO], int]) -> str:
     file = io.BytesIO()
     write_document(file)
     return flat(" ".join(texts(file.getvalue())))
@@ -106,8 +109,8 @@ def printed(write_document: Callable[[io.BytesIO], int]) -> str:
 
 @pytest.mark.parametrize("typed", TYPED)
 def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedClock, typed: str) -> None:
-    minutes_text = written(app, clock, typed)
-    minutes = printed(minutes_text["minutes"])
+    writers = hold_assembly(app, clock, typed)
+    minutes = print_to_text(writers["minutes"])
     for phrase in (
         f"Documents remis : {typed}.",
         f"Les votes sont comptés par {typed}.",
@@ -119,18 +122,19 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
         f"{typed} (Mme Ève Hu) quitte la séance à 18 h 30.",
     ):
         assert phrase in minutes, phrase
+
     closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
     assert (closing.count(typed), names.count(typed)) == (2, 1)
     assert minutes.index("quitte la séance") < minutes.rindex("n’étant plus atteint") < minutes.index("Décisions N°")
-    assert f"{typed} Résolution. Texte." in printed(minutes_text["extract"])
+    assert f"{typed} Résolution. Texte." in print_to_text(writers["extract"])
 
 
 def test_an_emoji_leaves_neither_a_box_nor_a_gap(app: Application, clock: FixedClock) -> None:
     for name, write_document in prepare_documents(app, "Fête 🎉 du numérique 👩🏽‍💻").items():
-        assert "Fête du numérique" in printed(write_document), name
+        assert "Fête du numérique" in print_to_text(write_document), name
 
 
 @pytest.mark.parametrize("typed", TYPED)
-def test_no_sign_that_was_typed_is_lost(app: Application, clock: FixedClock, typed: str) -> None:
+def test_meeting_documents_print_every_typed_character(app: Application, clock: FixedClock, typed: str) -> None:
     for name, write_document in prepare_documents(app, typed).items():
-        assert typed in printed(write_document), name
+        assert typed in print_to_text(write_document), name

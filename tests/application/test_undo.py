@@ -1,4 +1,4 @@
-"""What undo promises, on both databases."""
+"""Test undo and redo on both databases."""
 
 from __future__ import annotations
 
@@ -41,24 +41,27 @@ def test_a_block_of_rows_is_one_undo_step(app: Application) -> None:
     assert_undoable(app, bulk)
 
 
-def test_a_block_is_taken_back_and_made_again_after_a_change_that_was_itself_undone(app: Application) -> None:
+def test_bulk_insert_is_undone_and_redone_once_a_later_edit_is_undone(app: Application) -> None:
     with app.store.write("Imported") as unit:
         ids = unit.allocate_ids(College, 3)
         unit.insert_rows(College, [{"id": id_, "name": f"L’Écol\\e {id_} ' \" %s ? :x"} for id_ in ids])
     imported = dump_tables(app.store)
+
     with app.store.write("Renamed") as unit:
         unit.load(College, ids[1]).name = "Autre"
     with pytest.raises(UndoConflictError):
         app.undo(app.undo_log.next_undo() - 1)  # type: ignore[operator]
+
     app.undo()
     assert dump_tables(app.store) == imported
     app.undo()
     assert not dump_tables(app.store)["college"]
+
     app.redo()
     assert dump_tables(app.store) == imported
 
 
-def test_values_that_all_rows_share_are_written_as_they_are(app: Application) -> None:
+def test_bulk_insert_stores_a_value_shared_by_all_rows_unchanged(app: Application) -> None:
     for count in (1, 2, 400):
         name = f'L\'été, "100 %" ; -- ? :x {count}'
         with app.store.write("Imported") as unit:
@@ -79,7 +82,7 @@ def test_a_refused_action_changes_nothing(app: Application) -> None:
     assert app.undo_log.next_undo() is None
 
 
-def test_an_older_version_is_refused(app: Application) -> None:
+def test_edit_based_on_an_older_version_is_refused(app: Application) -> None:
     category = add_category(app, "Écoles")
     with app.store.write("Renamed") as unit:
         unit.load(Category, category, 1).name = "Labos"
@@ -87,7 +90,7 @@ def test_an_older_version_is_refused(app: Application) -> None:
         unit.load(Category, category, 1).name = "Autres"
 
 
-def test_nothing_is_undone_that_another_seat_built_upon(app: Application, target: str) -> None:
+def test_undo_is_refused_after_another_workstation_changed_the_row(app: Application, target: str) -> None:
     category = add_category(app, "Écoles")
     other = Application(Store.open(target, clock=app.clock, actor="Autre", workstation="seat-2"))
     with other.store.write("Renamed elsewhere") as unit:
@@ -104,7 +107,7 @@ def test_there_is_nothing_to_undo_in_a_new_file(app: Application) -> None:
         app.redo()
 
 
-def test_what_is_undone_and_redone_is_said_as_the_history_says_it(app: Application) -> None:
+def test_undo_and_redo_return_the_label_shown_in_the_history(app: Application) -> None:
     with app.store.write("{name} renamed", name="Écoles") as unit:
         unit.add(Category(name="Écoles", position=0))
     assert app.undo() == app.redo() == app.history()[-1].label == "Écoles renamed"
@@ -127,14 +130,16 @@ def test_an_action_of_the_past_is_undone_while_its_rows_are_untouched(app: Appli
         assert [row.name for row in unit.session.query(Category)] == ["Labos"]
 
 
-def test_other_seats_are_told_what_was_committed(app: Application, target: str) -> None:
+def test_another_workstation_receives_each_commit_once_by_polling(app: Application, target: str) -> None:
     other = Store.open(target, clock=app.clock, workstation="seat-2")
     seen = []
     other.changes.subscribe(seen.append)
+
     category = add_category(app, "Écoles")
     other.poll()
     assert other.poll() == []
     other.close()
+
     assert [(change.label, dict(change.tables)) for change in seen] == [
         ("Category Écoles added", {"category": frozenset({category})})
     ]
@@ -153,13 +158,15 @@ def test_numbers_of_a_series_have_no_gap_and_never_run_backwards(app: Applicatio
     assert taken == [1, 2, 3, 4]
 
 
-def test_the_window_and_a_command_of_the_same_seat_tell_each_other(app: Application, target: str) -> None:
+def test_window_receives_the_commits_of_a_command_on_the_same_workstation(app: Application, target: str) -> None:
     window = Store.open(target, clock=app.clock, workstation=app.store.workstation)
     seen = []
     window.changes.subscribe(seen.append)
+
     add_category(app, "Écoles")
     with window.write("Seen at once") as unit:
         unit.add(Category(name="Labos"))
+
     window.poll()
     window.close()
     assert [change.label for change in seen] == ["Seen at once", "Category Écoles added"]

@@ -1,4 +1,4 @@
-"""A file of an older program: copied first, upgraded whole or not at all, once even by two windows."""
+"""Test that an older file is backed up, then upgraded atomically and only once, even by two windows."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ down_revision = "{migrate.get_head_revision()}"
 def upgrade() -> None:
     op.add_column("college", sa.Column("remark", sa.String(), nullable=True))
 '''
-BREAK = ADD_COLUMN + '    op.execute("INSERT INTO nowhere VALUES (1)")\n'
+FAILING_MIGRATION = ADD_COLUMN + '    op.execute("INSERT INTO nowhere VALUES (1)")\n'
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def list_upgrade_backups(file: Path) -> list[Path]:
     return [backup.path for backup in list_backups(file) if backup.is_before_upgrade and backup.is_verified]
 
 
-def columns(target: str | Path) -> list[str]:
+def list_college_columns(target: str | Path) -> list[str]:
     store = Store.open(target, read_only=True)
     with store.engine.connect() as connection:
         column_names = list(connection.execute(text("SELECT * FROM college")).keys())
@@ -48,58 +48,59 @@ def columns(target: str | Path) -> list[str]:
 
 
 @pytest.fixture
-def old(empty_file: Path, tmp_path: Path) -> Path:
+def old_file(empty_file: Path, tmp_path: Path) -> Path:
     return Path(shutil.copy(empty_file, tmp_path / "Ma société.secretariat"))
 
 
-def test_an_older_file_is_copied_before_it_is_upgraded(old: Path, newer_program: None) -> None:
-    Store.open(old).close()
-    assert "remark" in columns(old)
-    (copy,) = list_upgrade_backups(old)
+def test_an_older_file_is_copied_before_it_is_upgraded(old_file: Path, newer_program: None) -> None:
+    Store.open(old_file).close()
+    assert "remark" in list_college_columns(old_file)
+    (copy,) = list_upgrade_backups(old_file)
     assert passes_integrity_check(copy)
-    assert "remark" not in columns(copy)
+    assert "remark" not in list_college_columns(copy)
 
 
-@pytest.mark.parametrize("newer_program", [BREAK], indirect=True)
-def test_an_upgrade_that_fails_leaves_the_file_as_it_was(old: Path, newer_program: None) -> None:
-    before = old.read_bytes()
+@pytest.mark.parametrize("newer_program", [FAILING_MIGRATION], indirect=True)
+def test_an_upgrade_that_fails_leaves_the_file_as_it_was(old_file: Path, newer_program: None) -> None:
+    before = old_file.read_bytes()
     with pytest.raises(Exception, match="nowhere"):
-        Store.open(old)
-    assert old.read_bytes() == before
-    assert "remark" not in columns(old)
+        Store.open(old_file)
+    assert old_file.read_bytes() == before
+    assert "remark" not in list_college_columns(old_file)
 
 
-def test_an_older_file_is_looked_at_without_being_upgraded(old: Path, newer_program: None) -> None:
-    before = old.read_bytes()
-    Store.open(old, read_only=True).close()
-    assert old.read_bytes() == before
+def test_older_file_opened_read_only_is_not_upgraded(old_file: Path, newer_program: None) -> None:
+    before = old_file.read_bytes()
+    Store.open(old_file, read_only=True).close()
+    assert old_file.read_bytes() == before
 
 
-def test_two_windows_upgrade_once_and_the_copy_stays_the_older_one(old: Path, newer_program: None) -> None:
-    faults: list[Exception] = []
+def test_two_windows_upgrade_once_and_the_backup_keeps_the_old_format(old_file: Path, newer_program: None) -> None:
+    failures: list[Exception] = []
 
     def open_store() -> None:
         try:
-            Store.open(old).close()
+            Store.open(old_file).close()
         except Exception as error:
-            faults.append(error)
+            failures.append(error)
 
     windows = [threading.Thread(target=open_store) for _index in range(2)]
     for window in windows:
         window.start()
     for window in windows:
         window.join()
-    assert not faults
-    assert "remark" in columns(old)
-    assert all("remark" not in columns(copy) for copy in list_upgrade_backups(old))
+
+    assert not failures
+    assert "remark" in list_college_columns(old_file)
+    assert all("remark" not in list_college_columns(copy) for copy in list_upgrade_backups(old_file))
 
 
-def test_a_second_upgrade_never_overwrites_the_copy_of_the_first(old: Path, newer_program: None) -> None:
-    keep = shutil.copy(old, old.with_name("kept.secretariat"))
-    Store.open(old).close()
-    shutil.copy(keep, old)
-    Store.open(old).close()
-    assert len(list_upgrade_backups(old)) == 2
+def test_a_second_upgrade_never_overwrites_the_copy_of_the_first(old_file: Path, newer_program: None) -> None:
+    original = shutil.copy(old_file, old_file.with_name("kept.secretariat"))
+    Store.open(old_file).close()
+    shutil.copy(original, old_file)
+    Store.open(old_file).close()
+    assert len(list_upgrade_backups(old_file)) == 2
 
 
 @pytest.mark.postgresql
@@ -110,4 +111,4 @@ def test_a_server_is_upgraded_in_one_transaction(server: str, newer_program: Non
         connection.execute("CREATE DATABASE upgraded TEMPLATE empty")
     target = server.format(name="upgraded")
     Store.open(target).close()
-    assert "remark" in columns(target)
+    assert "remark" in list_college_columns(target)

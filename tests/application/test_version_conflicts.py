@@ -1,4 +1,4 @@
-"""What this window did itself is followed, what somebody else did is a conflict; for every kind."""
+"""Test that a workstation's own changes cause no version conflict, while those of another workstation do."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ pytestmark = pytest.mark.both_databases
 
 
 @pytest.fixture
-def shown(demonstration: Path, tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+def demo_app(demonstration: Path, tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
     """Open the application on a copy of the demo association."""
     file = tmp_path / "demo.secretariat"
     shutil.copy(demonstration, file)
@@ -41,32 +41,37 @@ def shown(demonstration: Path, tmp_path: Path, clock: FixedClock) -> Iterator[Ap
     store.close()
 
 
-def test_no_kind_of_record_refuses_a_window_its_own_earlier_change(shown: Application) -> None:
-    """One rule for all editors: the demonstration holds a record of nearly every kind."""
-    with shown.store.read() as unit:
+def test_stale_version_of_any_model_is_accepted_only_from_the_workstation_that_changed_it(
+    demo_app: Application,
+) -> None:
+    """Test on the demonstration, which holds a record of nearly every model."""
+    with demo_app.store.read() as unit:
         first_rows = [(kind, unit.session.query(kind.id, kind.version).first()) for kind in Record.__subclasses__()]
-    held = [(kind, *row) for kind, row in first_rows if row is not None]
-    assert len(held) > 25
-    with other_workstation(shown) as other:
-        for kind, row_id, version in held:
-            with shown.store.write("A step") as unit:
+    records = [(kind, *row) for kind, row in first_rows if row is not None]
+    assert len(records) > 25
+
+    with other_workstation(demo_app) as other:
+        for kind, row_id, version in records:
+            with demo_app.store.write("A step") as unit:
                 unit.touch(unit.load(kind, row_id, version))
-            with shown.store.write("Edited") as unit:
+            with demo_app.store.write("Edited") as unit:
                 assert unit.edit(kind, row_id, version).version == version + 1, kind
             with pytest.raises(StaleRecordError), other.store.write("Edited") as unit:
                 unit.edit(kind, row_id, version)
 
 
-def test_no_service_judges_versions_by_itself() -> None:
-    judging = re.compile(r"\bversion (!=|==|<|>) (?!\d)|(!=|==|<|>) [\w.]*\bversion\b(?!\.)")
-    assert find_modules(judging) == {secretariat.db.unit_of_work, secretariat.startup.selftest}  # versions of libraries
+def test_no_service_compares_row_versions_itself() -> None:
+    comparison = re.compile(r"\bversion (!=|==|<|>) (?!\d)|(!=|==|<|>) [\w.]*\bversion\b(?!\.)")
+    # The self-test compares the versions of libraries.
+    assert find_modules(comparison) == {secretariat.db.unit_of_work, secretariat.startup.selftest}
 
 
-def test_a_step_of_the_meeting_is_no_change_by_somebody_else(app: Application) -> None:
+def test_convening_a_meeting_does_not_conflict_with_its_open_minutes(app: Application) -> None:
     meeting = prepare(app).meeting_id
     typed = SaveMinutes(meeting_id=meeting, body="Texte.", chaired_by="Claire Aubert", secretary="Paul Delmas")
     version = app.meetings.save_minutes(typed)
     app.meetings.convene(meeting)
+
     corrected = SaveMinutes(
         meeting_id=meeting, body="Texte corrigé.", chaired_by="Claire Aubert", secretary="Nadia Nasri", version=version
     )
@@ -75,15 +80,16 @@ def test_a_step_of_the_meeting_is_no_change_by_somebody_else(app: Application) -
     assert app.meetings.detail(meeting).convened_on == date(2027, 6, 1)
 
 
-def test_an_editor_gives_back_only_what_was_typed_in_it(app: Application) -> None:
-    """Open since before two other actions of the same window, it takes neither of them back."""
+def test_stale_editor_saves_only_the_fields_changed_in_it(app: Application) -> None:
+    """Test an editor that was opened before two other actions of the same window."""
     event = app.events.create_event(draft(title="Petit déjeuner", place="Nadia Nasri"))
     opened: EditEvent = edited(app, event, place="Julien Marchand")
     app.events.edit_event(edited(app, event, title="Petit déjeuner cyber"))
     app.events.edit_event(edited(app, event, title="Petit déjeuner d’automne"))
+
     app.events.edit_event(opened)
-    row = app.events.detail(event)
-    assert (row.row.title, row.row.place) == ("Petit déjeuner d’automne", "Julien Marchand")
+    row = app.events.detail(event).row
+    assert (row.title, row.place) == ("Petit déjeuner d’automne", "Julien Marchand")
 
 
 def test_a_change_by_a_colleague_among_ones_own_is_a_conflict(app: Application) -> None:
@@ -96,11 +102,12 @@ def test_a_change_by_a_colleague_among_ones_own_is_a_conflict(app: Application) 
         unit.edit(Category, category, 1)
 
 
-def test_what_was_undone_in_between_is_followed_too(app: Application) -> None:
+def test_change_undone_in_between_causes_no_conflict(app: Application) -> None:
     category = add_category(app, "Écoles")
     with app.store.write("Renamed") as unit:
         unit.load(Category, category).name = "Labos"
     app.undo()
+
     with app.store.write("Moved") as unit:
         unit.edit(Category, category, 1).position = 4
     with app.store.read() as unit:
@@ -108,17 +115,17 @@ def test_what_was_undone_in_between_is_followed_too(app: Application) -> None:
         assert (row.name, row.position) == ("Écoles", 4)
 
 
-def test_others_are_told_whatever_one_did_oneself_in_between(app: Application) -> None:
-    """A laptop wakes up, its user acts before the window has looked."""
+def test_poll_delivers_every_commit_of_others_in_order_after_a_local_action(app: Application) -> None:
+    """Test a laptop that wakes up, and whose user acts before the window has polled."""
     with other_workstation(app) as other:
         commits = []
         app.changes.subscribe(commits.append)
         for number in range(300):
             add_category(other, f"Catégorie {number}")
         add_category(app, "La mienne")
+
         app.store.poll()
-        assert [changes.entry_id for changes in commits if changes.workstation != app.store.workstation] == sorted(
-            changes.entry_id for changes in commits if changes.workstation != app.store.workstation
-        )
+        other_entry_ids = [changes.entry_id for changes in commits if changes.workstation != app.store.workstation]
+        assert other_entry_ids == sorted(other_entry_ids)
         assert len({changes.entry_id for changes in commits}) == len(commits) == 301
         assert app.store.poll() == []

@@ -1,4 +1,4 @@
-"""Write protection follows Windows access lists, which ``os.access`` does not see."""
+"""Test that write protection follows Windows access lists, which ``os.access`` does not see."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The lines of an envelope."""
+"""Test the formatting and validation of postal addresses."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def test_only_a_line_that_is_too_long_is_abbreviated() -> None:
         ("", "Springfield", "Pays d’ailleurs", "FR", "PAYS D AILLEURS"),
     ],
 )
-def test_the_country_closes_a_letter_that_leaves_it(
+def test_last_line_is_the_country_only_for_a_letter_sent_abroad(
     postcode: str, city: str, country: str, sender: str, last: str
 ) -> None:
     address = PostalAddress(name="X", street="BP 1", postcode=postcode, city=city, country=country)
@@ -120,7 +120,7 @@ def test_the_country_closes_a_letter_that_leaves_it(
         (PostalAddress(name="X", city="Le Puy", postcode="2A004"), "2A004"),
     ],
 )
-def test_an_address_without_its_parts_says_what_is_missing(address: PostalAddress, reason: str) -> None:
+def test_incomplete_address_error_names_the_faulty_part(address: PostalAddress, reason: str) -> None:
     problem = find_address_error(address)
     assert problem is not None
     assert reason in str(problem)
@@ -146,7 +146,7 @@ def test_a_village_needs_no_street_and_a_foreign_city_no_postcode() -> None:
         ("", ""),
     ],
 )
-def test_a_country_is_known_by_its_name(typed: str, code: str) -> None:
+def test_country_name_is_parsed_into_its_code(typed: str, code: str) -> None:
     assert parse_country_code(typed) == code
 
 
@@ -155,7 +155,7 @@ def test_a_french_address_written_with_its_country_still_needs_a_postcode() -> N
 
 
 def test_a_letter_within_new_caledonia_has_no_country_line() -> None:
-    """Wherever the letter is made, the seat tells what is abroad."""
+    """Test that the sender's address decides which countries are abroad."""
     noumea = PostalAddress(name="Kaori", street="1 rue de Sébastopol", postcode="98800", city="Nouméa")
     mont_dore = PostalAddress(name="Niaouli", street="2 route du Sud", postcode="98809", city="Mont-Dore")
     paris = PostalAddress(name="Seine", street="3 quai Voltaire", postcode="75007", city="Paris")

@@ -1,8 +1,9 @@
-"""A file is put in place whole or not at all, and what the disk refuses is said in a sentence."""
+"""Test that a file is written whole or not at all, and that each refusal of the disk gives a clear error."""
 
 from __future__ import annotations
 
 import errno
+import itertools
 import os
 import re
 import sqlite3
@@ -39,7 +40,7 @@ def french() -> None:
 
 
 @pytest.fixture
-def protected(tmp_path: Path) -> Iterator[Path]:
+def read_only_folder(tmp_path: Path) -> Iterator[Path]:
     """Yield a read-only folder."""
     folder = tmp_path / "Réunion d’été"
     folder.mkdir()
@@ -50,7 +51,7 @@ def protected(tmp_path: Path) -> Iterator[Path]:
 
 @contextmanager
 def without_root() -> Iterator[None]:
-    """Rights count for nothing as long as the tests run as root."""
+    """Drop root privileges for the block, since root ignores file permissions."""
     was_root = os.geteuid() == 0
     if was_root:
         os.seteuid(_NOBODY)
@@ -75,30 +76,31 @@ def test_a_written_file_takes_the_place_of_the_old_one(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows protects folders by lists of rights")
-def test_a_protected_folder_is_named(protected: Path) -> None:
+def test_error_for_a_read_only_folder_names_the_folder_and_the_file(read_only_folder: Path) -> None:
     with pytest.raises(
         InfrastructureError, match=r"Rien ne peut être écrit dans le dossier .*Réunion d’été.*liste\.pdf"
     ):
         try:
             with without_root():
-                os.open(protected / "liste.pdf", os.O_CREAT | os.O_WRONLY)
+                os.open(read_only_folder / "liste.pdf", os.O_CREAT | os.O_WRONLY)
         except OSError as error:
-            raise build_write_error(error, protected / "liste.pdf") from error
-    assert list(protected.iterdir()) == []
+            raise build_write_error(error, read_only_folder / "liste.pdf") from error
+    assert list(read_only_folder.iterdir()) == []
 
 
-def test_a_name_that_is_too_long_is_said(tmp_path: Path) -> None:
+def test_file_name_that_is_too_long_is_reported(tmp_path: Path) -> None:
     with pytest.raises(InfrastructureError, match="trop long"):
         write(tmp_path / ("x" * 300 + ".pdf"))
     assert list(tmp_path.iterdir()) == []
 
 
-def test_windows_says_of_a_long_path_that_it_does_not_exist(tmp_path: Path) -> None:
+def test_not_found_error_on_a_long_path_is_reported_as_too_long(tmp_path: Path) -> None:
+    """Test the error that Windows gives for a path that is too long."""
     deep = tmp_path.joinpath(*["dossier assez long"] * 15)
     deep.mkdir(parents=True)
-    gone = OSError(errno.ENOENT, "No such file or directory")
-    assert "trop long" in str(build_write_error(gone, deep / "liste.pdf"))
-    assert "n’existe pas" in str(build_write_error(gone, tmp_path / "rien" / "liste.pdf"))
+    not_found = OSError(errno.ENOENT, "No such file or directory")
+    assert "trop long" in str(build_write_error(not_found, deep / "liste.pdf"))
+    assert "n’existe pas" in str(build_write_error(not_found, tmp_path / "rien" / "liste.pdf"))
 
 
 def test_a_folder_in_the_way_is_left_alone(tmp_path: Path) -> None:
@@ -108,14 +110,13 @@ def test_a_folder_in_the_way_is_left_alone(tmp_path: Path) -> None:
     assert (tmp_path / "liste.pdf").is_dir()
 
 
-def _held(times: int) -> Callable[[object, object], None]:
-    """``os.replace`` as Windows has it for a file that another program holds: Linux cannot hold one."""
-    left = [times]
+def _build_locked_replace(failures: int) -> Callable[[object, object], None]:
+    """Return an ``os.replace`` that first fails as it does on Windows while another program has the file open."""
+    attempts = itertools.count(1)
     replace = os.replace
 
     def failing_replace(source: object, target: object) -> None:
-        left[0] -= 1
-        if left[0] >= 0:
+        if next(attempts) <= failures:
             raise PermissionError(errno.EACCES, "sharing violation")
         replace(source, target)  # type: ignore[arg-type]
 
@@ -125,38 +126,35 @@ def _held(times: int) -> Callable[[object, object], None]:
 def test_a_file_open_in_a_reader_is_named_and_untouched(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     target = tmp_path / "cartes.pdf"
     target.write_text("old")
-    monkeypatch.setattr(os, "replace", _held(100))
+    monkeypatch.setattr(os, "replace", _build_locked_replace(100))
     with pytest.raises(InfrastructureError, match=r"cartes\.pdf.*ouvert dans un autre programme.*Fermez-le"):
         write(target)
     assert target.read_text() == "old"
     assert list(tmp_path.iterdir()) == [target]
 
 
-def test_a_scanner_that_holds_a_new_file_for_an_instant_is_waited_for(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_replacement_is_retried_while_a_scanner_holds_the_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     waits: list[float] = []
     monkeypatch.setattr(atomic_write.sys, "platform", "win32")
     monkeypatch.setattr(atomic_write.time, "sleep", waits.append)
-    monkeypatch.setattr(os, "replace", _held(2))
+    monkeypatch.setattr(os, "replace", _build_locked_replace(2))
     (tmp_path / "a").write_text("new")
     replace_file(tmp_path / "a", tmp_path / "b")
     assert (tmp_path / "b").read_text() == "new"
     assert len(waits) == 2
 
 
-def test_settings_wait_for_whoever_reads_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """On Windows the last file was forgotten when another start read the settings at that instant."""
+def test_saving_settings_is_retried_while_another_process_reads_them(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(atomic_write.sys, "platform", "win32")
     monkeypatch.setattr(atomic_write.time, "sleep", lambda _seconds: None)
-    monkeypatch.setattr(os, "replace", _held(2))
+    monkeypatch.setattr(os, "replace", _build_locked_replace(2))
     Settings(actor="Anne").save(tmp_path / "settings.toml")
     assert load_settings(tmp_path / "settings.toml").actor == "Anne"
 
 
-def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_temporarily_unreadable_settings_are_not_overwritten(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = tmp_path / "settings.toml"
     Settings(actor="Anne").save(file)
     with monkeypatch.context() as patch:
@@ -165,7 +163,7 @@ def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
     assert load_settings(file).actor == "Anne"
 
 
-def test_every_file_takes_its_place_in_the_way_that_waits() -> None:
+def test_no_module_moves_a_file_without_the_retrying_helper() -> None:
     # Path.replace takes one argument, unlike str.replace; the screens' table models have such a method too.
     moving = find_modules(r"\.(replace|rename)\([\w.]+\)") - find_modules(r"\.replace\(", UI)
     assert moving == {secretariat.pdf.enclosures}  # within its own temporary folder
@@ -183,14 +181,15 @@ def test_a_database_is_never_written_over_whatever_its_name(tmp_path: Path, name
     assert list(tmp_path.iterdir()) == [target]
 
 
-@pytest.mark.parametrize("is_there", [False, True])
+@pytest.mark.parametrize("target_exists", [False, True])
 def test_a_folder_closed_by_a_windows_access_list_is_tried_once(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_there: bool
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, target_exists: bool
 ) -> None:
     """``os.access`` does not see access lists, so ``tempfile`` takes the refusal for a name in use."""
     target = tmp_path / "liste.csv"
-    if is_there:
+    if target_exists:
         target.touch()
+
     refuse = Mock(side_effect=PermissionError(errno.EACCES, "Access is denied"))
     with monkeypatch.context() as patch:
         patch.setattr(tempfile, "_os", SimpleNamespace(**vars(os) | {"name": "nt", "open": refuse}))
@@ -199,6 +198,7 @@ def test_a_folder_closed_by_a_windows_access_list_is_tried_once(
         patch.setattr(atomic_write, "check_not_database", Mock())
         with pytest.raises(InfrastructureError, match="Choisissez un autre dossier"):
             write(target)
+
     assert refuse.call_count == 1
 
 

@@ -1,4 +1,4 @@
-"""A catalogue is compiled once for its content, whatever the times of the files and the installed Babel."""
+"""Test that a compiled catalogue is cached by its content, whatever the file times and the version of Babel."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ msgid_plural "{{count}} members"
 """
 
 
-def _po(
+def _build_po(
     yes: str = "Oui", *, language: str = "fr", rule: str = "(n > 1)", plurals: tuple[str, ...] = ("un", "des")
 ) -> str:
     lines = "\n".join(f'msgstr[{form}] "{text}"' for form, text in enumerate(plurals))
@@ -46,15 +46,15 @@ def source(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (folder / "locale").mkdir(parents=True)
     monkeypatch.setattr(resources, "resources_folder", lambda: folder)
     file = folder / "locale" / "fr.po"
-    file.write_text(_po(), encoding="utf-8")
+    file.write_text(_build_po(), encoding="utf-8")
     return file
 
 
-def _kept() -> list[Path]:
+def _list_cached_files() -> list[Path]:
     return sorted(user_dirs.cache_folder().glob("fr-*.mo"))
 
 
-def test_the_second_reading_says_the_same_without_babel(source: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_second_load_uses_the_cache_without_compiling(source: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert i18n._load("fr").gettext("Yes") == "Oui"
     monkeypatch.delattr(catalogues, "compile_catalogue")
     monkeypatch.setattr(catalogues, "compile_catalogue", None, raising=False)
@@ -63,9 +63,8 @@ def test_the_second_reading_says_the_same_without_babel(source: Path, monkeypatc
 
 
 def test_a_changed_source_is_read_even_with_an_older_time(source: Path) -> None:
-    """A copy gave all files one time, and letters were half English."""
     catalogues.compile_beside(source)
-    source.write_text(_po("Si"), encoding="utf-8")
+    source.write_text(_build_po("Si"), encoding="utf-8")
     os.utime(source, ns=(1, 1))
     assert i18n._load("fr").gettext("Yes") == "Si"
 
@@ -75,14 +74,14 @@ def test_a_changed_source_is_read_even_with_an_older_time(source: Path) -> None:
 )
 def test_a_damaged_cache_is_written_again(source: Path, damage: bytes) -> None:
     i18n._load("fr")
-    (kept,) = _kept()
-    whole = kept.read_bytes()
-    kept.write_bytes(damage)
+    (cached,) = _list_cached_files()
+    content = cached.read_bytes()
+    cached.write_bytes(damage)
     assert i18n._load("fr").gettext("Yes") == "Oui"
-    assert kept.read_bytes() == whole
+    assert cached.read_bytes() == content
 
 
-def test_a_seat_that_cannot_write_reads_the_source(source: Path) -> None:
+def test_source_is_read_when_the_cache_cannot_be_written(source: Path) -> None:
     home = Path(os.environ["SECRETARIAT_HOME"])
     home.write_text("a file where the folder should be", encoding="utf-8")
     assert i18n._load("fr").gettext("Yes") == "Oui"
@@ -95,25 +94,22 @@ def test_a_seat_that_cannot_write_reads_the_source(source: Path) -> None:
         ("(n==0 ? 0 : n==1 ? 1 : 2)", ("aucun", "un", "des"), ["aucun", "un", "des", "des"]),
     ],
 )
-def test_the_number_follows_the_rule_that_stands_in_the_file(
+def test_plural_form_follows_the_rule_in_the_file(
     source: Path, rule: str, plurals: tuple[str, ...], expected: list[str]
 ) -> None:
     """Newer versions of Babel count three forms for French where the file holds two."""
-    source.write_text(_po(rule=rule, plurals=plurals), encoding="utf-8")
+    source.write_text(_build_po(rule=rule, plurals=plurals), encoding="utf-8")
     loaded = i18n._load("fr")
     assert [loaded.ngettext("{count} member", "{count} members", count) for count in (0, 1, 2, 1_000_000)] == expected
 
 
-def test_every_plural_of_the_french_catalogue_is_said_in_french() -> None:
+def test_every_french_plural_uses_the_singular_below_two() -> None:
     with resources.resource_path("locale", "fr.po").open("rb") as file:
         plurals = [entry for entry in read_po(file) if entry.pluralizable]
     loaded = i18n._load("fr")
     for entry in plurals:
         prefix = f"{entry.context}\x04" if entry.context else ""
         one, many = entry.id
-        assert [loaded.ngettext(prefix + one, many, count) for count in (0, 1, 2, 1_000_000)] == [
-            entry.string[0],
-            entry.string[0],
-            entry.string[1],
-            entry.string[1],
-        ]
+        singular, plural = entry.string[:2]
+        translations = [loaded.ngettext(prefix + one, many, count) for count in (0, 1, 2, 1_000_000)]
+        assert translations == [singular, singular, plural, plural]

@@ -1,4 +1,4 @@
-"""What the program takes for the time while the computer's clock is being set right."""
+"""Test the program's time while the computer's clock is being corrected."""
 
 from __future__ import annotations
 
@@ -13,22 +13,25 @@ pytestmark = pytest.mark.quick
 NOON = datetime(2027, 1, 15, 12, tzinfo=UTC)
 
 
-def test_time_never_runs_backwards_while_the_clock_is_corrected(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A vote opened two minutes before could not be closed: its closing came before its opening."""
-    shown = NOON
+def test_time_runs_backwards_only_after_a_large_correction(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Test that a small correction cannot put the closing of a vote before its opening."""
+    system_time = NOON
 
-    class Shown(datetime):
+    class FakeDatetime(datetime):
         @classmethod
         def now(cls, tz: tzinfo | None = None) -> datetime:  # type: ignore[override]
-            return shown
+            return system_time
 
-    monkeypatch.setattr("secretariat.core.clock.datetime", Shown)
+    monkeypatch.setattr("secretariat.core.clock.datetime", FakeDatetime)
     monkeypatch.delenv(OFFSET_VARIABLE)
     clock = SystemClock()
     assert clock.now() == NOON
-    shown = NOON - timedelta(minutes=2)
+
+    system_time = NOON - timedelta(minutes=2)
     assert clock.now() == NOON
-    shown = NOON + timedelta(minutes=1)
-    assert clock.now() == shown
-    shown = NOON - timedelta(days=1)
-    assert clock.now() == shown, "a clock that was wrong by a day is not believed for a day more"
+
+    system_time = NOON + timedelta(minutes=1)
+    assert clock.now() == system_time
+
+    system_time = NOON - timedelta(days=1)
+    assert clock.now() == system_time, "a clock that was wrong by a day is not believed for a day more"

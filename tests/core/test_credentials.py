@@ -1,4 +1,4 @@
-"""A server's password lives in the keyring; addresses, settings and the list of processes never show it."""
+"""Test that a server's password is kept in the keyring, and never in addresses, settings or the process list."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.quick
 
 
 class MemoryKeyring:
-    """A keyring for one test. It is no ``KeyringBackend``: each of those offers itself to all other tests."""
+    """A keyring for one test. It is not a ``KeyringBackend``, since a subclass would be found by every other test."""
 
     def __init__(self) -> None:
         self.passwords: dict[tuple[str, str], str] = {}
@@ -30,7 +30,7 @@ class MemoryKeyring:
 
 
 @pytest.fixture(autouse=True)
-def kept(monkeypatch: pytest.MonkeyPatch) -> MemoryKeyring:
+def memory_keyring(monkeypatch: pytest.MonkeyPatch) -> MemoryKeyring:
     backend = MemoryKeyring()
     monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.delenv("PGPASSWORD", raising=False)
@@ -54,17 +54,20 @@ def kept(monkeypatch: pytest.MonkeyPatch) -> MemoryKeyring:
         ("/home/camille/asso:2@027.secretariat", "/home/camille/asso:2@027.secretariat"),
     ],
 )
-def test_an_address_is_kept_and_shown_without_its_password(typed: str, shown: str, kept: MemoryKeyring) -> None:
+def test_an_address_is_kept_and_shown_without_its_password(
+    typed: str, shown: str, memory_keyring: MemoryKeyring
+) -> None:
     assert credentials.extract_passwords(typed) == shown
     if typed != shown:
         assert credentials.get_password(shown) == ("se@cret" if "%40" in typed else "secret")
-        assert list(kept.passwords) == [("secretariat:base.exemple/asso", "camille")]
+        assert list(memory_keyring.passwords) == [("secretariat:base.exemple/asso", "camille")]
 
 
-def test_settings_of_before_lose_their_passwords_and_the_keyring_has_them(tmp_path: Path) -> None:
+def test_passwords_in_old_settings_move_to_the_keyring(tmp_path: Path) -> None:
     file = tmp_path / "settings.toml"
     address = "postgresql://camille:secret@base.exemple/asso"
     file.write_text(f'last_file = "{address}"\nrecent_files = ["{address}"]\n[ui]\n"place:{address}" = true\n')
+
     settings = load_settings(file)
     assert settings.recent_files == [settings.last_file] == ["postgresql://camille@base.exemple/asso"]
     assert "secret@" not in file.read_text()
@@ -81,10 +84,11 @@ def test_the_list_of_processes_shows_no_password() -> None:
         "print(open('/proc/self/cmdline').read().replace(chr(0), ' '));"
         "print(get_password('postgresql://camille@base.exemple/asso'))"
     )
-    line = [sys.executable, "-c", program, "open", "postgresql://camille:secret@base.exemple/asso"]
+    command = [sys.executable, "-c", program, "open", "postgresql://camille:secret@base.exemple/asso"]
     environment = {**os.environ, "PYTHON_KEYRING_BACKEND": "keyring.backends.null.Keyring"}
-    done = subprocess.run(line, env=environment, capture_output=True, text=True, check=True, timeout=60)
-    shown, password = done.stdout.splitlines()
+
+    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=True, timeout=60)
+    shown, password = result.stdout.splitlines()
     assert "postgresql://camille@base.exemple/asso" in shown
     assert "secret@" not in shown
     assert password == "secret"
