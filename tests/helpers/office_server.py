@@ -42,7 +42,7 @@ class OfficeServer:
         return url
 
     def prepare(self, data: Path) -> dict[str, str]:
-        """Write the access rules, a certificate and a French locale in the data folder; return the server's settings."""
+        """Write the access rules, a certificate and a French locale in the data folder; return the settings."""
         self.data = data
         (data / "pg_hba.conf").write_text(_ACCESS_RULES)
         make_certificate(data / "server.crt", data / "server.key")

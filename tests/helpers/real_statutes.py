@@ -265,28 +265,38 @@ def format_sentence(line: FillInSentence, filled: FilledBlanks) -> str:
 def fill_blanks(line: FillInSentence, words: str) -> dict[str, BlankValue]:
     """Return the blank values that match the French phrases, in order; other blanks keep their defaults."""
     filled = get_default_values(line)
-    left = list(line.blanks)
-    for word in words.split(" ; "):
-        candidates = ((key, value) for key in left for value in line.blanks[key].options or [(word,)])
-        key, filled[key] = next(
-            option for option in candidates if line.blanks[option[0]].format_value(option[1]).split() == word.split()
-        )
-        left = left[left.index(key) + 1 :]
+    remaining_keys = list(line.blanks)
+    for phrase in words.split(" ; "):
+        key, value = _find_blank(line, remaining_keys, phrase)
+        filled[key] = value
+        remaining_keys = remaining_keys[remaining_keys.index(key) + 1 :]
     return filled
+
+
+def _find_blank(line: FillInSentence, keys: list[str], phrase: str) -> tuple[str, BlankValue]:
+    """Return the first of these blanks that can read as ``phrase``, with the value that makes it do so."""
+    for key in keys:
+        blank = line.blanks[key]
+        for value in blank.options or [(phrase,)]:
+            if blank.format_value(value).split() == phrase.split():
+                return key, value
+    raise AssertionError(f"no blank reads « {phrase} »")
 
 
 def parse_answers(text: str, since: date = SINCE) -> list[AnswerQuestion]:
     """Parse a statutes text into one answer for each of the twenty questions."""
     rows = [[part.strip() for part in row.split("|")] for row in text.strip().splitlines()]
+
     commands = []
     for question in QUESTIONS:
-        clauses = {
-            key.partition(".")[2] or question.main.key: (article, words)
-            for key, article, words in rows
-            if key.partition(".")[0] == question.key
-        }
-        lines = {key: fill_blanks(question.line(key), words) for key, (_article, words) in clauses.items()}
-        articles = {key: article for key, (article, _words) in clauses.items()}
+        lines = {}
+        articles = {}
+        for key, article, words in rows:
+            question_key, _dot, sentence_key = key.partition(".")
+            if question_key == question.key:
+                sentence_key = sentence_key or question.main.key
+                lines[sentence_key] = fill_blanks(question.line(sentence_key), words)
+                articles[sentence_key] = article
         commands.append(AnswerQuestion(question=question.key, effective_on=since, lines=lines, articles=articles))
     return commands
 

@@ -18,11 +18,13 @@ def _create_first_season(app: Application) -> tuple[int, ...]:
     rates = create_club(app)
     app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
     piano = app.dues.activities()[0].activity_id
+
     anne = add_person(app, "Anne Royer")
     paul = add_person(app, "Paul Fabre")
     emma = add_person(app, "Emma Petit", category_id=rates["Gratuit"])
     michel = add_person(app, "Michel Duval", category_id=rates["Couple"])
     annie = add_person(app, "Annie Duval", category_id=rates["Couple"], activity_ids=(piano,))
+
     app.members.group_into_household([michel, annie])
     app.dues.mark_paid([anne, michel], PaymentMethod.CASH, app.today)
     return anne, paul, emma, michel, annie
@@ -47,5 +49,5 @@ class RenewingClub:
         self._app.dues.start_season(StartSeason(year=2027, rates=self._app.dues.rates()))
 
     def balances(self, party_id: int) -> dict[int, Decimal]:
-        """Return what is left to pay on a member's uncancelled dues, by year."""
+        """Return what is left to pay on a member's uncancelled dues, by the starting year of their season."""
         return {due.year: due.balance for due in self._app.dues.member_dues(party_id) if not due.is_cancelled}

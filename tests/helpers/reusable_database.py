@@ -24,7 +24,7 @@ class DatabaseSnapshot:
     """Hold the rows of non-empty tables in ``COPY`` format, and the state of each sequence."""
 
     rows: dict[str, bytes]
-    series: frozenset[tuple[int, int, bool]]
+    sequences: frozenset[tuple[int, int, bool]]
 
 
 class ReusableDatabase:
@@ -45,6 +45,7 @@ class ReusableDatabase:
             is_unchanged = self._connection.execute(_SCHEMA_STATE).fetchall() == self._schema_state
         except psycopg.OperationalError:  # a test closed every connection
             is_unchanged = False
+
         if is_unchanged:
             self.restore(self._empty)
         else:
@@ -65,10 +66,12 @@ class ReusableDatabase:
         if filled := [table for (table,) in connection.execute(_FILLED_TABLES)]:
             connection.execute("; ".join(f"DELETE FROM {table}" for table in filled), prepare=False)
             connection.execute(f"VACUUM {', '.join(filled)}", prepare=False)  # same row order as in a new table
+
         for table, rows in contents.rows.items():
             with connection.cursor().copy(f"COPY {table} FROM STDIN") as copy:
                 copy.write(rows)
-        if moved := contents.series - frozenset(connection.execute(_SEQUENCES)):
+
+        if moved := contents.sequences - frozenset(connection.execute(_SEQUENCES)):
             connection.execute(
                 "; ".join("SELECT setval({}, {}, {})".format(*sequence) for sequence in moved), prepare=False
             )

@@ -64,7 +64,7 @@ def copy_rows(app: Application, old_file: Path, *more_tables: str) -> None:
     with closing(sqlite3.connect(old_file)) as old, old, app.store.engine.connect() as current:
         for table in (*members, *money, *more_tables):
             old.execute(f"DELETE FROM {table}")
-            columns = [column[1] for column in old.execute(f"PRAGMA table_info({table})")]
+            columns = [name for _cid, name, *_details in old.execute(f"PRAGMA table_info({table})")]
             marks = ", ".join("?" * len(columns))
             for row in current.exec_driver_sql(f"SELECT * FROM {table}").mappings():
                 values = {"letters_on_recto": False, **row}  # required until migration 0060 dropped it

@@ -40,7 +40,8 @@ def _draw_list(draw: st.DrawFn, depth: int = 0) -> list[MarkdownPart]:
     first = draw(st.sampled_from([BULLET, 1] if depth else [BULLET, 1, 9]))
     lines: list[MarkdownPart] = []
     for rank in range(draw(st.integers(1, 2))):
-        lines.append(MarkdownLine(draw(_TEXTS), 0, first and first + rank, depth))
+        number = BULLET if first == BULLET else first + rank
+        lines.append(MarkdownLine(draw(_TEXTS), number=number, depth=depth))
         if depth < 2 and draw(st.booleans()):
             lines += draw(_draw_list(depth + 1))
     return lines
@@ -72,10 +73,15 @@ def describe_parts(parts: Iterable[MarkdownPart]) -> list[object]:
 
 def _describe_part(part: MarkdownPart) -> object:
     if isinstance(part, MarkdownLine):
-        return (_describe_runs(part.runs), *part[1:])
+        return (_describe_runs(part.runs), part.heading, part.number, part.depth)
     return ([[_describe_runs(cell) for cell in row] for row in part.rows], part.right)
 
 
 def _describe_runs(runs: Runs) -> object:
     text = re.sub(f"(?<={LINE_BREAK})[^\\S{LINE_BREAK}]+", "", join_run_texts(runs))
-    return text, [run[1:] for run in runs for character in run.text if not character.isspace()]
+
+    styles = []
+    for run in runs:
+        style = (run.is_bold, run.is_italic, run.tone, run.link, run.image)
+        styles += [style for character in run.text if not character.isspace()]
+    return text, styles

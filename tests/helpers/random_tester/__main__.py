@@ -56,10 +56,12 @@ def summarize(options: argparse.Namespace) -> bool:
     for start in _START_COMMANDS:
         print_figures(start, [session for session in sessions if session.folder.name.startswith(f"{start}-")])
     print_figures("total", sessions)
+
     places = defaultdict(list)
     for session in sessions:
         for finding in session.list_findings():
             places[finding.name].append(f"{session.folder.name} at {finding.action_number}")
+
     for name, found_at in places.items():
         print(f"{len(found_at):4} × {name} ({', '.join(found_at[-4:])})")
     return bool(places)
@@ -81,6 +83,7 @@ def main() -> int:
     parser.add_argument("--sessions", type=int, default=20, help="for each start")
     parser.add_argument("--actions", type=int, default=500, help="in each session")
     parser.add_argument("--seed", type=int, default=1, help="of the first session; the next ones count up")
+
     options = parser.parse_args()
     return int(commands[options.command](options))
 

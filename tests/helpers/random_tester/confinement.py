@@ -36,6 +36,7 @@ def confine(home: Path, results: Path, get_file_choice: Callable[[], int]) -> No
     pdf_output.ask_printer = lambda *_arguments: None
     QDesktopServices.openUrl = lambda _url: True
     QProcess.startDetached = lambda *_arguments: True
+
     # PostgreSQL's library opens its own sockets, unseen by the audit hook. It gives up on an unknown service.
     os.environ["PGSERVICE"] = "no-server-for-the-random-tester"
     sys.addaudithook(partial(_refuse_outside_access, (home, results, Path(os.devnull).absolute())))
@@ -44,11 +45,18 @@ def confine(home: Path, results: Path, get_file_choice: Callable[[], int]) -> No
 def _refuse_outside_access(writable: Sequence[Path], event: str, arguments: tuple[Any, ...]) -> None:
     if event in _NETWORK_EVENTS:
         raise socket.gaierror("the random tester has no network")
-    is_writing = event == "os.mkdir" or (event == "open" and arguments[2] & (os.O_WRONLY | os.O_RDWR))
-    if is_writing and not isinstance(arguments[0], int):
-        path = Path(os.path.abspath(os.fsdecode(arguments[0])))
-        if "__pycache__" not in path.parts and not any(path.is_relative_to(place) for place in writable):
-            raise PermissionError(f"the random tester may not write {path}")
+
+    if event == "open":
+        _path, _mode, flags = arguments
+        is_writing = flags & (os.O_WRONLY | os.O_RDWR)
+    else:
+        is_writing = event == "os.mkdir"
+    if not is_writing or isinstance(arguments[0], int):  # an integer is a descriptor that is already open
+        return
+
+    path = Path(os.path.abspath(os.fsdecode(arguments[0])))
+    if "__pycache__" not in path.parts and not any(path.is_relative_to(place) for place in writable):
+        raise PermissionError(f"the random tester may not write {path}")
 
 
 def _write_samples(folder: Path) -> None:
@@ -64,11 +72,13 @@ def _choose_path(
 ) -> str:
     if choice % _CANCEL_ONE_IN == 0:
         return ""
+
     if mode is QFileDialog.FileMode.ExistingFile:
         samples = sorted((home / "samples").iterdir())
         suitable = [file for file in samples if any(file.suffix in patterns for _name, patterns in file_types)]
         offered = suitable or samples
         return str(offered[choice % len(offered)])
+
     folder = tempfile.mkdtemp(dir=home)
     if mode is QFileDialog.FileMode.Directory:
         return folder

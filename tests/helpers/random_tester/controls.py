@@ -153,6 +153,7 @@ def _enter(control: QWidget, value: str | int) -> None:
             control.setCurrentIndex(value)
             control.activated.emit(value)
         return
+
     control.selectAll()
     QApplication.clipboard().setText(value)  # pasted, because QTest types only ASCII
     press(control, "Ctrl+V" if value else "Del")
@@ -164,8 +165,10 @@ def _click(control: QWidget, verb: str, across: float, down: float) -> None:
     point = QPoint(max(8, int(across * area.width())), int(down * area.height()))
     if control.focusPolicy() & Qt.FocusPolicy.ClickFocus:
         control.setFocus()
+
     button = Qt.MouseButton.RightButton if verb == "right click" else Qt.MouseButton.LeftButton
     modifier = Qt.KeyboardModifier.ShiftModifier if verb == "shift click" else Qt.KeyboardModifier.NoModifier
+
     if is_usable(area):
         QTest.mouseClick(area, button, modifier, point)
     if verb == "double click" and is_usable(area):

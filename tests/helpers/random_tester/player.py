@@ -76,6 +76,7 @@ class Player(logging.Handler):
             return
         if self._number == self._count:
             os._exit(0)  # like a power cut, which the file must survive too
+
         self._busy_loop_levels.append(level)
         try:
             self._play_next()
@@ -114,11 +115,14 @@ class Player(logging.Handler):
             action = self._script[self._number]
         else:
             action = self._strategy.choose(self._number, self._main, front, controls)
+
         if action.verb == "menu bar":
             controls = list_menu_entries(self._main.menuBar())
+
         is_possible = action.verb in ("visit", "theme", "press") or action.target in controls
         if not is_possible and time.monotonic() - self._acted_at < _CONTROL_WAIT_S:
             return
+
         faulthandler.dump_traceback_later(_HANG_S, exit=True)
         self._number += 1
         self._acted_at = time.monotonic()

@@ -100,6 +100,7 @@ def run_python(home: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     for name, folder in folders.items():
         folder.mkdir(exist_ok=True)
         environment[name] = str(folder)
+
     environment |= {
         OFFSET_VARIABLE: os.environ.get(OFFSET_VARIABLE, "0"),
         "PYTHONPATH": str(_PROJECT),
@@ -108,6 +109,7 @@ def run_python(home: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
         "PYTHON_KEYRING_BACKEND": "keyring.backends.fail.Keyring",
         "QT_QPA_PLATFORM": "offscreen",
     }
+
     return subprocess.run(
         [sys.executable, *arguments],
         cwd=home,

@@ -35,6 +35,8 @@ _ODD_TEXT_SHARE = 0.3
 
 
 class Strategy:
+    """Choose the ``count`` actions of a session; the same seed gives the same choices."""
+
     def __init__(self, seed: int, count: int) -> None:
         self._count = count
         self._random = Random(seed)
@@ -56,6 +58,7 @@ class Strategy:
             action = self._choose_visit(main)
         else:
             action = self._choose_form(front, controls) or self._choose_in_window(front, controls)
+
         self._uses[action.target] += 1
         return replace(action, file_choice=self._random.randrange(1000), window=front.windowTitle()[:40])
 
@@ -72,6 +75,7 @@ class Strategy:
         if not forms:
             self._fills = 0
             return None
+
         if self._random.random() > _FILL_SHARE / max(1, self._fills):
             return None
         self._fills += 1
@@ -82,12 +86,15 @@ class Strategy:
         random = self._random
         if isinstance(front, MainWindow) and random.random() < _MENU_BAR_SHARE:
             return Action("menu bar", random.choice(list(list_menu_entries(front.menuBar()))))
+
         names = [name for name, control in controls.items() if not isinstance(control, FormWidget)]
         if not names or random.random() < _KEY_SHARE:
             return Action("press", key=random.choice(_KEYS))
+
         weights = [self._weigh(name, controls[name], front) for name in names]
         if not isinstance(front, MainWindow) and random.random() < 1 / (1 + sum(weights)):
             return Action("press", key="Esc")  # little is left to try in this window
+
         (name,) = random.choices(names, weights)
         control = controls[name]
         if is_input(control):

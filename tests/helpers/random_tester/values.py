@@ -52,6 +52,7 @@ def invent_form_values(form: QWidget, controls: Controls, random: Random) -> dic
         required = [form.fields[key].control for key in form._required]
     else:
         required = list(inputs.values())
+
     values: dict[str, str | int] = {}
     for name, control in inputs.items():
         is_refused = control.property("state") == "error"
@@ -60,6 +61,7 @@ def invent_form_values(form: QWidget, controls: Controls, random: Random) -> dic
             values[name] = ""
         elif is_refused or (is_empty and control in required) or random.random() < _EXTRA_FIELDS / len(inputs):
             values[name] = invent_valid_value(control, random)
+
     # A single odd text among valid ones has a chance to get past the form, to the service and the documents.
     text_keys = [key for key, value in values.items() if isinstance(value, str)]
     if text_keys and random.random() < _ODD_FORM_SHARE:
@@ -101,5 +103,6 @@ def _list_expected_texts(control: QWidget) -> tuple[str, ...]:
             return tuple(control.choices)
         case QLineEdit() if control.text().isdecimal():
             return (control.text()[:-1] + "1",)
+
     label = control.accessibleName().lower()
     return next((texts for pattern, texts in _TEXTS_BY_LABEL.items() if re.search(pattern, label)), ())

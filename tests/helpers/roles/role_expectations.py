@@ -76,9 +76,11 @@ def find_expected_roles(
     if site in _SENDING:  # a letter is for whoever keeps its subject
         performers = _find_performers(f"{feature}/") or BOTH
         either_way = BOTH
+
     is_import = site == "member_import/service:run"  # which leaves the payments out
     if adds_rates or adds_iban or (adds_payments and not is_import):
         performers = performers - SECRETARY
+
     return {Role.FULL} | performers, set(Role) - {Role.FULL} - performers - either_way
 
 

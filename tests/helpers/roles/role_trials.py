@@ -16,9 +16,8 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
 from functools import cache, partial
-from operator import gt
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 
@@ -39,8 +38,25 @@ _MONEY_RECORDS = (
 _MAX_REPEATS = 3
 
 
-def _count_money_records(connection: sqlite3.Connection) -> tuple[int, int, int]:
-    return connection.execute(_MONEY_RECORDS).fetchall()[0]
+class _MoneyRecords(NamedTuple):
+    """Count the records that the secretary may not add."""
+
+    payments: int
+    rates: int
+    ibans: int
+
+
+class _Function(NamedTuple):
+    """Describe a function of the program, with the methods that it calls as (receiver, method)."""
+
+    file: Path
+    name: str
+    calls: set[tuple[str, str]]
+
+
+def _count_money_records(connection: sqlite3.Connection) -> _MoneyRecords:
+    (counts,) = connection.execute(_MONEY_RECORDS).fetchall()
+    return _MoneyRecords(*counts)
 
 
 def _name_site(file: str | Path, function: str) -> str:
@@ -48,37 +64,63 @@ def _name_site(file: str | Path, function: str) -> str:
     return f"{module.removeprefix('features/').removesuffix('/__init__')}:{function}"
 
 
+def _list_method_calls(function: ast.FunctionDef) -> set[tuple[str, str]]:
+    calls = set()
+    for node in ast.walk(function):
+        if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute):
+            calls.add((ast.unparse(node.func.value), node.func.attr))
+    return calls
+
+
 @cache
-def _list_calls() -> list[tuple[Path, str, set[tuple[str, str]]]]:
-    """Return each function of the modules that write, with its calls as (receiver, method)."""
+def _list_functions() -> list[_Function]:
+    """Return each function of the modules that write."""
     functions = []
     for file in _ROOT.rglob("*.py"):
-        if "store.write" in (source := file.read_text(encoding="utf-8")):
-            for function in ast.walk(ast.parse(source)):
-                if isinstance(function, ast.FunctionDef):
-                    calls = (node.func for node in ast.walk(function) if isinstance(node, ast.Call))
-                    methods = {
-                        (ast.unparse(call.value), call.attr) for call in calls if isinstance(call, ast.Attribute)
-                    }
-                    functions.append((file, function.name, methods))
+        source = file.read_text(encoding="utf-8")
+        if "store.write" not in source:
+            continue
+        for node in ast.walk(ast.parse(source)):
+            if isinstance(node, ast.FunctionDef):
+                functions.append(_Function(file, node.name, _list_method_calls(node)))
     return functions
 
 
 def list_write_sites(*methods: str) -> set[str]:
     """Return every function that opens a write unit by these methods of the store, as ``module:function``."""
     return {
-        _name_site(file, name)
-        for file, name, calls in _list_calls()
-        if any(receiver.endswith("store") and method in methods for receiver, method in calls)
+        _name_site(function.file, function.name)
+        for function in _list_functions()
+        if any(receiver.endswith("store") and method in methods for receiver, method in function.calls)
     }
 
 
 def _list_writing_methods() -> set[str]:
+    """Return the names of the methods that write, themselves or by calling such a method on ``self``."""
     names = {site.partition(":")[2] for site in list_write_sites(*_WRITES)}
-    return names | {name for _file, name, calls in _list_calls() if any(("self", other) in calls for other in names)}
+    writing_calls = {("self", name) for name in names}
+    return names | {function.name for function in _list_functions() if function.calls & writing_calls}
+
+
+def _get_current_test() -> str:
+    """Return the id of the running test, without its phase."""
+    return os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
+
+
+def _describe_wrong_outcomes(step: str, outcomes: dict[Role, str], doer: Role) -> list[str]:
+    """Describe the outcomes of a step unless only ``doer`` succeeded. An undo or a redo may be impossible."""
+    descriptions = []
+    for role, outcome in outcomes.items():
+        expected = "done" if role is doer else "refused"
+        is_tolerated = step != "do" and outcome == "impossible"
+        if outcome != expected and not is_tolerated:
+            descriptions.append(f"{step} as {role}: {outcome}")
+    return descriptions
 
 
 class _ObservedService:
+    """Wrap a service, so that calls of its writing methods go through the trials."""
+
     def __init__(self, trials: _Trials, store: Store, service_class: Any, service: Any) -> None:
         self._call = partial(trials.call, store, service_class)
         self._service = service
@@ -90,6 +132,8 @@ class _ObservedService:
 
 
 class _Trials:
+    """Repeat the calls of tests under each role, in a file of its own, and collect the unexpected outcomes."""
+
     def __init__(self, folder: Path) -> None:
         self.methods = _list_writing_methods()
         self.tried: dict[str, list[str]] = {}  # the tests that exercised each site
@@ -99,6 +143,7 @@ class _Trials:
         self._written: list[tuple[str, frozenset[str]]] = []  # by the call under way
         self._is_in_call = False
         self._repeats: Counter[object] = Counter()  # calls that showed nothing new, by test and method
+
         self.app = Application(Store.create(folder / "trial.secretariat"))
         self.app.store.stop_background_checkpoints()
         self.app.store._live_file = None  # or it would notice that each trial replaces its content
@@ -113,9 +158,11 @@ class _Trials:
 
     def call(self, store: Store, service_class: Any, name: str, method: Any, *args: Any, **kwargs: Any) -> Any:
         """Make the test's own call, then repeat it under the other roles if it changed a new set of tables."""
-        is_familiar = self._repeats[key := (os.environ["PYTEST_CURRENT_TEST"], name)] >= _MAX_REPEATS
+        repeat_key = (os.environ["PYTEST_CURRENT_TEST"], name)
+        is_familiar = self._repeats[repeat_key] >= _MAX_REPEATS
         if self._is_in_call or is_familiar or store.file is None or store.role is not Role.FULL:
             return method(*args, **kwargs)
+
         self._is_in_call = True
         self._written = []
         own_entry_ids = set(store._own_entry_ids)
@@ -123,10 +170,16 @@ class _Trials:
             with closing(sqlite3.connect(":memory:")) as before, closing(store.engine.raw_connection()) as live:
                 live.driver_connection.backup(before)
                 result = method(*args, **kwargs)
-                if not self._written or (signature := (name, *self._written)) in self._seen:
-                    self._repeats[key] += bool(self._written)
+                if not self._written:
                     return result
-                added = tuple(map(gt, _count_money_records(live.driver_connection), _count_money_records(before)))
+                signature = (name, *self._written)
+                if signature in self._seen:
+                    self._repeats[repeat_key] += 1
+                    return result
+
+                money_after = _count_money_records(live.driver_connection)
+                allowed, refused = self._find_expected_roles(_count_money_records(before), money_after)
+
                 for attribute in ("clock", "actor", "person", "workstation"):
                     setattr(self.app.store, attribute, getattr(store, attribute))
 
@@ -139,37 +192,51 @@ class _Trials:
 
                 with pytest.MonkeyPatch.context() as patch:  # keep the trials' fingerprints apart from the test's
                     patch.setenv("SECRETARIAT_HOME", str(Path(self.app.store.target).parent))
-                    if self._try_all_roles(reset, act, added):
+                    if self._try_all_roles(reset, act, allowed, refused):
                         self._seen.add(signature)
+
                 return result
         finally:
             self._is_in_call = False
 
-    def _try_all_roles(self, reset: Callable[[], None], act: Callable[[], None], added: tuple[bool, ...]) -> bool:
-        """Return whether the call could be repeated."""
-        site, tables = self._written[0]
-        test = os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
-        allowed, refused = find_expected_roles(
-            site, Path(test).parts[2], adds_payments=added[0], adds_rates=added[1], adds_iban=added[2]
+    def _find_expected_roles(self, before: _MoneyRecords, after: _MoneyRecords) -> tuple[set[Role], set[Role]]:
+        """Return the roles that must be allowed the call under way, and those that must be refused it."""
+        site, _tables = self._written[0]
+        return find_expected_roles(
+            site,
+            feature=Path(_get_current_test()).parts[2],
+            adds_payments=after.payments > before.payments,
+            adds_rates=after.rates > before.rates,
+            adds_iban=after.ibans > before.ibans,
         )
+
+    def _try_all_roles(
+        self, reset: Callable[[], None], act: Callable[[], None], allowed: set[Role], refused: set[Role]
+    ) -> bool:
+        """Do, undo and redo the call as each allowed role, and return whether the call could be repeated."""
+        site, tables = self._written[0]
         store = self.app.store
         log = self.app.undo_log
+
         failures = []
         for position, doer in enumerate(sorted(allowed - {Role.FULL}) or [Role.FULL]):
             reset()
+            roles = [*refused, doer] if position == 0 else [doer]  # the refused roles are tried only once
             for step, work in (("do", act), ("undo", log.undo), ("redo", log.redo)):
                 money = _count_money_records(self.connection)
                 entry_ids = set(store._own_entry_ids)
-                outcomes = {role: self._run(work, role) for role in (*(() if position else refused), doer)}
+                outcomes = {role: self._run(work, role) for role in roles}
                 if step == "do" and set(outcomes.values()) == {"impossible"}:
                     return False  # the call used up one of its arguments, such as a generator
-                for role, outcome in outcomes.items():
-                    if outcome != ("done" if role is doer else "refused") and (step == "do" or outcome != "impossible"):
-                        failures.append(f"{step} as {role}: {outcome}")
+
+                failures += _describe_wrong_outcomes(step, outcomes, doer)
                 if step == "do" and doer is Role.SECRETARIAT and _count_money_records(self.connection) > money:
                     failures.append("the secretary recorded a payment, a rate or an IBAN")
-                if failures or entry_ids == store._own_entry_ids or Role.READ_ONLY in allowed:  # nothing to undo
+                has_nothing_to_undo = entry_ids == store._own_entry_ids or Role.READ_ONLY in allowed
+                if failures or has_nothing_to_undo:
                     break
+
+        test = _get_current_test()
         self.count += 1
         self.tried.setdefault(site, []).append(test)
         if failures:
@@ -213,6 +280,7 @@ def _try_actions_under_every_role(_workstations_folder: Path) -> Iterator[None]:
             Application, "service", lambda app, kind: _ObservedService(trials, app.store, kind, get_service(app, kind))
         )
         yield
+
         report = {"tried": trials.tried, "failures": trials.failures, "count": trials.count}
         Path(os.environ["ROLE_REPORT"]).write_text(json.dumps(report, indent=1), encoding="utf-8")
         trials.connection.close()

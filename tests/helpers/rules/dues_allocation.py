@@ -1,4 +1,4 @@
-"""Provide shared test setup: dues allocation."""
+"""Build charges for the tests of dues allocation."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: minutes writing."""
+"""Build the facts of a sample meeting, for the tests that write minutes."""
 
 from __future__ import annotations
 

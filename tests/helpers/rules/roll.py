@@ -1,4 +1,4 @@
-"""Provide shared test setup: roll."""
+"""Build voters for the tests of the electoral roll."""
 
 from __future__ import annotations
 

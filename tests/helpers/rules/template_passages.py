@@ -1,4 +1,4 @@
-"""Provide shared test setup: template passages."""
+"""Load the default letter templates, and write their paragraphs back as text."""
 
 from __future__ import annotations
 
