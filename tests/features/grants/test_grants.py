@@ -1,4 +1,4 @@
-"""Subsidies: steps, money, shared expenses, thresholds, the dossier."""
+"""Test grants: their steps, payments, shared expenses, thresholds and dossier."""
 
 from __future__ import annotations
 
@@ -38,13 +38,7 @@ from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.expense_matching import ExpenseMatcher
 from secretariat.features.grants.queries.grants import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.grants.rules import (
-    GAP_KEY_PREFIX,
-    AidType,
-    GrantDocumentKind,
-    GrantStatus,
-    GrantStepKind,
-)
+from secretariat.features.grants.rules import GAP_KEY_PREFIX, AidType, GrantDocumentKind, GrantStatus, GrantStepKind
 from secretariat.features.grants.service import GrantSettledError, GrantsService
 from secretariat.features.grants.text import list_dossier_warnings
 from secretariat.features.ledger.rules.kinds import CategoryKey
@@ -77,54 +71,69 @@ def _association(app: Application) -> None:
         )
 
 
-def settings(app: Application, **values: object) -> None:
+def change_settings(app: Application, **values: object) -> None:
     with app.store.write("Sample") as unit:
         for name, value in values.items():
             setattr(unit.get(Association, 1), name, value)
 
 
-def share(app: Application, id_: int, cost_id: int, *shares: tuple[str, int]) -> None:
+def share_expense(app: Application, id_: int, cost_id: int, *shares: tuple[str, int]) -> None:
     app.service(GrantsService).share_expenses(
         ShareExpenses(subsidy_id=id_, expense_ids=(cost_id,), shares=shares, replaces=True)
     )
 
 
-def plan(app: Application, id_: int, year: int, amounts: dict[int, Decimal]) -> None:
+def save_budget(app: Application, id_: int, year: int, amounts: dict[int, Decimal]) -> None:
     app.service(GrantsService).save_budget(SaveActionBudget(subsidy_id=id_, year=year, amounts=amounts))
 
 
-def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> Any:
-    """Put an expense in the book unless it is there, charge it to a grant, and return its id."""
-    line = ImportedExpense(label, other.get("year", 2026), other.get("nature", "64"), Decimal(paid), None)
-    row = app.service(GrantsService).detail(id_).row
+def spend(
+    app: Application,
+    id_: int,
+    label: str,
+    paid: int,
+    planned: int = 0,
+    *,
+    year: int = 2026,
+    nature: str = "64",
+    shares: tuple[tuple[str, int], ...] = (("Animation", 100),),
+) -> Any:
+    """Put an expense in the ledger unless it is there, charge it to a grant, and return its id."""
+    line = ImportedExpense(label, year, nature, Decimal(paid), None)
+    grant = app.service(GrantsService).detail(id_).row
     with app.store.write("Sample") as unit:
-        matcher = ExpenseMatcher(unit, row, [line], None)
+        matcher = ExpenseMatcher(unit, grant, [line], None)
         cost_id = next(iter(matcher.record(line)), None)
         budget = {matcher.get_category_id(line): Decimal(planned)}
+
     if cost_id is not None:
-        share(app, id_, cost_id, *other.get("shares", (("Animation", 100),)))
+        share_expense(app, id_, cost_id, *shares)
     if planned:
-        plan(app, id_, line.year, budget)
+        save_budget(app, id_, line.year, budget)
     return cost_id
 
 
-def render(app: Application, id_: int, on: date | None = TODAY) -> None:
+def send_report(app: Application, id_: int, on: date | None = TODAY) -> None:
     app.service(GrantsService).set_step_dates(SetGrantStepDates(subsidy_id=id_, kind=GrantStepKind.REPORT, done_on=on))
 
 
-def plain(text: str) -> str:
+def normalise_spaces(text: str) -> str:
     return " ".join(collapse_spaces(text).split())
 
 
-def cautions(app: Application, id_: int) -> str:
-    return plain(
-        " | ".join(
-            " ".join(caution[1:]) for caution in grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))
-        )
-    )
+def read_warnings(app: Application, id_: int) -> str:
+    warnings = grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))
+    return normalise_spaces(" | ".join(f"{warning.text} {warning.detail}" for warning in warnings))
 
 
-def assembly(app: Application, held_on: date, *documents: str) -> int:
+def read_dossier_form(app: Application, id_: int, step: GrantStepKind | None = None) -> str:
+    """Return the text of the first PDF of a dossier: the request or the financial report."""
+    service = app.service(GrantsService)
+    form, *_others = service.collect_dossier_files(service.dossier(id_, step))
+    return extract_pdf_text(form.content)
+
+
+def add_assembly(app: Application, held_on: date, *documents: str) -> int:
     id_ = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), with_typical_agenda=True)
     )
@@ -148,34 +157,37 @@ def test_each_step_moves_a_grant_on_and_can_be_undone(app: Application) -> None:
         ),
         lambda: service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=date(2026, 3, 12))),
         lambda: pay(app, id_, 60_000),
-        lambda: render(app, id_),
+        lambda: send_report(app, id_),
         lambda: pay(app, id_, 35_000, kind=GrantStepKind.BALANCE),
     ]
+
     for kind, step in zip(GrantStepKind, steps, strict=True):
         assert row(app, id_).current is kind
         assert_undoable(app, step)
     assert (row(app, id_).standing, row(app, id_).received, row(app, id_).awaited) == (GrantStatus.SETTLED, 95_000, 0)
 
 
-def test_a_settled_grant_is_only_read_until_its_account_is_opened_again(app: Application) -> None:
+def test_a_settled_grant_is_read_only_until_its_report_is_reopened(app: Application) -> None:
     id_ = granted(app, 1000)
     pay(app, id_, 1000)
-    render(app, id_)
+    send_report(app, id_)
+
     for change in (lambda: spend(app, id_, "Salles", 10), lambda: asked(app, id=id_)):
         with pytest.raises(GrantSettledError):
             change()
-    render(app, id_, None)
+
+    send_report(app, id_, None)
     assert spend(app, id_, "Salles", 10)
 
 
-def test_names_are_the_same_however_they_are_spelt(app: Application) -> None:
-    one = row(app, asked(app))
-    other = row(app, asked(app, funder="region", action="ANIMATION", year_from=2027))
-    assert (one.funder_id, one.action_id, other.title) == (other.funder_id, other.action_id, "Animation 2027")
+def test_funders_and_actions_are_matched_whatever_their_case_and_accents(app: Application) -> None:
+    first = row(app, asked(app))
+    second = row(app, asked(app, funder="region", action="ANIMATION", year_from=2027))
+    assert (first.funder_id, first.action_id, second.title) == (second.funder_id, second.action_id, "Animation 2027")
 
 
-def test_several_years_are_accounted_for_after_the_last_financial_one(app: Application) -> None:
-    settings(app, year_kind=MembershipYearKind.FIXED, year_start_month=9)
+def test_the_report_of_a_multi_year_grant_is_due_after_its_last_financial_year(app: Application) -> None:
+    change_settings(app, year_kind=MembershipYearKind.FIXED, year_start_month=9)
     grant_row = row(app, granted(app, 46_000, year_from=2025, year_to=2026))
     assert (grant_row.years, grant_row.report_due_on, grant_row.needs_convention) == (
         "2025-2027",
@@ -184,7 +196,8 @@ def test_several_years_are_accounted_for_after_the_last_financial_one(app: Appli
     )
 
 
-_REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
+# By name of the case: the action, and the field in error ("" for none).
+INVALID_ACTIONS: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "no funder": (lambda app, _id: asked(app, funder=" "), "funder"),
     "a long name": (lambda app, _id: asked(app, action="x" * 201), "action"),
     "nothing asked": (lambda app, _id: asked(app, 0), "asked"),
@@ -200,23 +213,23 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
         "granted",
     ),
     "a ceiling of 101": (lambda _app, id_: RecordGrantAgreement(subsidy_id=id_, cap_percent=101), "cap_percent"),
-    "done tomorrow": (lambda app, id_: render(app, id_, date(2027, 6, 2)), "done_on"),
+    "done tomorrow": (lambda app, id_: send_report(app, id_, date(2027, 6, 2)), "done_on"),
     "paid before granted": (lambda app, id_: pay(app, id_, 1, done_on=date(2026, 1, 11)), "done_on"),
     "more than granted": (lambda app, id_: pay(app, id_, 120_001), "amount"),
     "a third decimal": (lambda app, id_: pay(app, id_, "1.005"), "amount"),
     "no amount": (lambda _app, id_: SaveGrantInstalment(subsidy_id=id_), "amount"),
     "two balances": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.BALANCE), "kind"),
-    "no payment": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.REPORT), "kind"),
+    "a step that is no payment": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.REPORT), "kind"),
     "no such income": (lambda app, id_: pay(app, id_, 1, transaction_id=99), ""),
-    "a minus": (lambda app, id_: plan(app, id_, 2026, {1: Decimal(-1)}), "1"),
-    "another year": (lambda app, id_: plan(app, id_, 2027, {}), "year"),
+    "a negative budget": (lambda app, id_: save_budget(app, id_, 2026, {1: Decimal(-1)}), "1"),
+    "another year": (lambda app, id_: save_budget(app, id_, 2027, {}), "year"),
     "no share": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=()), "shares"),
     "a share of 0": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("Animation", 0),)), "shares"),
     "one action twice": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("a", 1), ("A", 1))), "shares"),
-    "not its own": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("Salon", 5),)), "shares"),
-    "a novel": (lambda _app, id_: SaveGrantAnswers(subsidy_id=id_, answers={"story": "x" * 20_001}), "story"),
+    "no share for the grant": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("Salon", 5),)), "shares"),
+    "a long answer": (lambda _app, id_: SaveGrantAnswers(subsidy_id=id_, answers={"story": "x" * 20_001}), "story"),
     "deleted with payments": (lambda app, id_: app.service(GrantsService).remove_grant(id_), ""),
-    "nothing to carry": (lambda app, id_: app.service(GrantsService).copy_last_year_budget(id_), ""),
+    "no budget to copy": (lambda app, id_: app.service(GrantsService).copy_last_year_budget(id_), ""),
     "a payment that is gone": (lambda app, id_: pay(app, id_, 1, id=99), ""),
     "two conventions": (
         lambda app, id_: app.service(GrantsService).attach_contents(
@@ -224,7 +237,7 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
         ),
         "",
     ),
-    "a foreign paper": (
+    "a document of another step": (
         lambda app, id_: app.service(GrantsService).attach_contents(
             id_, GrantStepKind.REQUEST, GrantDocumentKind.STORY, [("a", b"1")]
         ),
@@ -233,107 +246,126 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
 }
 
 
-def test_what_cannot_be_is_refused_at_its_field_and_changes_nothing(app: Application) -> None:
+def test_invalid_grant_actions_are_refused_on_the_right_field_and_change_nothing(app: Application) -> None:
     id_ = granted(app)
     spend(app, id_, "Salaires", 10)
     pay(app, id_, 2)
     pay(app, id_, 3, kind=GrantStepKind.BALANCE)
+
     before = dump_tables(app.store)
-    for name, (do, field) in _REFUSED.items():
+    for name, (action, field) in INVALID_ACTIONS.items():
         with pytest.raises(UserError) as refused:
-            do(app, id_)
+            action(app, id_)
         assert "".join(getattr(refused.value, "errors", "")) == field, name
     assert dump_tables(app.store) == before
 
 
-def test_nothing_is_paid_signed_or_rendered_before_it_is_granted(app: Application) -> None:
+def test_payment_agreement_and_report_are_refused_before_the_decision(app: Application) -> None:
     id_ = asked(app)
     signing = RecordGrantAgreement(subsidy_id=id_, done_on=TODAY)
-    for do in (
+    for action in (
         lambda: pay(app, id_, 1),
-        lambda: render(app, id_),
+        lambda: send_report(app, id_),
         lambda: app.service(GrantsService).record_agreement(signing),
     ):
         with pytest.raises(UserError, match="accordé"):
-            do()
-    assert_undoable(app, lambda: app.service(GrantsService).remove_grant(id_))
+            action()
+
+
+def test_deleting_a_grant_is_undoable(app: Application) -> None:
+    service = app.service(GrantsService)
+    id_ = asked(app)
+    assert_undoable(app, lambda: service.remove_grant(id_))
     with pytest.raises(NotFoundError):
-        app.service(GrantsService).detail(id_)
+        service.detail(id_)
 
 
-def test_francs_have_no_decimals(app: Application) -> None:
-    settings(app, currency="XPF")
+def test_a_payment_in_francs_cannot_have_decimals(app: Application) -> None:
+    change_settings(app, currency="XPF")
     id_ = granted(app, 2_744_630)
     with pytest.raises(ValidationError):
         pay(app, id_, "480.50")
+
+
+def test_the_threshold_for_a_written_agreement_is_converted_to_francs_with_a_warning(app: Application) -> None:
+    change_settings(app, currency="XPF")
+    id_ = granted(app, 2_744_630)
     assert not row(app, id_).needs_convention
     assert row(app, granted(app, 1, action="Salon")).needs_convention
-    assert "Vérifiez qu’il s’applique chez vous" in cautions(app, id_)
+    assert "Vérifiez qu’il s’applique chez vous" in read_warnings(app, id_)
 
 
-def test_a_colleague_is_not_overwritten(app: Application) -> None:
-    spend(app, id_ := granted(app), "Salaires", 10)
+def test_changes_to_a_grant_or_expense_edited_at_another_workstation_are_refused(app: Application) -> None:
+    service = app.service(GrantsService)
+    id_ = granted(app)
+    spend(app, id_, "Salaires", 10)
     shown = row(app, id_)
-    cost = app.service(GrantsService).detail(id_).costs[0]
+    cost = service.detail(id_).costs[0]
     sharing = ShareExpenses(subsidy_id=id_, expense_ids=(cost.id,), version=cost.version, shares=(("Animation", 90),))
+
     with other_workstation(app) as other:
-        render(other, id_)
+        send_report(other, id_)
         other.service(GrantsService).share_expenses(replace(sharing, shares=(("Animation", 50),)))
-    for late in (
-        lambda: app.service(GrantsService).set_step_dates(
+
+    for stale_change in (
+        lambda: service.set_step_dates(
             SetGrantStepDates(subsidy_id=id_, version=shown.version, kind=GrantStepKind.REPORT)
         ),
-        lambda: app.service(GrantsService).save_answers(
-            SaveGrantAnswers(subsidy_id=id_, version=shown.version, answers={})
-        ),
-        lambda: app.service(GrantsService).share_expenses(sharing),
+        lambda: service.save_answers(SaveGrantAnswers(subsidy_id=id_, version=shown.version, answers={})),
+        lambda: service.share_expenses(sharing),
     ):
         with pytest.raises(StaleRecordError):
-            late()
+            stale_change()
 
 
-def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> None:
+def test_shares_above_a_hundred_percent_warn_that_the_expense_is_claimed_twice(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app, 10_000)
     fair = granted(app, 1000, action="Salon", funder="État")
     shares = (("Animation", 60), ("Salon", 30), ("Siège", 20))
     cost_id = spend(app, id_, "Salles", 30_500)
-    assert_undoable(app, lambda: share(app, id_, cost_id, *shares))
+    assert_undoable(app, lambda: share_expense(app, id_, cost_id, *shares))
+
     for grant_id in (id_, fair):
-        assert cautions(app, grant_id).startswith(
+        assert read_warnings(app, grant_id).startswith(
             "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 € "
             "Salles : les subventions demandées dépassent cette dépense de 3 050 € (Animation 60 %"
         )
+
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
-    assert (
-        cautions(app, id_),
-        app.service(GrantsService).detail(id_).actual_cost,
-        app.service(GrantsService).detail(fair).actual_cost,
-    ) == (
+    assert (read_warnings(app, id_), service.detail(id_).actual_cost, service.detail(fair).actual_cost) == (
         "",
         18_300,
         9150,
     )
-    assert_undoable(app, lambda: app.service(GrantsService).remove_expense(id_, cost_id))
-    assert (app.service(GrantsService).detail(id_).costs, app.service(GrantsService).detail(fair).actual_cost) == (
-        (),
-        9150,
-    )
+
+    assert_undoable(app, lambda: service.remove_expense(id_, cost_id))
+    assert (service.detail(id_).costs, service.detail(fair).actual_cost) == ((), 9150)
 
 
 def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
     file = tmp_path / "balance.csv"
     spend(app, id_, "Salaires", 1, 7, shares=(("Animation", 60), ("Salon", 40)))
+
     file.write_text(
         "Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1", "utf-8"
     )
-    assert assert_undoable(app, lambda: app.service(GrantsService).import_expenses(id_, file)) == 2
-    lines = [(line.ledger_number, line.charged, line.planned) for line in app.service(GrantsService).detail(id_).lines]
+    assert assert_undoable(app, lambda: service.import_expenses(id_, file)) == 2
+    lines = [(line.ledger_number, line.charged, line.planned) for line in service.detail(id_).lines]
     assert lines == [("613000", 300, 0), ("641000", Decimal("600.30"), 7)]
-    assert "Salaires (montant payé : 1 000,50 € au lieu de 1,00 €)" in plain(
+    assert "Salaires (montant payé : 1 000,50 € au lieu de 1,00 €)" in normalise_spaces(
         " ".join(entry.label for entry in app.history(limit=3))
     )
+
+
+def test_an_invalid_table_of_expenses_is_refused_and_changes_nothing(app: Application, tmp_path: Path) -> None:
+    id_ = granted(app)
+    spend(app, id_, "Salaires", 1, 7, shares=(("Animation", 60), ("Salon", 40)))
+    file = tmp_path / "balance.csv"
     before = dump_tables(app.store)
+
     for text, message in (
         ("Nom;Ville\na;b", "colonne"),
         ("Libellé;Payé\nEau;1\nGaz;beaucoup", "Gaz"),
@@ -350,42 +382,48 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
     assert dump_tables(app.store) == before
 
 
-def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
+def test_funding_above_the_cost_of_an_action_warns_that_expenses_are_claimed_twice(app: Application) -> None:
     id_ = granted(app, 8000)
-    _other = granted(app, 6000, funder="État", year_to=2027)
+    granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)
-    assert cautions(app, id_) == (
+    assert read_warnings(app, id_) == (
         "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 1 000 € "
         "Financements : Région 8 000 € + État 3 000 €, alors que l’action coûte 10 000 €"
     )
 
 
-def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
+def test_a_grant_above_its_ceiling_warns_of_a_reduced_balance_then_of_a_refund(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 166_600)
-    message = plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-    assert (message, cautions(app, id_)) == ("Région : subvention égale à 72 % du coût (plafond : 75 %)", "")
+    message = normalise_spaces(grants_text.format_funder_share(service.detail(id_)))
+    assert (message, read_warnings(app, id_)) == ("Région : subvention égale à 72 % du coût (plafond : 75 %)", "")
+
     spend(app, id_, "Salaires", 150_000)
-    assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
+    assert read_warnings(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
+
     pay(app, id_, 115_000)
-    assert cautions(app, id_).startswith("Vous risquez de devoir rembourser 2 500 €")
+    assert read_warnings(app, id_).startswith("Vous risquez de devoir rembourser 2 500 €")
 
 
-def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: Application) -> None:
+def test_during_the_year_the_share_of_the_funder_is_based_on_the_budget(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 150_000)
-    detail = app.service(GrantsService).detail(id_)
+
+    detail = service.detail(id_)
     line = replace(detail.lines[0], budgets={2026: Decimal(170_000)})
     detail = replace(detail, row=replace(detail.row, today=PAID_ON), lines=(line,))
     assert (
-        plain(grants_text.format_funder_share(detail))
+        normalise_spaces(grants_text.format_funder_share(detail))
         == "Région : subvention égale à 71 % du coût (plafond : 75 %) (d’après le budget prévu)"
     )
 
 
 def test_only_public_money_counts_for_the_thresholds(app: Application) -> None:
+    service = app.service(GrantsService)
     given = (
         ("État", 60_000, AidType.MONEY),
         ("Région", 80_000, AidType.MONEY),
@@ -396,23 +434,25 @@ def test_only_public_money_counts_for_the_thresholds(app: Application) -> None:
     )
     for funder, amount, aid in given:
         pay(app, granted(app, amount, funder=funder, aid=aid), amount)
-    overview = app.service(GrantsService).overview()
+
+    overview = service.overview()
     assert (overview.totals[0].received, overview.totals[0].needs_auditor) == (153_000, False)
-    assert [(grant.funder, grant.amount) for grant in overview.rows if grant.needs_convention] == [
-        g[:2] for g in given[:2]
-    ]
+    needing_agreement = [(grant.funder, grant.amount) for grant in overview.rows if grant.needs_convention]
+    assert needing_agreement == [("État", 60_000), ("Région", 80_000)]
+
     pay(app, granted(app, 1, funder="Agglo"), 1)
-    assert app.service(GrantsService).overview().totals[0].needs_auditor
+    assert service.overview().totals[0].needs_auditor
 
 
 def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
     ids = [asked(app, 110_000, year_from=year, aid=AidType.DE_MINIMIS) for year in (2023, 2025, 2026, 2027)]
-    assert ["de minimis" in cautions(app, grant_id) for grant_id in ids] == [False, False, False, True]
+    assert ["de minimis" in read_warnings(app, grant_id) for grant_id in ids] == [False, False, False, True]
 
 
-def test_the_account_gives_its_gaps_and_the_share_of_the_grant(app: Application) -> None:
+def test_the_financial_report_gives_the_gaps_with_the_budget_and_the_share_of_the_grant(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app, 15_000)
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, volunteering=Decimal(1231)))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, volunteering=Decimal(1231)))
     for label, nature, planned, paid in (
         ("Personnel", "64", 18_000, 19_350),
         ("Locations", "61", 3000, 3000),
@@ -420,8 +460,8 @@ def test_the_account_gives_its_gaps_and_the_share_of_the_grant(app: Application)
         ("Siège", "indirect", 3000, 3150),
     ):
         spend(app, id_, label, paid, planned, nature=nature)
-    dossier = app.service(GrantsService).dossier(id_)
-    text = plain(extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content))
+
+    text = normalise_spaces(read_dossier_form(app, id_))
     for line in (
         "61 · Loyers et salles 3 000 € 3 000 € 100 % 0 € · 0 %",
         "9 000 € 7 200 € 80 % −1 800 € · −20 %",
@@ -432,48 +472,69 @@ def test_the_account_gives_its_gaps_and_the_share_of_the_grant(app: Application)
         "15 000 € représente 44,2 % du total",
     ):
         assert line in text
+    dossier = service.dossier(id_)
     assert [gap.label for gap in dossier.detail.lines_to_explain] == ["Honoraires"]
 
 
-def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Application) -> None:
+@pytest.fixture
+def unreported_grant(app: Application) -> int:
+    """Return a paid grant whose report is due on 30 June 2027, the day after the assembly."""
     id_ = granted(app, 1000)
     pay(app, id_, 1000)
-    assembly(app, date(2027, 6, 29))
-    assert cautions(app, id_) == "L’AG a lieu 4 jours trop tard pour le compte rendu. Prévenez le financeur (Région)"
-    assert cautions(app, asked(app, year_from=2028)).startswith("Envoyez d’abord le compte rendu de « Animation 2026 »")
+    add_assembly(app, date(2027, 6, 29))
+    return id_
+
+
+def test_an_assembly_too_late_for_the_report_gives_a_warning(app: Application, unreported_grant: int) -> None:
+    expected = "L’AG a lieu 4 jours trop tard pour le compte rendu. Prévenez le financeur (Région)"
+    assert read_warnings(app, unreported_grant) == expected
+
+
+@pytest.mark.usefixtures("unreported_grant")
+def test_a_new_request_warns_that_an_earlier_report_is_missing(app: Application) -> None:
+    warnings = read_warnings(app, asked(app, year_from=2028))
+    assert warnings.startswith("Envoyez d’abord le compte rendu de « Animation 2026 »")
+
+
+@pytest.mark.usefixtures("unreported_grant")
+def test_the_todo_of_a_report_appears_then_becomes_urgent_as_its_deadline_nears(app: Application) -> None:
     tones = []
     for month, day in ((4, 30), (5, 1), (5, 30), (5, 31)):
-        app.store.clock = FixedClock(now := datetime(2027, month, day, 10, tzinfo=UTC))
+        now = datetime(2027, month, day, 10, tzinfo=UTC)
+        app.store.clock = FixedClock(now)
         tones.append([line.tone for line in iter_grant_todos(app.service(GrantsService).deadlines(), now.date())])
     assert tones == [[], ["warn"], ["warn"], ["bad"]]
 
 
-def test_asking_again_keeps_the_budget_and_the_answers_but_nothing_that_was_paid(app: Application) -> None:
+def test_renewing_a_grant_keeps_the_budget_and_the_answers_but_no_expense(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
     spend(app, id_, "Salaires", 900, 500, shares=(("Animation", 60), ("Salon", 40)))
-    app.service(GrantsService).save_answers(
-        SaveGrantAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"})
-    )
-    detail = app.service(GrantsService).detail(
-        assert_undoable(app, lambda: app.service(GrantsService).renew_grant(id_))
-    )
+    service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"}))
+
+    detail = service.detail(assert_undoable(app, lambda: service.renew_grant(id_)))
     assert (detail.row.title, detail.row.granted, detail.answers) == (
         "Animation 2027",
         None,
         {"aims": "Aider", "staff": "3"},
     )
     assert (detail.costs, detail.planned) == ((), 500)
+
     with pytest.raises(UserError, match="2027"):
-        app.service(GrantsService).renew_grant(id_)
+        service.renew_grant(id_)
 
 
-def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app: Application, tmp_path: Path) -> None:
+def test_the_request_dossier_holds_the_available_documents_and_lists_the_missing_ones(
+    app: Application, tmp_path: Path
+) -> None:
+    service = app.service(GrantsService)
     id_ = asked(app, year_from=2028)
     target = tmp_path / "demande.zip"
-    app.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"signer": "Baptiste Fournel"}))
-    app.service(GrantsService).set_required_documents(id_, GrantStepKind.REQUEST, {GrantDocumentKind.AUDITOR: True})
-    app.service(GrantsService).save_dossier(id_, target)
-    missing = plain(ZipFile(target).read("00-a-fournir.txt").decode("utf-8-sig"))
+    service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"signer": "Baptiste Fournel"}))
+    service.set_required_documents(id_, GrantStepKind.REQUEST, {GrantDocumentKind.AUDITOR: True})
+
+    service.save_dossier(id_, target)
+    missing = normalise_spaces(ZipFile(target).read("00-a-fournir.txt").decode("utf-8-sig"))
     assert ZipFile(target).namelist() == ["00-a-fournir.txt", "01-demande.pdf", "08-rib.pdf", "09-pouvoir.pdf"]
     for name in (
         "02 · Statuts",
@@ -486,10 +547,11 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
         "à signer",
     ):
         assert name in missing
+
+    # Supply the statutes, a president, the documents of an assembly and the annual report.
+    statutes = statutes_pdf()
     with app.store.write("Sample") as unit:
-        digest = store_attachment(
-            unit.session, statutes := statutes_pdf(), file_name="s.pdf", media_type="application/pdf"
-        )
+        digest = store_attachment(unit.session, statutes, file_name="s.pdf", media_type="application/pdf")
         unit.add(StatuteText(effective_on=NOTIFIED, file_name="s.pdf", digest=digest))
         person = unit.add(
             Party(
@@ -504,35 +566,37 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
         )
         board = unit.add(Committee(kind=CommitteeKind.BOARD, name="Conseil"))
         unit.add(Mandate(body_id=board.id, person_id=person.id, function=MandateFunction.PRESIDENT, starts_on=NOTIFIED))
-    assembly(
+    add_assembly(
         app, date(2027, 5, 20), "Comptes 2026", "Rapport du commissaire aux comptes", "Budget 2027", "Rapport moral"
     )
     app.reports.freeze(2026)
-    left = app.service(GrantsService).save_dossier(id_, target)
+
+    remaining = service.save_dossier(id_, target)
     assert " ".join(ZipFile(target).namelist()).replace(".pdf", "") == (
         "00-a-fournir.txt 01-demande 02-statuts 03-administrateurs 04-comptes 05-commissaire 06-rapport-activite "
         "07-budget 08-rib 09-pouvoir"
     )
-    assert ([name[:2] for name in left], ZipFile(target).read("02-statuts.pdf")) == (["01", "09"], statutes)
+    assert ([name[:2] for name in remaining], ZipFile(target).read("02-statuts.pdf")) == (["01", "09"], statutes)
     officers = extract_pdf_text(ZipFile(target).read("03-administrateurs.pdf"))
     assert ("Inès Roy" in officers, "Privée" in officers) == (True, False)
 
 
-def test_the_papers_that_a_funder_wants_are_remembered(app: Application, tmp_path: Path) -> None:
+def test_the_required_documents_are_remembered_for_each_funder(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     id_ = asked(app)
-    app.service(GrantsService).set_required_documents(
-        id_, GrantStepKind.REQUEST, dict.fromkeys(GrantDocumentKind, False)
-    )
-    assert app.service(GrantsService).dossier(asked(app, funder="État")).required_documents
+    service.set_required_documents(id_, GrantStepKind.REQUEST, dict.fromkeys(GrantDocumentKind, False))
+    assert service.dossier(asked(app, funder="État")).required_documents
     with pytest.raises(UserError, match="Cochez"):
-        app.service(GrantsService).save_dossier(asked(app, action="Salon"), tmp_path / "d.zip")
+        service.save_dossier(asked(app, action="Salon"), tmp_path / "d.zip")
 
 
-def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(app: Application, tmp_path: Path) -> None:
+def test_receipts_are_numbered_like_their_expenses_and_a_sent_dossier_is_kept_unchanged(
+    app: Application, tmp_path: Path
+) -> None:
     service = app.service(GrantsService)
     id_ = granted(app, 1000)
     target = tmp_path / "d.zip"
-    _first = spend(app, id_, "Salaires", 900)
+    spend(app, id_, "Salaires", 900)
     second = spend(app, id_, "Salles", 900)
     files = [("..\\../Facture été.jpg", b"jpeg"), ("facture ete.jpg", b"other")]
     assert_undoable(
@@ -540,9 +604,12 @@ def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(ap
     )
     with pytest.raises(UserError, match="déjà"):
         service.attach_contents(id_, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, files[:1])
-    left = service.save_dossier(id_, tmp_path / "d.pdf")
-    assert "« 02-facture ete.jpg » n’est pas un PDF" in plain(extract_pdf_text((tmp_path / "d.pdf").read_bytes(), 1))
-    assert "1 à compléter (Salaires)" in plain(" ".join(left))
+
+    remaining = service.save_dossier(id_, tmp_path / "d.pdf")
+    assert "« 02-facture ete.jpg » n’est pas un PDF" in normalise_spaces(
+        extract_pdf_text((tmp_path / "d.pdf").read_bytes(), 1)
+    )
+    assert "1 à compléter (Salaires)" in normalise_spaces(" ".join(remaining))
     service.save_dossier(id_, target)
     assert row(app, id_).current is GrantStepKind.REPORT
     sent = target.read_bytes()
@@ -550,37 +617,45 @@ def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(ap
         "03-justificatif-02-facture-ete.jpg",
         "03-justificatif-02-facture-ete-2.jpg",
     ]
-    render(app, id_)
+
+    send_report(app, id_)
     spend(app, id_, "Loyer", 5)
     service.save_dossier(id_, target)
-    (kept,) = (file for file in service.detail(id_).files if file.paper is GrantDocumentKind.DOSSIER)
-    assert service.file_content(kept.id) == sent != target.read_bytes()
+    (stored,) = (file for file in service.detail(id_).files if file.paper is GrantDocumentKind.DOSSIER)
+    assert service.file_content(stored.id) == sent != target.read_bytes()
+
     with pytest.raises(UserError, match="envoyé"):
-        service.remove_file(kept.id)
+        service.remove_file(stored.id)
 
 
-def test_what_an_account_told_is_not_changed_from_another_grant(app: Application, tmp_path: Path) -> None:
+def test_an_expense_in_a_sent_report_cannot_be_changed_from_another_grant(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     first_grant = granted(app, 6000)
     fair = granted(app, 7000, action="Salon", funder="État", year_to=2027)
     cost_id = spend(app, first_grant, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 30)))
-    render(app, first_grant)
-    (file := tmp_path / "balance.csv").write_text("Libellé;Payé;Année\nSalles;9000;2026", "utf-8")
+    send_report(app, first_grant)
+    file = tmp_path / "balance.csv"
+    file.write_text("Libellé;Payé;Année\nSalles;9000;2026", "utf-8")
     before = dump_tables(app.store)
+
     for change in (
         lambda: spend(app, fair, "Salles", 10_000, shares=(("Animation", 30), ("Salon", 70))),
         lambda: spend(app, fair, "Salles", 10_000, shares=(("Salon", 100),)),
-        lambda: app.service(GrantsService).import_expenses(fair, file),
+        lambda: service.import_expenses(fair, file),
     ):
         with pytest.raises(GrantSettledError, match="Animation 2026"):
             change()
     assert dump_tables(app.store) == before
+
     spend(app, fair, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 70)))
-    assert app.service(GrantsService).detail(fair).claimed_twice == 3000
+    assert service.detail(fair).claimed_twice == 3000
+
     with pytest.raises(GrantSettledError):
-        app.service(GrantsService).remove_expense(granted(app, 1, funder="Ville"), cost_id)
+        service.remove_expense(granted(app, 1, funder="Ville"), cost_id)
 
 
-def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
+def test_import_skips_total_lines_but_keeps_suppliers_named_total(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
     file = tmp_path / "balance.csv"
     file.write_text(
@@ -588,85 +663,78 @@ def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
         ";Sous-total;3\n;TOTAUX;3\n600000;Total général;3",
         "utf-8",
     )
-    app.service(GrantsService).import_expenses(id_, file)
-    assert [cost.label for cost in app.service(GrantsService).detail(id_).costs] == [
-        "TotalEnergies",
-        "Total Direct Énergie",
-    ]
+    service.import_expenses(id_, file)
+    assert [cost.label for cost in service.detail(id_).costs] == ["TotalEnergies", "Total Direct Énergie"]
 
 
-def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> None:
+def test_funding_that_is_only_requested_is_in_the_request_but_not_in_the_report(app: Application) -> None:
     id_ = granted(app, 5000)
-    _waiting = asked(app, 3000, funder="Ville")
+    asked(app, 3000, funder="Ville")
     granted(app, 1000, funder="Agglo", aid=AidType.SERVICE)
     spend(app, id_, "Salles", 10_000, 10_000)
-    account, request = (
-        plain(
-            extract_pdf_text(
-                app.service(GrantsService)
-                .collect_dossier_files(app.service(GrantsService).dossier(id_, step))[0]
-                .content
-            )
-        )
-        for step in (GrantStepKind.REPORT, GrantStepKind.REQUEST)
-    )
-    assert "74 · Région 5 000 € 70 · Agglo 1 000 € Ressources propres 4 000 €" in account
+
+    report = normalise_spaces(read_dossier_form(app, id_, GrantStepKind.REPORT))
+    request = normalise_spaces(read_dossier_form(app, id_, GrantStepKind.REQUEST))
+
+    assert "74 · Région 5 000 € 70 · Agglo 1 000 € Ressources propres 4 000 €" in report
     assert "74 · Ville 3 000 €" in request
 
 
-def test_grants_of_the_book_that_no_grant_has_are_told_beside_the_total(app: Application) -> None:
+def test_grant_income_linked_to_no_grant_is_mentioned_with_the_total_of_its_year(app: Application) -> None:
     book(app, 160_000, CategoryKey.GRANTS)
     overview = app.service(GrantsService).overview()
-    sentences = [plain(" ".join(grants_text.format_year_total(total, overview.currency))) for total in overview.totals]
+    sentences = [
+        normalise_spaces(" ".join(grants_text.format_year_total(total, overview.currency))) for total in overview.totals
+    ]
     assert ["160 000 €" in sentence for sentence in sentences] == [True, False]
 
 
-def test_no_less_is_granted_than_came(app: Application) -> None:
-    pay(app, id_ := granted(app), 72_000)
+def test_the_granted_amount_cannot_be_less_than_what_was_received(app: Application) -> None:
+    id_ = granted(app)
+    pay(app, id_, 72_000)
     with pytest.raises(ValidationError, match="72"):
         app.service(GrantsService).record_decision(
             RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(12_000))
         )
 
 
-def test_help_in_kind_pays_no_expense(app: Application) -> None:
+def test_aid_in_kind_does_not_count_as_funding_an_expense_twice(app: Application) -> None:
     id_ = granted(app, 5000)
     lent = granted(app, 9000, funder="Ville", aid=AidType.IN_KIND)
     spend(app, id_, "Salaires", 5000)
-    assert cautions(app, lent) == ""
+    assert read_warnings(app, lent) == ""
 
 
 def test_the_budget_of_a_commission_is_not_that_of_the_association(app: Application) -> None:
     id_ = asked(app)
-    meeting = assembly(app, date(2027, 5, 20), "Budget du salon")
+    meeting = add_assembly(app, date(2027, 5, 20), "Budget du salon")
     with app.store.write("Sample") as unit:
         unit.get(Meeting, meeting).kind = MeetingKind.COMMISSION
-    assert [
-        document.files
-        for document in app.service(GrantsService).dossier(id_).documents
-        if document.kind is GrantDocumentKind.BUDGET
-    ] == [()]
+
+    documents = app.service(GrantsService).dossier(id_).documents
+    assert [document.files for document in documents if document.kind is GrantDocumentKind.BUDGET] == [()]
 
 
-def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app: Application, tmp_path: Path) -> None:
+def test_warnings_about_the_figures_come_first_in_the_dossier_checklist(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app, 12_000, year_from=2027)
     target = tmp_path / "d.zip"
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_000, 63_000, year=2027)
     hall = category_id(app, CategoryKey.RENT)
     spend(app, id_, "Salle", 1000, 1100, nature="61", year=2027, shares=(("Animation", 50), ("Salon", 60)))
-    assert "rembourser" not in cautions(app, id_)
-    twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
-    assert twice.startswith(
+    assert "rembourser" not in read_warnings(app, id_)
+
+    claimed_twice, over_ceiling, form, *_others = map(normalise_spaces, service.save_dossier(id_, target))
+    assert claimed_twice.startswith(
         "À vérifier : Les mêmes dépenses sont présentées deux fois aux financeurs, pour 100 € (Salle"
     )
-    assert over.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
-    assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
+    assert over_ceiling.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
+    assert over_ceiling in normalise_spaces(ZipFile(target).read("00-a-fournir.txt").decode())
     assert "Explication de l’écart avec le budget pour « Loyers et salles »" in form
-    app.service(GrantsService).save_answers(
-        SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"})
-    )
-    assert "salles" not in " ".join(app.service(GrantsService).dossier(id_).documents[0].lacks)
+
+    service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"}))
+    assert "salles" not in " ".join(service.dossier(id_).documents[0].lacks)
 
 
 def test_the_search_finds_a_grant_by_its_funder_and_its_action_by_its_name(app: Application) -> None:
@@ -675,69 +743,64 @@ def test_the_search_finds_a_grant_by_its_funder_and_its_action_by_its_name(app: 
     assert [answer.entry.title for answer in app.search.find("ruches").results] == ["Ruches", "Ruches 2026"]
 
 
-def test_a_paper_of_the_association_serves_every_request_of_its_year(app: Application) -> None:
+def test_a_budget_attached_to_one_request_serves_the_others_until_the_year_ends(app: Application) -> None:
+    service = app.service(GrantsService)
     first = asked(app)
     second = asked(app, funder="État")
-    app.service(GrantsService).attach_contents(
-        first, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, [("Budget.pdf", b"budget")]
-    )
+    service.attach_contents(first, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, [("Budget.pdf", b"budget")])
 
-    def budget() -> list[str]:
-        return [
-            name
-            for document in app.service(GrantsService).dossier(second).documents
-            for name, _digest in document.files
-        ]
+    def list_second_dossier_files() -> list[str]:
+        return [name for document in service.dossier(second).documents for name, _digest in document.files]
 
-    assert budget() == ["Budget.pdf"]
+    assert list_second_dossier_files() == ["Budget.pdf"]
     app.store.clock = FixedClock(datetime(2028, 1, 2, tzinfo=UTC))
-    assert budget() == []
+    assert list_second_dossier_files() == []
 
 
 def test_a_request_names_the_line_that_has_no_forecast(app: Application) -> None:
     id_ = asked(app)
     spend(app, id_, "Salles", 0, 900, nature="61")
     spend(app, id_, "Salaires", 7700)
+
     dossier = app.service(GrantsService).dossier(id_)
-    assert plain(dossier.documents[0].lacks[-1]) == "Montant prévu pour « Salaires », dans le budget"
-    assert "Salaires 0 €" not in plain(
-        extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content)
-    )
+    assert normalise_spaces(dossier.documents[0].lacks[-1]) == "Montant prévu pour « Salaires », dans le budget"
+    assert "Salaires 0 €" not in normalise_spaces(read_dossier_form(app, id_))
 
 
-def test_a_story_does_not_keep_a_cost_that_has_changed(app: Application) -> None:
+def test_a_new_cost_updates_a_proposed_narrative_and_marks_a_typed_one_to_review(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
 
     def load_narrative() -> tuple[str, bool]:
-        dossier = app.service(GrantsService).dossier(id_)
-        return plain(dossier.story), any(document.detail == "texte relu" for document in dossier.documents)
+        """Return the text of the narrative, and whether it counts as reviewed."""
+        dossier = service.dossier(id_)
+        return normalise_spaces(dossier.story), any(document.detail == "texte relu" for document in dossier.documents)
 
     spend(app, id_, "Salaires", 900)
-    app.service(GrantsService).save_answers(
-        SaveGrantAnswers(subsidy_id=id_, answers={"story": app.service(GrantsService).dossier(id_).story})
-    )
+    service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"story": service.dossier(id_).story}))
+
     spend(app, id_, "Salles", 50)
     assert load_narrative() == ("L’action a coûté 950 €.", True)
-    app.service(GrantsService).save_answers(
-        SaveGrantAnswers(subsidy_id=id_, answers={"story": "Six ateliers pour 950 €."})
-    )
+
+    service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"story": "Six ateliers pour 950 €."}))
     assert load_narrative() == ("Six ateliers pour 950 €.", True)
+
     spend(app, id_, "Loyer", 5)
     assert load_narrative() == ("Six ateliers pour 950 €.", False)
 
 
-def test_once_its_account_is_sent_a_grant_is_judged_by_what_was_paid(app: Application) -> None:
+def test_once_the_report_is_sent_the_ceiling_follows_the_paid_expenses(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app, 12_000, year_from=2027)
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
     spend(app, id_, "Salaires", 15_000, 18_000, year=2027)
-    assert [caution.tone for caution in grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))] == [
-        "info"
-    ]
-    render(app, id_)
-    assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 10 500 €")
+    assert [caution.tone for caution in grants_text.iter_grant_warnings(service.detail(id_))] == ["info"]
+
+    send_report(app, id_)
+    assert read_warnings(app, id_).startswith("Le montant restant à recevoir est réduit à 10 500 €")
 
 
-def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Application) -> None:
+def test_an_annual_report_frozen_before_the_end_of_its_year_is_not_available_for_a_dossier(app: Application) -> None:
     id_ = granted(app, year_from=2027)
     app.reports.freeze(2027)
     (document,) = (
@@ -745,171 +808,175 @@ def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Appli
         for document in app.service(GrantsService).dossier(id_).documents
         if document.kind is GrantDocumentKind.ACTIVITY
     )
-    assert (document.is_available, plain(document.detail)) == (
+    assert (document.is_available, normalise_spaces(document.detail)) == (
         False,
         "rapport à finaliser après le 31 décembre, pour couvrir l’année entière",
     )
 
 
-def test_millions_of_francs_stay_on_one_line_in_the_account(app: Application) -> None:
-    settings(app, currency="XPF")
+def test_millions_of_francs_are_printed_whole_in_the_financial_report(app: Application) -> None:
+    change_settings(app, currency="XPF")
     id_ = granted(app, 12_000_000)
     spend(app, id_, "Salaires", 24_000_000, 25_000_000)
-    text = plain(
-        extract_pdf_text(
-            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
-        )
-    )
+    text = normalise_spaces(read_dossier_form(app, id_))
     assert "Total 25 000 000 FCFP 24 000 000 FCFP 96 %" in text
     assert "Salaires 24 000 000 FCFP" in text
 
 
 def test_an_assembly_votes_the_accounts_of_the_year_that_its_agenda_names(app: Application) -> None:
-    assembly(app, date(2027, 5, 20))
+    add_assembly(app, date(2027, 5, 20))
     with app.store.write("Sample") as unit:
         unit.session.query(MeetingAgendaItem).filter_by(subject=AgendaSubject.ACCOUNTS).one().title = "Comptes 2025"
     with app.store.read() as unit:
         assert [vote.year for vote in load_accounts_votes(unit.session)] == [2025]
 
 
-def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Application, tmp_path: Path) -> None:
+def test_the_notice_of_the_republican_contract_is_reused_in_later_requests(app: Application, tmp_path: Path) -> None:
     """Check rule SUB-3."""
-    app.service(GrantsService).save_answers(
-        SaveGrantAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"})
-    )
-    app.service(GrantsService).save_dossier(asked(app, funder="État"), target := tmp_path / "demande.zip")
+    service = app.service(GrantsService)
+    service.save_answers(SaveGrantAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"}))
+    target = tmp_path / "demande.zip"
+    service.save_dossier(asked(app, funder="État"), target)
     assert "Affiché le 3 mai" in extract_pdf_text(ZipFile(target).read("01-demande.pdf"))
 
 
-def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(app: Application) -> None:
+def test_a_last_payment_reduced_to_the_ceiling_leaves_nothing_to_refund(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app, 9000)
     other = granted(app, 2000, funder="Ville")
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
     spend(app, id_, "Salles", 10_000)
+
     pay(app, id_, 5000)
-    assert "réduit à 3 000 €" in cautions(app, id_)
+    assert "réduit à 3 000 €" in read_warnings(app, id_)
+
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
-    assert cautions(app, id_) == cautions(app, other) == ""
+    assert read_warnings(app, id_) == read_warnings(app, other) == ""
     assert (
-        plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
+        normalise_spaces(grants_text.format_funder_share(service.detail(id_)))
         == "Région : subvention égale à 80 % du coût (plafond : 80 %)"
     )
-    assert "74 · Région 8 000 €" in plain(
-        extract_pdf_text(
-            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
-        )
-    )
+    assert "74 · Région 8 000 €" in normalise_spaces(read_dossier_form(app, id_))
 
 
-def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> None:
-    settings(app, currency="XPF")
-    spend(app, id_ := granted(app), "Paies", 10_500_000, 12_000_000)
-    lines = map(
-        plain,
-        extract_pdf_text(
-            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
-        ).splitlines(),
-    )
-    assert "64 · Salaires 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)
+def test_a_financial_report_in_francs_has_each_expense_on_one_line(app: Application) -> None:
+    change_settings(app, currency="XPF")
+    id_ = granted(app)
+    spend(app, id_, "Paies", 10_500_000, 12_000_000)
+    lines = [normalise_spaces(line) for line in read_dossier_form(app, id_).splitlines()]
+    assert "64 · Salaires 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in lines
 
 
-def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) -> None:
+def test_a_truncated_pdf_cannot_be_attached(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
     file = tmp_path / "convention.pdf"
     file.write_bytes(statutes_pdf()[:300])
     with pytest.raises(UserError, match="pas un PDF"):
-        app.service(GrantsService).attach_files(id_, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, [file])
-    assert app.service(GrantsService).detail(id_).files == ()
+        service.attach_files(id_, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, [file])
+    assert service.detail(id_).files == ()
 
 
 def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app)
     fair = granted(app, action="Salon")
     file = tmp_path / "balance.csv"
     file.write_text("Libellé;Montant\nAffiches;1 200,50", "utf-8")
-    app.service(GrantsService).import_expenses(id_, file)
+    service.import_expenses(id_, file)
     for grant_id, message in ((id_, "déjà importées"), (fair, "Affiches")):
         with pytest.raises(UserError, match=message):
-            app.service(GrantsService).import_expenses(grant_id, file)
+            service.import_expenses(grant_id, file)
+
     file.write_text("Libellé;Montant\nAffiches;5\nStand;9", "utf-8")
-    app.service(GrantsService).import_expenses(fair, file)
-    assert app.service(GrantsService).detail(id_).actual_cost == Decimal("1200.50"), (
-        "what is said to be left out is not changed"
-    )
+    service.import_expenses(fair, file)
+    # The line that the import leaves out keeps its amount.
+    assert service.detail(id_).actual_cost == Decimal("1200.50")
 
 
 @pytest.mark.parametrize("is_cut", [False, True])
-def test_a_balance_without_its_advance_lowers_nothing(app: Application, is_cut: bool) -> None:
-    spend(app, id_ := granted(app, 9000), "Salles", 10_000)
+def test_a_balance_paid_before_any_advance_leaves_the_rest_awaited(app: Application, is_cut: bool) -> None:
+    id_ = granted(app, 9000)
+    spend(app, id_, "Salles", 10_000)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     assert row(app, id_).awaited == 6000
-    assert "74 · Région 9 000 €" in plain(
-        extract_pdf_text(
-            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
-        )
-    )
+    assert "74 · Région 9 000 €" in normalise_spaces(read_dossier_form(app, id_))
+
     if is_cut:
         app.service(GrantsService).record_decision(
             RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(3000))
         )
     else:
         pay(app, id_, 6000)
-    assert (cautions(app, id_), row(app, id_).funding) == ("", 3000 if is_cut else 9000)
+
+    assert (read_warnings(app, id_), row(app, id_).funding) == ("", 3000 if is_cut else 9000)
 
 
 def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Application) -> None:
-    spend(app, id_ := granted(app, 9000), "Salles", 10_000)
+    id_ = granted(app, 9000)
+    spend(app, id_, "Salles", 10_000)
     notices: list[str] = []
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
+
     pay(app, id_, 4000)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     balance = row(app, id_).step(GrantStepKind.BALANCE)
     pay(app, id_, 2500, kind=GrantStepKind.BALANCE, id=balance.id, transaction_id=balance.transaction_id)
-    assert [plain(notice).partition(" n’est plus attendu")[0] for notice in notices] == [
+    assert [normalise_spaces(notice).partition(" n’est plus attendu")[0] for notice in notices] == [
         f"Le reste de la subvention ({amount})" for amount in ("2 000,00 €", "2 500,00 €")
     ]
 
 
-def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Application) -> None:
+def test_the_page_gives_the_same_ceiling_warning_as_the_dossier(app: Application) -> None:
+    service = app.service(GrantsService)
     id_ = granted(app, 12_000, year_from=2027)
-    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_500, 63_000, year=2027)
-    (page,) = grants_text.iter_funding_warnings(app.service(GrantsService).detail(id_))
-    (dossier,) = list_dossier_warnings(app.service(GrantsService).dossier(id_))
-    assert plain(page.text) == "D’après les dépenses payées à ce jour, la subvention dépasse son plafond de 300 €"
+    (page,) = grants_text.iter_funding_warnings(service.detail(id_))
+    (dossier,) = list_dossier_warnings(service.dossier(id_))
+    assert (
+        normalise_spaces(page.text)
+        == "D’après les dépenses payées à ce jour, la subvention dépasse son plafond de 300 €"
+    )
     assert (page.tone, page.detail) == ("info", dossier.detail)
 
 
-def test_a_request_is_judged_by_the_budget_that_it_prints(app: Application) -> None:
-    spend(app, id_ := granted(app, 9000), "Salles", 8000, 10_000)
+def test_warnings_of_a_request_follow_the_budget_and_those_of_a_report_the_expenses(app: Application) -> None:
+    id_ = granted(app, 9000)
+    spend(app, id_, "Salles", 8000, 10_000)
     steps = (GrantStepKind.REQUEST, GrantStepKind.REPORT)
     assert [len(list_dossier_warnings(app.service(GrantsService).dossier(id_, step))) for step in steps] == [0, 1]
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_a_payment_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Application) -> None:
+def test_a_payment_that_looks_like_a_duplicate_is_recorded_only_when_confirmed(app: Application) -> None:
     id_ = granted(app)
     pay(app, id_, 5000)
     pay(app, id_, 5000, done_on=None)
     awaited = row(app, id_).advances[1].id
+
     same: dict[str, Any]
     for same in ({}, {"id": awaited}, {"transaction_id": book(app, 5000, CategoryKey.GRANTS, date(2026, 5, 20))}):
         with pytest.raises(DuplicatePaymentError, match="Région"):
             pay(app, id_, 5000, **same)
+
     pay(app, id_, 5000, id=awaited, is_another=True)
     second = row(app, id_).advances[1]
-    pay(app, id_, 5000, id=awaited, transaction_id=second.transaction_id, due_on=PAID_ON)  # it was said once
+    # Editing the confirmed payment does not ask again.
+    pay(app, id_, 5000, id=awaited, transaction_id=second.transaction_id, due_on=PAID_ON)
     pay(app, id_, 5000, done_on=TODAY)
     assert row(app, id_).received == 15_000
 
 
-def test_a_running_action_tells_what_is_left_to_justify_then_what_the_accounts_expect(app: Application) -> None:
+def test_a_grant_warns_of_expenses_to_justify_then_of_a_refund_once_reported(app: Application) -> None:
     id_ = granted(app, 4000, year_from=2027)
     pay(app, id_, 1500)
     spend(app, id_, "Étude", 900, year=2027)
+
     detail = app.service(GrantsService).detail(id_)
-    assert cautions(app, id_).startswith("Il reste 3 100 € de dépenses à justifier auprès du financeur")
+    assert read_warnings(app, id_).startswith("Il reste 3 100 € de dépenses à justifier auprès du financeur")
     assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
-    render(app, id_)
-    assert cautions(app, id_).startswith("Vous risquez de devoir rembourser 600 €")
-    assert "Vos comptes prévoient toujours de recevoir toute la subvention (4 000 €)" in cautions(app, id_)
+
+    send_report(app, id_)
+    assert read_warnings(app, id_).startswith("Vous risquez de devoir rembourser 600 €")
+    assert "Vos comptes prévoient toujours de recevoir toute la subvention (4 000 €)" in read_warnings(app, id_)

@@ -140,7 +140,7 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
     assert "Parrain : — → Roy" in plain
     assert "Groupe d’appartenance : — → Groupe Corail" in plain
     assert "Groupe d’appartenance : Groupe Corail → Groupe Azur" in plain
-    assert "Créée le : — → 04/05/1998" in plain or "Date de création : — → 04/05/1998" in plain
+    assert "Créée le : — → 04/05/1998" in plain
     assert "Effectif : — → 12" in plain
     assert "Effectif : 12 → 26" in plain
 
