@@ -1,4 +1,4 @@
-"""Dates and hours as typed, months added, working days."""
+"""Test the parsing of typed dates and times, the addition of months, and working days."""
 
 from __future__ import annotations
 
@@ -67,15 +67,16 @@ def test_a_date_is_read_however_it_is_typed(typed: str) -> None:
 
 
 @pytest.mark.parametrize("typed", ["vendredi 15 février", "ven. 15/02/2027", "Le vendredi 15 févr. 2027"])
-def test_a_day_of_the_week_that_is_not_that_of_the_date_is_told(typed: str) -> None:
+def test_weekday_that_contradicts_the_date_is_refused(typed: str) -> None:
     with pytest.raises(InvalidDateError) as refused:
         parse_date(typed, DateTense.COMING, TODAY)
     assert str(refused.value) == "Le 15 février 2027 est un lundi, pas un vendredi : vérifiez la date."
+
     right = typed.replace("vendredi", "lundi").replace("ven.", "lun.")
     assert parse_date(right, DateTense.COMING, TODAY) == date(2027, 2, 15)
 
 
-def test_the_first_and_the_named_days_are_read() -> None:
+def test_first_of_the_month_and_relative_days_are_read() -> None:
     assert parse_date("1er novembre 2026", DateTense.EITHER, TODAY) == date(2026, 11, 1)
     assert parse_date("le 1 er nov.", DateTense.EITHER, TODAY) == date(2026, 11, 1)
     assert parse_date("hier", DateTense.EITHER, TODAY) == TODAY - timedelta(days=1)
@@ -100,12 +101,12 @@ def test_a_date_is_read_however_spreadsheets_write_it(written: str) -> None:
 
 
 @pytest.mark.parametrize("typed", ["0511", "5/11", "5 nov"])
-def test_a_day_without_its_year_is_refused_where_it_must_be_whole(typed: str) -> None:
+def test_date_without_a_year_is_refused_when_the_year_is_required(typed: str) -> None:
     with pytest.raises(InvalidDateError, match="année"):
         parse_date(typed, DateTense.EITHER, TODAY, require_year=True)
 
 
-def test_a_named_day_is_refused_where_a_date_must_be_whole() -> None:
+def test_relative_day_is_refused_when_the_year_is_required() -> None:
     with pytest.raises(InvalidDateError):
         parse_date("hier", DateTense.EITHER, TODAY, require_year=True)
 
@@ -133,12 +134,12 @@ def test_two_digits_of_a_year_lie_at_most_twenty_years_ahead(typed: str, year: i
         (DateTense.EITHER, "01/09/41", date(1941, 9, 1)),
     ],
 )
-def test_the_year_left_out_follows_from_what_the_day_speaks_of(tense: DateTense, typed: str, day: date) -> None:
+def test_missing_year_or_century_is_inferred_from_the_tense(tense: DateTense, typed: str, day: date) -> None:
     assert parse_date(typed, tense, TODAY) == day
 
 
 @pytest.mark.parametrize("typed", ["05/06/2041", "22/11/2026", "demain", "25/11", "01/12/26"])
-def test_what_has_happened_is_not_still_to_come(typed: str) -> None:
+def test_future_date_is_refused_in_the_past_tense(typed: str) -> None:
     with pytest.raises(InvalidDateError, match="dans le futur"):
         parse_date(typed, DateTense.PAST, TODAY)
 
@@ -148,7 +149,7 @@ def test_two_digits_near_the_end_of_a_century_reach_the_next_one() -> None:
 
 
 @given(days)
-def test_what_is_shown_is_read_back(day: date) -> None:
+def test_formatted_date_is_parsed_back(day: date) -> None:
     for shown in (format_short_date(day), format_date(day), format_long_date(day), day.isoformat()):
         assert parse_date(shown, DateTense.ENTRY, today=day) == day
 
@@ -160,19 +161,21 @@ def test_an_impossible_date_is_refused(typed: str) -> None:
 
 
 @pytest.mark.parametrize("typed", ["31/12/9999", "01/01/0001", "1/1/1799", "2201-01-01", "5 nov 0026"])
-def test_a_year_nobody_can_mean_is_refused(typed: str) -> None:
+def test_year_outside_1800_to_2200_is_refused(typed: str) -> None:
     with pytest.raises(InvalidDateError, match="entre 1800 et 2200"):
         parse_date(typed, DateTense.EITHER, TODAY)
 
 
-def test_the_first_and_the_last_year_are_read() -> None:
+def test_years_1800_and_2200_are_accepted() -> None:
     assert parse_date("01/01/1800", DateTense.ENTRY, TODAY) == date(1800, 1, 1)
     assert parse_date("31/12/2200", DateTense.ENTRY, date(2199, 1, 1)) == date(2200, 12, 31)
 
 
 @pytest.mark.parametrize("tense", DateTense)
-def test_a_deposit_slip_of_the_century_is_refused_where_no_such_day_can_be(tense: DateTense) -> None:
-    """A payment « reçu le 12/05/1926 » came in 2026; a firm founded then is a firm founded then."""
+def test_date_a_century_ago_is_accepted_only_as_an_origin_or_entry_and_one_decades_ahead_never(
+    tense: DateTense,
+) -> None:
+    """Test that 1926 is a typing mistake for a payment, but not for the founding of a company."""
     if tense in (DateTense.ORIGIN, DateTense.ENTRY):
         assert parse_date("12/05/1926", tense, TODAY) == date(1926, 5, 12)
     else:
@@ -182,13 +185,13 @@ def test_a_deposit_slip_of_the_century_is_refused_where_no_such_day_can_be(tense
         parse_date("12/05/2062", tense, TODAY)
 
 
-def test_wrong_years_are_told_by_field() -> None:
+def test_year_errors_are_returned_by_field() -> None:
     errors = find_year_errors(starts_on=date(1, 1, 1), ends_on=date(9999, 12, 31), roll_on=TODAY, due_on=None)
     assert list(errors) == ["starts_on", "ends_on"]
     assert "0001" in str(errors["starts_on"])
 
 
-def test_months_never_leave_the_calendar() -> None:
+def test_adding_months_stays_within_the_years_1_to_9999() -> None:
     assert add_months(date(9999, 12, 31), 2) == date(9999, 2, 28)
     assert add_months(date(1, 1, 31), -1) == date(1, 12, 31)
 
@@ -200,7 +203,7 @@ def test_what_is_not_a_date_is_refused(typed: str) -> None:
 
 
 @given(st.text("0123456789/-. hjanvoct:", max_size=12))
-def test_whatever_is_typed_is_a_date_or_a_refusal(typed: str) -> None:
+def test_any_text_is_parsed_as_a_date_or_refused(typed: str) -> None:
     try:
         day = parse_date(typed, DateTense.EITHER, TODAY)
     except InvalidDateError:
@@ -220,7 +223,7 @@ def test_every_usual_spelling_is_read(day: date, spelling: str) -> None:
 @pytest.mark.parametrize(
     "typed", ["18h30", "18:30", "18 h 30", "18\u00a0h\u00a030", "1830", "18.30", "18H30", "18:30:00"]
 )
-def test_an_hour_is_read_however_it_is_typed(typed: str) -> None:
+def test_time_is_read_however_it_is_typed(typed: str) -> None:
     assert parse_time(typed) == time(18, 30)
 
 
@@ -236,17 +239,17 @@ def test_round_and_early_hours_are_read() -> None:
 
 
 @pytest.mark.parametrize("typed", ["", "24h", "18h60", "bientôt", "18h3", "123456"])
-def test_what_is_not_an_hour_is_refused(typed: str) -> None:
+def test_invalid_time_is_refused(typed: str) -> None:
     with pytest.raises(InvalidTimeError):
         parse_time(typed)
 
 
 @given(st.times().map(lambda moment: moment.replace(second=0, microsecond=0)))
-def test_hours_shown_are_read_back(moment: time) -> None:
+def test_formatted_time_is_parsed_back(moment: time) -> None:
     assert parse_time(format_time(moment)) == moment
 
 
-def test_months_end_where_the_shorter_one_does() -> None:
+def test_adding_months_clamps_to_the_end_of_a_shorter_month() -> None:
     assert add_months(date(2027, 1, 31), 1) == date(2027, 2, 28)
     assert add_months(date(2027, 12, 31), 2) == date(2028, 2, 29)
     assert add_months(date(2027, 3, 15), -3) == date(2026, 12, 15)
@@ -275,7 +278,7 @@ def test_the_public_holidays_are_the_eleven_of_the_law(year: int, movable: list[
     assert compute_public_holidays("caledonie", year) == expected | {date(year, 9, 24)}
 
 
-def test_the_public_holidays_are_those_whose_names_are_known() -> None:
+def test_computed_public_holidays_match_the_library_that_names_them() -> None:
     for year in range(2008, 2101):
         assert compute_public_holidays("metropole", year) == set(holidays.France(years=year))
         assert compute_public_holidays("caledonie", year) == set(holidays.France(years=year, subdiv="NC"))
@@ -292,7 +295,9 @@ def test_the_public_holidays_are_those_whose_names_are_known() -> None:
         (date(2028, 1, 1), "metropole", date(2027, 12, 31), date(2028, 1, 3)),
     ],
 )
-def test_a_day_off_gives_way_to_its_neighbours(day: date, territory: Territory, before: date, after: date) -> None:
+def test_previous_and_next_working_days_skip_weekends_and_holidays(
+    day: date, territory: Territory, before: date, after: date
+) -> None:
     assert previous_working_day(day, territory) == before
     assert next_working_day(day, territory) == after
     assert is_working_day(day, territory) == (before == day)
@@ -310,5 +315,7 @@ def test_a_day_off_gives_way_to_its_neighbours(day: date, territory: Territory, 
         ("ce jeudi", DateTense.COMING, 31),
     ],
 )
-def test_a_day_of_the_week_is_the_nearest_on_the_side_of_its_field(typed: str, tense: DateTense, day: int) -> None:
+def test_weekday_name_resolves_to_the_nearest_day_in_the_direction_of_the_tense(
+    typed: str, tense: DateTense, day: int
+) -> None:
     assert parse_date(typed, tense, date(2026, 12, 25)) == date(2026, 12, day)

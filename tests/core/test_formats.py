@@ -1,8 +1,8 @@
-"""What the user reads: the same as the locale data, with the corrections of French typography."""
+"""Test that formatted values match the locale data, with the corrections of French typography."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date, time
 from decimal import Decimal
 from fractions import Fraction
@@ -82,31 +82,30 @@ def test_short_and_worded_dates_are_those_of_the_locale(day: date) -> None:
     assert locale_formatting.format_short_date(day) == babel_dates.format_date(day, "dd/MM/yyyy", locale="fr")
     assert locale_formatting.format_month_year(day) == babel_dates.format_date(day, "MMMM yyyy", locale="fr")
     assert locale_formatting.format_weekday(day) == babel_dates.format_date(day, "EEEE", locale="fr")
-    assert locale_formatting.format_short_day_month(day).split("\u00a0")[1] == babel_dates.format_date(
-        day, "MMM", locale="fr"
-    )
+    short_month = locale_formatting.format_short_day_month(day).split("\u00a0")[1]
+    assert short_month == babel_dates.format_date(day, "MMM", locale="fr")
 
 
-def test_dates_of_the_reference() -> None:
+def test_dates_are_written_out_in_french() -> None:
     assert locale_formatting.format_long_date(date(2027, 6, 1)) == "mardi 1er juin 2027"
     assert locale_formatting.format_long_date(date(2027, 6, 17)) == "jeudi 17 juin 2027"
     assert locale_formatting.format_date(date(2027, 6, 17)) == "17 juin 2027"
 
 
-def test_a_timeline_names_the_year_only_when_it_differs() -> None:
+def test_short_day_and_month_adds_the_year_only_when_it_differs() -> None:
     today = date(2027, 2, 1)
     assert locale_formatting.format_short_day_month(date(2027, 3, 12), today) == "12\u00a0mars"
     assert locale_formatting.format_short_day_month(date(2026, 11, 18), today) == "18\u00a0nov.\u00a026"
     assert locale_formatting.format_short_day_month(date(2027, 3, 1)) == "1er\u00a0mars"
 
 
-def test_hours_are_unbreakable() -> None:
+def test_times_use_unbreakable_spaces() -> None:
     assert locale_formatting.format_time(time(18, 30)) == "18\u00a0h\u00a030"
     assert locale_formatting.format_time(time(9, 5)) == "9\u00a0h\u00a005"
     assert locale_formatting.format_time(time(10)) == "10\u00a0h"
 
 
-def test_ranges_and_moments_are_said_as_in_a_convocation() -> None:
+def test_time_ranges_and_dates_with_a_time_are_written_in_french() -> None:
     assert locale_formatting.format_time_range(time(8, 30), time(10)) == "8\u00a0h\u00a030 – 10\u00a0h"
     assert locale_formatting.format_time_range(time(8, 30), None) == "8\u00a0h\u00a030"
     assert (
@@ -153,7 +152,7 @@ def test_identifiers_are_grouped_and_unbreakable() -> None:
 
 
 @pytest.mark.parametrize(
-    "show",
+    "format_identifier",
     [
         locale_formatting.format_siret,
         locale_formatting.format_siren,
@@ -161,11 +160,11 @@ def test_identifiers_are_grouped_and_unbreakable() -> None:
         locale_formatting.format_ape,
     ],
 )
-def test_an_odd_identifier_is_shown_as_it_is(show: object) -> None:
-    assert show("12") == "12"  # type: ignore[operator]
+def test_malformed_identifier_is_shown_unchanged(format_identifier: Callable[[str], str]) -> None:
+    assert format_identifier("12") == "12"
 
 
-def test_usual_fractions_are_said_in_words() -> None:
+def test_usual_fractions_are_written_in_words() -> None:
     texts = [
         locale_formatting.format_fraction(Fraction(*pair)) for pair in ((1, 4), (1, 3), (1, 2), (2, 3), (6, 8), (3, 5))
     ]
@@ -173,7 +172,7 @@ def test_usual_fractions_are_said_in_words() -> None:
 
 
 @pytest.mark.usefixtures("english")
-def test_english_has_its_own_ways() -> None:
+def test_english_uses_its_own_number_date_and_time_formats() -> None:
     assert locale_formatting.format_money(Decimal("-1250.5"), EUR) == "−€1,250.50"
     assert locale_formatting.format_money(Decimal("57279"), XPF) == "57,279\u00a0XPF"
     assert locale_formatting.format_percent(Fraction(17, 40)) == "42.5%"

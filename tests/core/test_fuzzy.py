@@ -1,4 +1,4 @@
-"""Names that were mistyped, and what they were meant to be."""
+"""Test the search for the names closest to a mistyped one."""
 
 from __future__ import annotations
 
@@ -38,5 +38,5 @@ def test_a_mistyped_name_finds_the_nearest(typed: str, meant: str) -> None:
 
 
 @pytest.mark.parametrize("typed", ["", "xyz", "gai", "0549", "tramontane", "marie dupond"])
-def test_what_is_near_to_nothing_finds_nothing(typed: str) -> None:
+def test_text_unlike_any_name_finds_nothing(typed: str) -> None:
     assert find_similar_names(typed, NAMES) == ()

@@ -1,4 +1,4 @@
-"""Python's cycle collector runs where it may."""
+"""Test when Python's cycle collector is allowed to run."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ class Cycle:
 
 
 @pytest.fixture(autouse=True)
-def _as_before() -> Iterator[None]:
+def _reset_collector() -> Iterator[None]:
     was_enabled = gc.isenabled()
     thresholds = gc.get_threshold()
-    gc.set_threshold(700, 10, 10)  # those of Python: a command that ran before in this process looks less often
-    gc.freeze()  # what other tests left is not walked
+    gc.set_threshold(700, 10, 10)  # Python's defaults: a command run earlier in this process may have raised them
+    gc.freeze()  # the objects left by other tests are not scanned
     gc.collect()
     yield
     gc.set_threshold(*thresholds)
@@ -36,20 +36,20 @@ def _leave_cycles() -> None:
         Cycle()
 
 
-def test_a_still_collector_frees_cycles_only_when_it_is_called() -> None:
+def test_disabled_collector_frees_cycles_only_on_request() -> None:
     disable_automatic_gc()
     _leave_cycles()
     assert gc.get_count()[0] > 4000
     assert collect_garbage_if_due() >= 5000
 
 
-def test_nothing_is_collected_when_little_was_made() -> None:
+def test_nothing_is_collected_after_few_allocations() -> None:
     disable_automatic_gc()
     Cycle()
     assert collect_garbage_if_due() == 0
 
 
-def test_nothing_is_collected_until_the_program_has_stopped_loading(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_collection_is_postponed_once_after_a_module_was_imported(monkeypatch: pytest.MonkeyPatch) -> None:
     disable_automatic_gc()
     _leave_cycles()
     monkeypatch.setitem(sys.modules, "just_loaded", gc)
@@ -57,7 +57,7 @@ def test_nothing_is_collected_until_the_program_has_stopped_loading(monkeypatch:
     assert collect_garbage_if_due() >= 5000
 
 
-def test_a_pause_holds_until_its_end() -> None:
+def test_nothing_is_collected_during_a_pause() -> None:
     disable_automatic_gc()
     with pause_gc():
         _leave_cycles()
@@ -66,29 +66,30 @@ def test_a_pause_holds_until_its_end() -> None:
     assert collect_garbage_if_due() >= 5000
 
 
-def test_the_collector_runs_by_itself_again_after_a_pause_where_it_did_before() -> None:
+def test_automatic_collection_resumes_after_a_pause() -> None:
     gc.enable()
     with pause_gc():
         assert not gc.isenabled()
     assert gc.isenabled()
 
 
-def test_what_was_made_in_a_pause_is_not_walked_at_its_end() -> None:
+def test_objects_made_in_a_pause_trigger_no_collection_at_its_end() -> None:
     gc.enable()
-    walks: list[str] = []
+    phases: list[str] = []
 
-    def note(phase: str, _info: dict[str, int]) -> None:
-        walks.append(phase)
+    def record_phase(phase: str, _info: dict[str, int]) -> None:
+        phases.append(phase)
 
-    gc.callbacks.append(note)
+    gc.callbacks.append(record_phase)
     try:
         with pause_gc():
-            kept = [[number] for number in range(5000)]
-        few = [[] for _number in range(20)]
+            made_in_pause = [[number] for number in range(5000)]
+        made_after_pause = [[] for _number in range(20)]
     finally:
-        gc.callbacks.remove(note)
-    assert (len(kept), len(few)) == (5000, 20)
-    assert walks == []
+        gc.callbacks.remove(record_phase)
+
+    assert (len(made_in_pause), len(made_after_pause)) == (5000, 20)
+    assert phases == []
 
 
 def test_cycles_made_in_a_pause_are_freed_by_the_next_full_collection() -> None:

@@ -69,7 +69,7 @@ def test_a_postcode_gives_its_departement(postcode: str, code: str | None) -> No
         ("01590", "LAVANCIA-EPERCY", "39"),
     ],
 )
-def test_the_city_settles_a_mixed_postcode(postcode: str, city: str, code: str) -> None:
+def test_city_decides_the_departement_of_a_shared_postcode(postcode: str, city: str, code: str) -> None:
     assert find_departement(postcode, city) == code
 
 
@@ -117,7 +117,7 @@ def test_the_first_look_up_costs_little_more_than_reading_the_table() -> None:
     assert measure_time_ratio(look_up, read, turns=21) < 2.5
 
 
-def test_a_postcode_gets_its_zero_back() -> None:
+def test_postcode_is_trimmed_and_gets_its_leading_zero_back() -> None:
     assert check_postcode("1000") == "01000"
     assert check_postcode(" 1000") == "01000"
     assert check_postcode(" 43 000 ") == "43000"
@@ -131,7 +131,7 @@ def test_what_is_not_a_postcode_is_refused(typed: str) -> None:
         check_postcode(typed)
 
 
-def test_the_example_of_a_refusal_is_a_local_one() -> None:
+def test_postcode_error_gives_an_example_from_the_territory() -> None:
     with pytest.raises(InvalidPostcodeError, match="98800"):
         check_postcode("988", "caledonie")
 

@@ -34,22 +34,22 @@ def test_valid_sirets_are_kept(siret: str) -> None:
 
 
 @pytest.mark.parametrize("siret", ["12345678200011", "73282932000079", "35600000049838"])
-def test_a_wrong_key_says_to_check_the_last_digit(siret: str) -> None:
+def test_siret_with_a_wrong_check_digit_is_refused(siret: str) -> None:
     with pytest.raises(InvalidIdentifierError) as caught:
         check_siret(siret)
     assert str(caught.value) == "Ce numéro n’est pas valide. Vérifiez chaque chiffre."
 
 
-def test_a_wrong_length_says_how_many_digits_there_are() -> None:
+def test_siret_of_a_wrong_length_is_refused_with_its_digit_count() -> None:
     with pytest.raises(InvalidIdentifierError) as caught:
         check_siret("7328293200007")
     assert str(caught.value) == "Un SIRET a 14 chiffres. Vous en avez saisi 13."
 
 
-@pytest.mark.parametrize("cut", ["7,32829E+13", "7.32829e+13", "7E+13"])
-def test_a_number_that_excel_has_cut_is_told_so(cut: str) -> None:
+@pytest.mark.parametrize("abbreviated", ["7,32829E+13", "7.32829e+13", "7E+13"])
+def test_siret_in_scientific_notation_is_blamed_on_the_spreadsheet(abbreviated: str) -> None:
     with pytest.raises(InvalidIdentifierError, match="tableur a abrégé"):
-        check_siret(cut)
+        check_siret(abbreviated)
 
 
 @pytest.mark.parametrize("vat", ["FR11123456782", "FR44732829320", "FR83404833048", "FR46443121975"])
@@ -58,7 +58,7 @@ def test_a_vat_number_is_kept_without_its_spaces(vat: str) -> None:
 
 
 @pytest.mark.parametrize("vat", ["FRK7399859412", "FR4Z123456782", "BE0403019261", "LU15027442"])
-def test_lettered_keys_and_neighbours_are_valid_vat_numbers(vat: str) -> None:
+def test_vat_numbers_with_a_lettered_key_or_of_another_country_are_valid(vat: str) -> None:
     assert check_vat(vat) == vat
 
 
@@ -75,13 +75,19 @@ def test_an_ape_code_is_kept_without_its_point() -> None:
             check_ape(wrong)
 
 
-def test_an_rna_number_is_normalised_and_its_letters_are_told() -> None:
+def test_rna_number_is_upper_cased() -> None:
     assert check_rna("W791234567") == ("W791234567", None)
     assert check_rna("w791234567") == ("W791234567", None)
+
+
+def test_rna_number_with_a_letter_is_accepted_with_a_warning() -> None:
     number, warning = check_rna("W9N1000123")
     assert number == "W9N1000123"
     assert warning is not None
     assert "outre-mer" in warning
+
+
+def test_malformed_rna_number_is_refused() -> None:
     for wrong in ("W79123456", "791234567", "WN91000123", ""):
         with pytest.raises(InvalidIdentifierError, match="RNA"):
             check_rna(wrong)
@@ -135,35 +141,36 @@ def test_a_bic_has_eight_or_eleven_characters() -> None:
 
 @given(st.text(max_size=40))
 @pytest.mark.parametrize("check", [check_siret, check_vat, check_ape, check_rna, check_ridet, check_iban, check_bic])
-def test_any_text_is_either_kept_or_refused(check: Callable[[str], object], text: str) -> None:
+def test_any_text_is_refused_or_normalised_to_a_stable_value(check: Callable[[str], object], text: str) -> None:
     try:
-        kept = check(text)
+        normalised = check(text)
     except InvalidIdentifierError:
         return
-    assert check(kept[0] if isinstance(kept, tuple) else str(kept)) == kept
+    assert check(normalised[0] if isinstance(normalised, tuple) else str(normalised)) == normalised
 
 
 _digits = st.text("0123456789", min_size=21, max_size=21)
 
 
+def _check_or_none(check: Callable[[str], str], number: str) -> str | None:
+    try:
+        return check(number)
+    except InvalidIdentifierError:
+        return None
+
+
 @given(st.sampled_from(["FR", "MC"]), _digits, st.sampled_from([0, 0, 0, 1, 97]), st.sampled_from([0, 0, 0, 1, 97]))
-def test_an_account_in_digits_gives_the_same_by_both_ways(country: str, body: str, key_off: int, off: int) -> None:
+def test_fast_and_full_iban_checks_agree(country: str, body: str, key_error: int, check_error: int) -> None:
     bank = int(body[:5])
     branch = int(body[5:10])
     account = int(body[10:])
-    key = (97 - (89 * bank + 15 * branch + 3 * account) % 97 + key_off) % 100
+    key = (97 - (89 * bank + 15 * branch + 3 * account) % 97 + key_error) % 100
     letters = {"FR": "1527", "MC": "2212"}[country]
-    check = (98 - int(f"{body}{key:02d}{letters}00") % 97 + off) % 100
+    check = (98 - int(f"{body}{key:02d}{letters}00") % 97 + check_error) % 100
     number = f"{country}{check:02d}{body}{key:02d}"
 
-    def kept(way: Callable[[str], str]) -> str | None:
-        try:
-            return way(number)
-        except InvalidIdentifierError:
-            return None
-
-    assert kept(check_iban) == kept(check_iban_fully)
-    if not key_off and not off:
+    assert _check_or_none(check_iban, number) == _check_or_none(check_iban_fully, number)
+    if not key_error and not check_error:
         assert check_iban(number) == number
 
 
@@ -173,24 +180,19 @@ def test_an_account_in_digits_gives_the_same_by_both_ways(country: str, body: st
     st.sampled_from([0, 0, 0, 1]),
     st.sampled_from([0, 0, 0, 1]),
 )
-def test_a_siret_gives_the_same_by_both_ways(company: str, establishment: str, siren_off: int, off: int) -> None:
-    siren = f"{company}{(_luhn_key(company) + siren_off) % 10}"
-    number = f"{siren}{establishment}{(_luhn_key(siren + establishment) + off) % 10}"
+def test_fast_and_full_siret_checks_agree(company: str, establishment: str, siren_error: int, siret_error: int) -> None:
+    siren = f"{company}{(_luhn_key(company) + siren_error) % 10}"
+    number = f"{siren}{establishment}{(_luhn_key(siren + establishment) + siret_error) % 10}"
 
-    def kept(way: Callable[[str], str]) -> str | None:
-        try:
-            return way(number)
-        except InvalidIdentifierError:
-            return None
-
-    assert kept(check_siret) == (kept(check_siret_fully) if int(number) else None)
+    expected = _check_or_none(check_siret_fully, number) if int(number) else None
+    assert _check_or_none(check_siret, number) == expected
 
 
 _SIRETS = ["55208131766522", "75143787200029", "13428611100080", "31915803600057"]
 
 
 @given(st.lists(st.sampled_from(_SIRETS), min_size=1, max_size=40))
-def test_a_column_of_sirets_is_told_at_once(column: list[str]) -> None:
+def test_column_of_valid_sirets_passes_the_bulk_check(column: list[str]) -> None:
     assert are_sirets(column)
 
 
@@ -201,7 +203,7 @@ def test_a_column_of_sirets_is_told_at_once(column: list[str]) -> None:
         st.sampled_from(["", "0" * 14, "35600000000048", "751437872 00029", "7514378720002٩", "7514378720002"]),
     ),
 )
-def test_a_column_is_kept_only_when_each_number_in_it_would_be(column: list[str], other: str) -> None:
+def test_column_passes_the_bulk_check_only_if_each_siret_passes_unchanged(column: list[str], other: str) -> None:
     def is_kept(text: str) -> bool:
         try:
             return check_siret(text) == text and not text.startswith("356000000")
@@ -213,5 +215,5 @@ def test_a_column_is_kept_only_when_each_number_in_it_would_be(column: list[str]
 
 
 def _luhn_key(digits: str) -> int:
-    doubled = (int(digit) * (2 - at % 2) for at, digit in enumerate(reversed(digits)))
+    doubled = (int(digit) * (2 - index % 2) for index, digit in enumerate(reversed(digits)))
     return -sum(value // 10 + value % 10 for value in doubled) % 10

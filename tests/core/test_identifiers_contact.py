@@ -1,8 +1,9 @@
-"""E-mail addresses and telephones: the short ways agree with the libraries."""
+"""Test the checks of e-mail addresses and telephone numbers, whose fast paths must agree with the libraries."""
 
 from __future__ import annotations
 
 import string
+from collections.abc import Callable
 
 import phonenumbers
 import pytest
@@ -35,7 +36,7 @@ _plain_addresses = st.builds(
 
 
 @given(_plain_addresses)
-def test_plain_addresses_are_what_the_library_makes_of_them(address: str) -> None:
+def test_plain_address_is_normalised_as_the_library_does(address: str) -> None:
     if len(address) <= 64:
         assert check_email(address) == validate_email(address, check_deliverability=False).normalized
 
@@ -48,16 +49,16 @@ _accented_labels = st.lists(
 
 
 @given(_pieces, _accented_labels, st.sampled_from(".-"), st.sampled_from(["fr", "com", "eu", "org"]))
-def test_domains_with_accents_are_what_the_library_makes_of_them(
+def test_fast_and_full_checks_agree_on_accented_domains(
     pieces: list[str], labels: list[str], joint: str, end: str
 ) -> None:
     address = f"{'.'.join(pieces)}@{joint.join(labels)}.{end}"
-    assert _or_refused(check_email, address) == _or_refused(check_email_fully, address)
+    assert _check_or_none(check_email, address) == _check_or_none(check_email_fully, address)
 
 
 @given(st.emails())
-def test_any_address_gives_the_same_by_both_ways(address: str) -> None:
-    assert _or_refused(check_email, address) == _or_refused(check_email_fully, address)
+def test_fast_and_full_checks_agree_on_any_address(address: str) -> None:
+    assert _check_or_none(check_email, address) == _check_or_none(check_email_fully, address)
 
 
 def test_addresses_keep_their_case_before_the_at_sign() -> None:
@@ -66,7 +67,7 @@ def test_addresses_keep_their_case_before_the_at_sign() -> None:
     assert check_email("o'brien@example.ie") == "o'brien@example.ie"
 
 
-def test_an_accent_before_the_at_sign_is_refused_with_the_address_that_is_meant() -> None:
+def test_accent_before_the_at_sign_is_refused_with_a_suggestion() -> None:
     with pytest.raises(InvalidIdentifierError, match=r"helene\.martin@example\.org"):
         check_email("hélène.martin@example.org")
 
@@ -121,7 +122,7 @@ def test_plain_numbers_are_valid_for_the_library(number: str) -> None:
     assert check_phone(number) == check_phone(expected) == check_phone_fully(number) == expected
 
 
-def test_the_short_way_takes_no_overseas_number() -> None:
+def test_fast_phone_pattern_matches_no_overseas_number() -> None:
     for prefix in identifier_validation._OVERSEAS:
         assert not identifier_validation._PLAIN_PHONE.fullmatch(prefix + "123456")
 
@@ -173,13 +174,13 @@ def test_a_caledonian_refusal_asks_for_six_digits() -> None:
         check_phone("26.12", "caledonie")
 
 
-def _or_refused(check: object, address: str) -> str | None:
+def _check_or_none(check: Callable[[str], str], address: str) -> str | None:
     try:
-        return check(address)  # type: ignore[operator, no-any-return]
+        return check(address)
     except InvalidIdentifierError:
         return None
 
 
-def test_words_beside_a_number_are_sent_to_the_notes() -> None:
+def test_phone_number_with_words_is_refused_and_the_notes_are_suggested() -> None:
     with pytest.raises(InvalidIdentifierError, match="notes"):
         check_phone("05.46.75.13.54 (juin-sept)")

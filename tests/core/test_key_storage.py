@@ -1,4 +1,4 @@
-"""Keys kept on a computer, and the small files that must not quote a protected association."""
+"""Test the keys stored on a computer, and the encryption of spooled values."""
 
 from __future__ import annotations
 
@@ -49,12 +49,15 @@ def system_keyring() -> Iterator[MemoryKeyring]:
 def test_only_the_right_password_opens_a_stored_key() -> None:
     key_storage.save_key(KEY, PASSWORD)
     forget_keys()
+
     with pytest.raises(UserError):
         key_storage.unlock_with_password(KEY.identifier, PASSWORD.upper())
     with pytest.raises(KeyRequiredError):
         find_key(KEY.identifier)
+
     key_storage.unlock_with_password(KEY.identifier, PASSWORD)
     assert find_key(KEY.identifier) == KEY
+
     (stored,) = (file.read_text() for file in keys_folder().iterdir())
     assert not [secret for secret in (KEY.secret.hex(), KEY.text, PASSWORD) if secret in stored]
 
@@ -64,16 +67,18 @@ def test_an_interrupted_change_of_key_leaves_the_former_password_valid() -> None
     key_storage.save_key(NEWER, "un autre mot de passe", replaces=KEY)
     key_storage.retire_older_keys(KEY, "association")  # the file still has its former key
     forget_keys()
+
     key_storage.unlock_with_password(KEY.identifier, PASSWORD)
     with pytest.raises(KeyRequiredError):
         find_key(NEWER.identifier)
 
 
-def test_a_retired_key_opens_with_the_current_password_or_sheet_only() -> None:
+def test_retired_key_opens_only_with_the_current_password_or_key() -> None:
     for key, password in ((KEY, PASSWORD), (NEWER, "un autre mot de passe")):
         key_storage.save_key(key, password)
         key_storage.retire_older_keys(key, "association")
     forget_keys()
+
     with pytest.raises(UserError):
         key_storage.unlock_with_password(KEY.identifier, PASSWORD)
     key_storage.unlock_with_password(KEY.identifier, "un autre mot de passe")
@@ -82,7 +87,7 @@ def test_a_retired_key_opens_with_the_current_password_or_sheet_only() -> None:
     assert not key_storage.opens_key(KEY, NEWER.identifier)
 
 
-def test_one_password_opens_all_the_keys_that_have_it() -> None:
+def test_one_password_unlocks_every_key_stored_with_it() -> None:
     key_storage.save_key(KEY, PASSWORD)
     key_storage.save_key(NEWER, PASSWORD)
     forget_keys()
@@ -99,9 +104,11 @@ def test_a_damaged_entry_counts_as_missing() -> None:
 def test_the_keyring_holds_a_key_only_while_asked_to(system_keyring: MemoryKeyring) -> None:
     key_storage.save_key(KEY, PASSWORD)
     assert not key_storage.unlock_with_keyring(KEY.identifier)
+
     key_storage.set_key_remembered(KEY, True)
     forget_keys()
     assert key_storage.unlock_with_keyring(KEY.identifier)
+
     key_storage.set_key_remembered(find_key(KEY.identifier), False)
     assert not system_keyring.secrets
     assert not key_storage.unlock_with_keyring(KEY.identifier)

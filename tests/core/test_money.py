@@ -1,4 +1,4 @@
-"""Amounts as typed, rounded and kept."""
+"""Test the parsing, rounding and validation of amounts."""
 
 from __future__ import annotations
 
@@ -109,7 +109,7 @@ def test_a_wrong_amount_says_what_to_type() -> None:
 
 
 @given(st.text("0123456789 ,.-+€Fr\u202f\u00a0", max_size=14), st.sampled_from([EUR, XPF]))
-def test_whatever_is_typed_is_an_amount_to_the_cent_or_a_refusal(typed: str, unit: Currency) -> None:
+def test_any_text_is_parsed_to_the_cent_or_refused(typed: str, unit: Currency) -> None:
     try:
         amount = parse_amount(typed, unit)
     except InvalidAmountError:
@@ -120,7 +120,7 @@ def test_whatever_is_typed_is_an_amount_to_the_cent_or_a_refusal(typed: str, uni
 
 
 @given(cents)
-def test_what_is_shown_can_be_typed_back(value: int) -> None:
+def test_formatted_amount_is_parsed_back(value: int) -> None:
     amount = Decimal(value).scaleb(-2)
     assert parse_amount(format_money(amount, EUR), EUR) == amount
 
@@ -135,7 +135,7 @@ def test_what_is_shown_can_be_typed_back(value: int) -> None:
         ("4166.67", XPF, "4167.00"),
     ],
 )
-def test_a_half_goes_away_from_zero(exact: str, unit: Currency, rounded: str) -> None:
+def test_half_is_rounded_away_from_zero(exact: str, unit: Currency, rounded: str) -> None:
     assert str(round_half_up(Decimal(exact), unit)) == rounded
 
 
@@ -151,7 +151,7 @@ def test_rounding_never_moves_an_amount_by_more_than_a_half(thousandths: int) ->
     ("amount", "unit"),
     [("1.005", EUR), ("0.5", XPF), ("NaN", EUR), ("Infinity", EUR), ("1000000000000", EUR)],
 )
-def test_an_amount_that_cannot_be_kept_is_refused(amount: str, unit: Currency) -> None:
+def test_too_precise_too_large_or_non_finite_amount_is_refused(amount: str, unit: Currency) -> None:
     with pytest.raises(InvalidAmountError):
         check_amount(Decimal(amount), unit)
 

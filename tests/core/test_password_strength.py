@@ -1,4 +1,4 @@
-"""Passwords that are guessed first are told from sentences and random ones."""
+"""Test that easily guessed passwords are distinguished from sentences and random ones."""
 
 import pytest
 

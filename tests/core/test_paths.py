@@ -1,4 +1,4 @@
-"""Names of files that travel between systems."""
+"""Test that file names are made valid on every system."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from secretariat.core.file_names import find_unused_path, safe_file_name, with_s
 pytestmark = pytest.mark.quick
 
 RESERVED = re.compile(r"(con|prn|aux|nul|clock\$|conin\$|conout\$|com[0-9¹²³]|lpt[0-9¹²³])\s*(\..*)?$", re.IGNORECASE)
-# Also what chance seldom makes: device names, ends that Windows drops, signs that it refuses, long names.
+# Add what random text rarely gives: device names, endings that Windows drops, characters that it refuses, long names.
 NAMES = st.one_of(
     st.text(max_size=400),
     st.lists(
@@ -76,7 +76,7 @@ def test_file_names_are_safe_on_windows(text: str, name: str) -> None:
 @given(NAMES)
 @example("CON:.0")
 @example("CON" + "-" * 250 + "x")
-def test_every_system_takes_the_name(text: str) -> None:
+def test_safe_name_is_valid_on_every_system(text: str) -> None:
     name = safe_file_name(text)
     assert 0 < len(name.encode()) <= 190
     assert not set(name) & set('<>:"/\\|?*\n\x00')
@@ -98,13 +98,14 @@ def test_a_long_file_name_keeps_its_extension(ending: str) -> None:
     assert safe_file_name("x" * 500 + ending).endswith("x" + ending)
 
 
-def test_a_name_that_is_cleaned_replaces_nothing(tmp_path: Path) -> None:
+def test_cleaned_name_does_not_overwrite_an_existing_file(tmp_path: Path) -> None:
     (tmp_path / "AG-2027.pdf").write_text("kept")
     assert with_safe_name(tmp_path / "AG: 2027.pdf") == tmp_path / "AG-2027 (2).pdf"
-    assert with_safe_name(tmp_path / "AG-2027.pdf") == tmp_path / "AG-2027.pdf", "who chose it was asked"
+    # A name that needs no cleaning is kept: the user who chose it was asked about overwriting.
+    assert with_safe_name(tmp_path / "AG-2027.pdf") == tmp_path / "AG-2027.pdf"
 
 
-def test_a_free_name_is_counted_up(tmp_path: Path) -> None:
+def test_unused_path_takes_the_next_free_number(tmp_path: Path) -> None:
     for name in ("liste.pdf", "liste (2).pdf"):
         (tmp_path / name).touch()
     assert find_unused_path(tmp_path / "liste.pdf") == tmp_path / "liste (3).pdf"

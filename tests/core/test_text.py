@@ -1,4 +1,4 @@
-"""Folding, sorting keys, avatars and file names."""
+"""Test text normalisation, sort keys, avatar initials, elision and search keys."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def test_composed_and_decomposed_letters_fold_alike(text: str) -> None:
 
 
 @given(st.text(alphabet=st.characters(max_codepoint=127)))
-def test_the_short_way_for_plain_text_folds_like_the_long_one(text: str) -> None:
+def test_ascii_text_folds_alike_with_and_without_the_fast_path(text: str) -> None:
     assert normalize(text + " é") == normalize(f"{text} e")
 
 
@@ -74,7 +74,7 @@ def test_words_leave_punctuation_out() -> None:
 )
 @example(["s¨a", "", "1"])
 @example(["Les", "s¨a", "´"])
-def test_names_without_a_legal_form_sort_alike_by_both_ways(parts: list[str]) -> None:
+def test_sort_key_equals_the_normalised_name_without_its_legal_form(parts: list[str]) -> None:
     name = " ".join(parts)
     assert sort_name(name) == normalize(" ".join(texts._split_without_legal_form(name)))
 
@@ -112,11 +112,11 @@ def test_names_sort_without_their_legal_form_but_with_their_article(name: str, k
         ("—", "?"),
     ],
 )
-def test_an_avatar_shows_the_telling_letters(name: str, letters: str) -> None:
+def test_avatar_shows_the_initials_of_the_significant_words(name: str, letters: str) -> None:
     assert build_avatar_initials(name) == letters
 
 
-def test_squeezing_leaves_one_line_and_single_spaces() -> None:
+def test_collapsing_spaces_leaves_one_line_and_single_spaces() -> None:
     assert collapse_spaces(" a \n b\u202fc ") == "a b c"
 
 
@@ -165,7 +165,7 @@ def test_a_name_is_found_however_people_write_it(name: str, typed: str) -> None:
 
 
 @pytest.mark.parametrize("typed", ["société moreau", "ste moreau", "Sté Moreau", "moreau freres"])
-def test_a_society_is_found_however_its_title_is_written(typed: str) -> None:
+def test_societe_and_its_abbreviation_find_each_other(typed: str) -> None:
     assert matches_search_key(typed, search_key("ste MOREAU FRERES"))
     assert matches_search_key(typed, search_key("Société Moreau Frères"))
 
@@ -174,20 +174,20 @@ def test_no_word_is_found_across_two_fields() -> None:
     assert not matches_search_key("dupontlyon", search_key("Dupont", "Lyon"))
 
 
-def test_figures_typed_in_groups_are_one_number() -> None:
+def test_digits_typed_in_groups_are_one_search_term() -> None:
     assert parse_search_terms("05 36 49 50 44") == parse_search_terms("05.36.49.50.44") == ("0536495044",)
     assert parse_search_terms("dupont 16000") == ("dupont", "16000")
 
 
 @given(st.text(max_size=30))
-def test_a_bare_name_is_bare_for_good(text: str) -> None:
+def test_name_key_is_idempotent(text: str) -> None:
     assert name_key(name_key(text)) == name_key(text)
 
 
-def test_et_finds_the_sign_that_stands_for_it() -> None:
+def test_searching_for_et_finds_an_ampersand() -> None:
     assert matches_search_key("aubier et fils", search_key("Aubier & Fils"))
 
 
 @given(st.lists(st.text() | st.text(" \0\u00a0’é-.aA¨")))
-def test_a_column_of_names_gets_the_keys_that_each_would_get(names: list[str]) -> None:
+def test_bulk_name_keys_equal_the_keys_of_each_name(names: list[str]) -> None:
     assert list(compute_name_keys(names)) == [(normalize(name), name_key(name)) for name in names]

@@ -1,4 +1,4 @@
-"""The folders where a database file is not safe."""
+"""Test the detection of synchronised and network folders, where a database file is not safe."""
 
 from __future__ import annotations
 
@@ -55,18 +55,18 @@ def test_synchronised_folders_are_known_by_their_names(folder: str) -> None:
         r"C:\Boxe",
     ],
 )
-def test_other_folders_are_not(folder: str) -> None:
+def test_folder_with_a_merely_similar_name_is_not_synchronised(folder: str) -> None:
     assert not is_synchronised(PureWindowsPath(folder, "onedrive.secretariat"), {})
 
 
-def test_the_folder_that_onedrive_names_is_synchronised_whatever_its_name() -> None:
+def test_folder_in_a_onedrive_variable_is_synchronised_whatever_its_name() -> None:
     file = PurePosixPath("/home/lea/Nuage/amis.secretariat")
     assert is_synchronised(file, {"OneDriveCommercial": "/home/lea/Nuage"})
     assert not is_synchronised(file, {"OneDrive": "/home/lea/Autre"})
 
 
 @pytest.mark.parametrize(
-    ("path", "is_there"),
+    ("path", "is_network"),
     [
         (r"\\serveur\partage\amis.secretariat", True),
         (r"\\?\UNC\serveur\partage\amis.secretariat", True),
@@ -74,11 +74,11 @@ def test_the_folder_that_onedrive_names_is_synchronised_whatever_its_name() -> N
         ("//serveur/partage/amis.secretariat", True),
     ],
 )
-def test_names_of_shares_are_on_the_network(path: str, is_there: bool) -> None:
-    assert is_network_path(PureWindowsPath(path)) == is_there
+def test_unc_paths_are_network_paths(path: str, is_network: bool) -> None:
+    assert is_network_path(PureWindowsPath(path)) == is_network
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="a table of mounted folders is of Linux")
+@pytest.mark.skipif(sys.platform == "win32", reason="only Linux has a mount table")
 @pytest.mark.parametrize(
     ("path", "kind"),
     [
@@ -90,18 +90,22 @@ def test_names_of_shares_are_on_the_network(path: str, is_there: bool) -> None:
         ("amis.secretariat", ""),
     ],
 )
-def test_the_deepest_mounted_folder_tells(path: str, kind: str) -> None:
+def test_filesystem_type_is_that_of_the_deepest_mount_point(path: str, kind: str) -> None:
     assert find_filesystem_type(PurePosixPath(path), MOUNTS) == kind
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="a table of mounted folders is of Linux")
-def test_the_mounted_folders_of_this_computer_are_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.skipif(sys.platform == "win32", reason="only Linux has a mount table")
+def test_location_risk_is_read_from_the_mount_table_if_there_is_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     mounts = tmp_path / "mounts"
     mounts.write_text(MOUNTS)
     monkeypatch.setattr(unsafe_locations, "_MOUNTS", mounts)
     monkeypatch.setattr(unsafe_locations.sys, "platform", "linux")
+
     assert detect_location_risk(PurePosixPath("/mnt/asso/amis.secretariat"), {}) is LocationRisk.NETWORK
     assert detect_location_risk(PurePosixPath("/mnt/asso/Dropbox/amis.secretariat"), {}) is LocationRisk.SYNCHRONISED
     assert detect_location_risk(PurePosixPath("/home/lea/amis.secretariat"), {}) is None
+
     mounts.unlink()
     assert detect_location_risk(PurePosixPath("/mnt/asso/amis.secretariat"), {}) is None

@@ -1,4 +1,4 @@
-"""Calendars that agendas take in, update and cancel."""
+"""Test the iCalendar files that calendar programs import, update and cancel."""
 
 from __future__ import annotations
 
@@ -51,21 +51,11 @@ def test_the_same_events_give_the_same_bytes() -> None:
     assert build_calendar_bytes([AGM]) == build_calendar_bytes([AGM])
 
 
-def test_a_cancelled_event_says_so_under_the_same_uid() -> None:
-    lines = _lines(
-        build_calendar_bytes(
-            [
-                CalendarEvent(
-                    uid="e-1",
-                    title="Visite",
-                    starts_at=date(2026, 7, 1),
-                    sequence=4,
-                    is_cancelled=True,
-                    changed_at=CHANGED_AT,
-                )
-            ]
-        )
+def test_cancelled_event_has_the_cancelled_status_and_its_uid() -> None:
+    event = CalendarEvent(
+        uid="e-1", title="Visite", starts_at=date(2026, 7, 1), sequence=4, is_cancelled=True, changed_at=CHANGED_AT
     )
+    lines = _lines(build_calendar_bytes([event]))
     assert "STATUS:CANCELLED" in lines
     assert "UID:e-1" in lines
 
@@ -79,12 +69,13 @@ def test_whole_days_end_on_the_day_after() -> None:
     assert "DTEND;VALUE=DATE:20260704" in lines
 
 
-def test_the_hour_is_right_in_summer_and_winter_without_a_time_zone_to_understand(tmp_path: Path) -> None:
+def test_summer_and_winter_times_are_written_in_utc(tmp_path: Path) -> None:
     noumea = CalendarEvent(
         uid="e-3", title="CA", starts_at=datetime(2026, 7, 1, 9), zone="Pacific/Noumea", changed_at=CHANGED_AT
     )
     target = tmp_path / "agenda.ics"
     write_calendar(target, [AGM, noumea, noumea])
+
     calendar = Calendar.from_ical(target.read_bytes())
     assert not calendar.walk("VTIMEZONE")
     assert b"TZID" not in target.read_bytes()
@@ -93,24 +84,17 @@ def test_the_hour_is_right_in_summer_and_winter_without_a_time_zone_to_understan
     assert str(calendar.walk("VEVENT")[0]["DESCRIPTION"]) == AGM.description
 
 
-def test_an_end_before_its_start_and_an_unknown_zone_are_refused() -> None:
+def test_event_that_ends_before_it_starts_is_refused() -> None:
+    event = CalendarEvent(
+        uid="e", title="CA", starts_at=datetime(2026, 7, 1, 9), ends_at=datetime(2026, 7, 1, 8), changed_at=CHANGED_AT
+    )
     with pytest.raises(UserError, match="finit avant"):
-        build_calendar_bytes(
-            [
-                CalendarEvent(
-                    uid="e",
-                    title="CA",
-                    starts_at=datetime(2026, 7, 1, 9),
-                    ends_at=datetime(2026, 7, 1, 8),
-                    changed_at=CHANGED_AT,
-                )
-            ]
-        )
+        build_calendar_bytes([event])
+
+
+def test_event_in_an_unknown_time_zone_is_refused() -> None:
+    event = CalendarEvent(
+        uid="e", title="CA", starts_at=datetime(2026, 7, 1, 9), zone="Mars/Base", changed_at=CHANGED_AT
+    )
     with pytest.raises(UserError, match="fuseau"):
-        build_calendar_bytes(
-            [
-                CalendarEvent(
-                    uid="e", title="CA", starts_at=datetime(2026, 7, 1, 9), zone="Mars/Base", changed_at=CHANGED_AT
-                )
-            ]
-        )
+        build_calendar_bytes([event])

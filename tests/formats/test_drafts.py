@@ -1,4 +1,4 @@
-"""Messages that the mail program opens for writing."""
+"""Test the ``.eml`` drafts that a mail program opens for editing."""
 
 from __future__ import annotations
 
@@ -28,17 +28,17 @@ def read(data: bytes) -> EmailMessage:
     return message
 
 
-def test_a_message_is_opened_for_writing_and_goes_to_one_reader() -> None:
+def test_draft_is_marked_unsent_and_has_one_recipient() -> None:
     message = read(build_eml_bytes(DRAFT))
     assert message["X-Unsent"] == "1"
-    (reader,) = message["To"].addresses
-    assert (reader.display_name, reader.addr_spec) == (DRAFT.name, DRAFT.email)
+    (recipient,) = message["To"].addresses
+    assert (recipient.display_name, recipient.addr_spec) == (DRAFT.name, DRAFT.email)
     assert message["Cc"] is None
     assert message["Bcc"] is None
     assert message["Subject"] == " ".join(DRAFT.subject.split())
 
 
-def test_text_and_attachment_come_through_whole() -> None:
+def test_text_and_attachment_are_written_unchanged() -> None:
     message = read(build_eml_bytes(DRAFT))
     body = message.get_body()
     assert body is not None
@@ -49,13 +49,13 @@ def test_text_and_attachment_come_through_whole() -> None:
     assert attached.get_content() == b"%PDF-1.4 \x00\xff"
 
 
-def test_lines_end_as_mail_programs_ask_and_none_is_too_long() -> None:
+def test_lines_end_with_crlf_and_none_is_too_long() -> None:
     lines = build_eml_bytes(DRAFT).split(b"\r\n")
     assert all(b"\n" not in line for line in lines)
     assert max(len(line) for line in lines) <= 998
 
 
-def test_a_name_cannot_add_a_reader_or_a_header() -> None:
+def test_name_or_subject_cannot_add_a_recipient_or_a_header() -> None:
     draft = ComposedMail(name="A\nBcc: x@example.org", email="a@example.org", subject="B\r\nCc: y@example.org", text="")
     message = read(build_eml_bytes(draft))
     assert message["Bcc"] is None
@@ -63,6 +63,6 @@ def test_a_name_cannot_add_a_reader_or_a_header() -> None:
     assert [address.addr_spec for address in message["To"].addresses] == ["a@example.org"]
 
 
-def test_a_missing_folder_is_said_in_a_sentence(tmp_path: Path) -> None:
+def test_writing_to_a_missing_folder_raises_an_infrastructure_error(tmp_path: Path) -> None:
     with pytest.raises(InfrastructureError):
         write_mail(tmp_path / "missing" / "a.eml", DRAFT)

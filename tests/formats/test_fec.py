@@ -1,4 +1,4 @@
-"""The FEC is written as the tax office reads it."""
+"""Test that the FEC is written in the format that the tax office reads."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from secretariat.formats.fec_writer import ENCODING, FecLine, build_fec_bytes, b
 
 pytestmark = pytest.mark.quick
 
-VECTOR = """\
+EXPECTED_FEC = """\
 JournalCode→JournalLib→EcritureNum→EcritureDate→CompteNum→CompteLib→CompAuxNum→CompAuxLib→PieceRef→PieceDate→\
 EcritureLib→Debit→Credit→EcritureLet→DateLet→ValidDate→Montantdevise→Idevise
 AN→A nouveaux→1→20260101→512000→Banque→→→AN2026→20260101→A nouveau 2026→12500,00→0,00→→→20260131→→
@@ -30,7 +30,7 @@ VIR SEPA RECU ACME NUMERIQUE→0,00→480,00→AA→20260901→20260930→→
 NEW_YEAR = date(2026, 1, 1)
 CALLED = date(2026, 1, 5)
 PAID = date(2026, 9, 1)
-NONE = Decimal(0)
+ZERO = Decimal(0)
 OPENING = FecLine(
     book="AN",
     book_name="A nouveaux",
@@ -42,12 +42,12 @@ OPENING = FecLine(
     piece_on=NEW_YEAR,
     label="A nouveau 2026",
     debit=Decimal(12500),
-    credit=NONE,
+    credit=ZERO,
     valid_on=date(2026, 1, 31),
 )
 
 
-def test_is_written_byte_for_byte() -> None:
+def test_fec_matches_the_expected_file_byte_for_byte() -> None:
     call = replace(
         OPENING,
         book="CO",
@@ -83,7 +83,7 @@ def test_is_written_byte_for_byte() -> None:
         )
 
     def credited(line: FecLine) -> FecLine:
-        return replace(line, debit=NONE, credit=line.debit)
+        return replace(line, debit=ZERO, credit=line.debit)
 
     lines = (
         OPENING,
@@ -93,21 +93,21 @@ def test_is_written_byte_for_byte() -> None:
         paid,
         of_member(credited(paid)),
     )
-    assert build_fec_bytes(lines) == VECTOR.replace("→", "\t").replace("\n", "\r\n").encode("ascii")
-    assert len(VECTOR.splitlines()[0]) == 185
+    assert build_fec_bytes(lines) == EXPECTED_FEC.replace("→", "\t").replace("\n", "\r\n").encode("ascii")
+    assert len(EXPECTED_FEC.splitlines()[0]) == 185
     assert sum(line.debit for line in lines) == sum(line.credit for line in lines) == 13460
 
 
-def test_fec_4_the_file_is_named_by_the_siren_and_the_closing_day() -> None:
+def test_file_is_named_by_the_siren_and_the_closing_day() -> None:
     assert build_fec_file_name("123456782", date(2026, 12, 31)) == "123456782FEC20261231.txt"
 
 
-def test_french_letters_stay_and_the_others_come_as_near_as_they_can() -> None:
+def test_french_letters_are_kept_and_other_characters_are_approximated() -> None:
     written = build_fec_bytes([replace(OPENING, label="L’Œuvre – Dvořák 5\u00a0€ 株")]).decode(ENCODING)
     assert "\tL'Œuvre - Dvorák 5 € ?\t" in written
 
 
 @given(st.text())
-def test_fec_2_no_text_makes_another_column_or_another_line(text: str) -> None:
+def test_no_text_adds_a_column_or_a_line(text: str) -> None:
     lines = build_fec_bytes([replace(OPENING, label=text, party_name=text)]).decode(ENCODING).splitlines()
     assert [(len(line.split("\t")), "|" in line) for line in lines] == [(18, False)] * 2
