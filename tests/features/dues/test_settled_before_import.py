@@ -84,7 +84,7 @@ def club(app: Application, tmp_path: Path) -> Club:
     return Club(app, tmp_path)
 
 
-@pytest.set_settled.both_databases
+@pytest.mark.both_databases
 def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> None:
     app = club.app
     alice = club.find("Alice")
@@ -164,7 +164,7 @@ def test_a_later_online_order_replaces_the_settlement(club: Club) -> None:
     assert club.read_money("Carla") == (80, 0, 0)
 
 
-@pytest.set_settled.parametrize(("keeps_duplicate", "paid"), [(True, 0), (False, 0), (False, 30)])
+@pytest.mark.parametrize(("keeps_duplicate", "paid"), [(True, 0), (False, 0), (False, 30)])
 def test_merging_with_a_duplicate_leaves_neither_debt_nor_credit(club: Club, keeps_duplicate: bool, paid: int) -> None:
     ids = [club.find("Carla").id, add_person(club.app, "Carla Kosta")]
     if paid:
@@ -176,7 +176,7 @@ def test_merging_with_a_duplicate_leaves_neither_debt_nor_credit(club: Club, kee
     assert club.read_money("Carla") == (paid, 0, 0)
 
 
-@pytest.set_settled.parametrize("title", ["Montant dû", "Prix", "Total à payer"])
+@pytest.mark.parametrize("title", ["Montant dû", "Prix", "Total à payer"])
 def test_a_list_of_amounts_due_asks_who_still_owes(club: Club, title: str) -> None:
     text = f"Nom;Prénom;Tarif;{title}\nDumas;Denis;Adulte;70\nFaure;Fanny;Jeune;50\n"
     assert [debt.amount for debt in club.import_list(text, owing=frozenset()).debts] == [70, 50]

@@ -47,7 +47,7 @@ def club(app: Application) -> Application:
 
 @pytest.fixture
 def cluster(app: Application) -> Application:
-    """Create an association of organisations, whose reports use the accrual basis by default."""
+    """Create an association with the default settings, whose reports use the accrual basis."""
     InitialSetup(CreateAssociation(name="Pôle Mer")).perform(app)
     return app
 
