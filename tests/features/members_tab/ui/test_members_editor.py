@@ -1,4 +1,4 @@
-"""Typing a member: what is checked when, what is understood, what is kept, what happens when two change the same."""
+"""Test the member editor: validation, hints, drafts and conflicts between workstations."""
 
 # ruff: noqa: F811  (fixtures are asked for by name)
 
@@ -30,94 +30,101 @@ pytestmark = pytest.mark.gate
 
 
 @pytest.fixture
-def editing(page: MembersPage, qtbot: Any) -> MembersPage:
+def new_form_page(page: MembersPage, qtbot: Any) -> MembersPage:
     """Open the new member form."""
     page.new_record()
     settle(page, qtbot)
     return page
 
 
-def test_nothing_is_red_while_one_types_for_the_first_time(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "siret", "8123456780001", qtbot)
-    assert field_state(editing, "siret")[0] == ""
-    type_in(editing, "ape", "62", qtbot)
-    assert field_state(editing, "siret")[0] == "error", "it is checked once it is left"
+def test_a_field_shows_no_error_until_it_is_first_left(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "siret", "8123456780001", qtbot)
+    assert field_state(new_form_page, "siret")[0] == ""
+    type_in(new_form_page, "ape", "62", qtbot)
+    assert field_state(new_form_page, "siret")[0] == "error", "it is checked once it is left"
 
 
-def test_a_wrong_field_is_checked_at_each_stroke_until_it_is_right(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "siret", "73282932000079", qtbot)
-    type_in(editing, "ape", "62.01Z", qtbot)
-    assert field_state(editing, "siret")[0] == "error"
-    type_in(editing, "siret", "73282932000074", qtbot)
-    assert field_state(editing, "siret")[0] == ""
+def test_an_invalid_field_is_checked_at_each_keystroke_until_it_is_valid(
+    new_form_page: MembersPage, qtbot: Any
+) -> None:
+    type_in(new_form_page, "siret", "73282932000079", qtbot)
+    type_in(new_form_page, "ape", "62.01Z", qtbot)
+    assert field_state(new_form_page, "siret")[0] == "error"
+    type_in(new_form_page, "siret", "73282932000074", qtbot)
+    assert field_state(new_form_page, "siret")[0] == ""
 
 
-def test_identifiers_are_shown_in_groups_once_they_are_left(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "siret", "73282932000074", qtbot)
-    type_in(editing, "phone", "0473000047", qtbot)
-    type_in(editing, "name", "Vent d'Est", qtbot)
-    form = editing.editing.editor.form  # type: ignore[union-attr]
+def test_identifiers_are_shown_in_groups_once_they_are_left(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "siret", "73282932000074", qtbot)
+    type_in(new_form_page, "phone", "0473000047", qtbot)
+    type_in(new_form_page, "name", "Vent d'Est", qtbot)
+    form = new_form_page.editing.editor.form  # type: ignore[union-attr]
     assert form.fields["siret"].control.text() == "732\u202f829\u202f320\u202f00074"  # type: ignore[attr-defined]
     assert form.value("siret") == "73282932000074"
     assert form.value("phone") == "+33473000047"
 
 
-def test_the_postcode_says_the_departement_and_fills_the_only_town(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "postcode", "43000", qtbot)
-    state, text = field_state(editing, "city")
+def test_the_postcode_shows_its_departement_under_the_city(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "postcode", "43000", qtbot)
+    state, text = field_state(new_form_page, "city")
     assert (state, text) == ("ok", "Haute-Loire (43)")
 
 
-def test_the_headcount_says_its_bracket_and_amount(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "headcount", "38", qtbot)
-    state, text = field_state(editing, "headcount")
+def test_the_headcount_shows_its_bracket_or_an_error(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "headcount", "38", qtbot)
+    state, text = field_state(new_form_page, "headcount")
     assert state == "ok"
     assert text.startswith("Tranche 26 à 50")
-    type_in(editing, "headcount", "many", qtbot)
-    type_in(editing, "name", "Vent", qtbot)
-    assert field_state(editing, "headcount")[0] == "error"
+
+    type_in(new_form_page, "headcount", "many", qtbot)
+    type_in(new_form_page, "name", "Vent", qtbot)
+    assert field_state(new_form_page, "headcount")[0] == "error"
 
 
-def test_a_record_that_looks_the_same_is_named_and_opens(editing: MembersPage, qtbot: Any) -> None:
-    existing = next(row for row in editing.view.shown_rows() if row.name.isascii())
-    type_in(editing, "name", existing.name + " SAS", qtbot)
-    settle(editing, qtbot)
-    state, text = field_state(editing, "name")
+def test_a_likely_duplicate_is_named_with_a_link_that_opens_it(new_form_page: MembersPage, qtbot: Any) -> None:
+    existing = next(row for row in new_form_page.view.shown_rows() if row.name.isascii())
+    type_in(new_form_page, "name", existing.name + " SAS", qtbot)
+    settle(new_form_page, qtbot)
+    state, text = field_state(new_form_page, "name")
     assert state == "warning"
     assert existing.number in text
-    link = editing.editing.editor._duplicate_button  # type: ignore[union-attr]
+
+    link = new_form_page.editing.editor._duplicate_button  # type: ignore[union-attr]
     qtbot.mouseClick(link, Qt.MouseButton.LeftButton)
-    settle(editing, qtbot)
-    assert not editing.editing.is_open
-    assert editing.view.current_row() == existing
+    settle(new_form_page, qtbot)
+    assert not new_form_page.editing.is_open
+    assert new_form_page.view.current_row() == existing
 
 
-def test_points_to_correct_are_links_to_their_fields(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "siret", "1234", qtbot)
-    type_in(editing, "rep_email", "e.lambert@tramontane", qtbot)
-    editor = editing.editing.editor
+def test_the_list_of_errors_links_to_the_invalid_fields(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "siret", "1234", qtbot)
+    type_in(new_form_page, "rep_email", "e.lambert@tramontane", qtbot)
+    editor = new_form_page.editing.editor
     assert editor is not None
     editor.submit()
     assert set(editor.form.invalid_keys()) == {"name", "siret", "rep_email"}
     assert not editor.problems.isHidden()
+
     editor.problems.chosen.emit("rep_email")
-    assert QApplication.focusWidget() in (editor.form.fields["rep_email"].control, None)
+    assert editor.window().focusWidget() is editor.form.fields["rep_email"].control
 
 
-def test_what_was_typed_is_kept_as_a_draft(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "name", "Brouillon et Fils", qtbot)
-    editing.on_escape()
-    assert not editing.editing.is_open
-    editing.new_record()
-    settle(editing, qtbot)
-    editor = editing.editing.editor
+def test_escape_keeps_the_input_as_a_draft_until_it_is_discarded(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "name", "Brouillon et Fils", qtbot)
+    new_form_page.on_escape()
+    assert not new_form_page.editing.is_open
+
+    new_form_page.new_record()
+    settle(new_form_page, qtbot)
+    editor = new_form_page.editing.editor
     assert editor is not None
     assert editor.form.value("name") == "Brouillon et Fils"
     assert editor.form_footer.discard_button.isVisibleTo(editor)
+
     editor.discard_and_close()
-    editing.new_record()
-    settle(editing, qtbot)
-    assert editing.editing.editor.form.value("name") == ""  # type: ignore[union-attr]
+    new_form_page.new_record()
+    settle(new_form_page, qtbot)
+    assert new_form_page.editing.editor.form.value("name") == ""  # type: ignore[union-attr]
 
 
 def test_looking_at_a_record_keeps_no_draft(page: MembersPage, qtbot: Any) -> None:
@@ -136,9 +143,6 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
     assert editor is not None
     assert number in editor.subtitle.text()
 
-    def focused() -> Any:
-        return next(field.control for key, field in editor.form.fields.items() if key == at)
-
     inputs = {
         "name": "Tramontane",
         "headcount": "38",
@@ -148,17 +152,18 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
         "rep_last_name": "Lambert",
         "rep_email": "e.lambert@tramontane.example",
     }
-    for at in editor.form.fields:
-        control = focused()
-        if not control.isEnabled() or at == "notes":
+    for key, field in editor.form.fields.items():
+        control = field.control
+        if not control.isEnabled() or key == "notes":
             continue
-        if at in inputs:
+        if key in inputs:
             control.clear()
-            qtbot.keyClicks(control, inputs[at])
-        if at == "rep_email":
+            qtbot.keyClicks(control, inputs[key])
+        if key == "rep_email":
             qtbot.keyClick(control, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
             break
         qtbot.keyClick(control, Qt.Key.Key_Return)
+
     settle(page, qtbot)
     assert not page.editing.is_open
     row = page.view.current_row()
@@ -167,36 +172,41 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
     assert detail.contacts[0].roles == (ContactRoleKind.REPRESENTATIVE,)
 
 
-def test_a_person_has_a_form_of_its_own(editing: MembersPage, qtbot: Any) -> None:
-    type_in(editing, "postcode", "43100", qtbot)
-    editing.editing._change_kind(PartyKind.PERSON.value)
-    settle(editing, qtbot)
-    editor = editing.editing.editor
+def test_switching_to_a_person_changes_the_fields_and_keeps_the_shared_input(
+    new_form_page: MembersPage, qtbot: Any
+) -> None:
+    type_in(new_form_page, "postcode", "43100", qtbot)
+    new_form_page.editing._change_kind(PartyKind.PERSON.value)
+    settle(new_form_page, qtbot)
+    editor = new_form_page.editing.editor
     assert editor is not None
     assert "siret" not in editor.form.fields
     assert editor.form.value("postcode") == "43100"
-    type_in(editing, "first_name", "Claire", qtbot)
-    type_in(editing, "last_name", "Aubert", qtbot)
+
+    type_in(new_form_page, "first_name", "Claire", qtbot)
+    type_in(new_form_page, "last_name", "Aubert", qtbot)
     editor.submit()
-    settle(editing, qtbot)
-    assert editing.view.current_row().name == "Claire Aubert"
-    assert editing.view.current_row().kind is PartyKind.PERSON
+    settle(new_form_page, qtbot)
+    assert new_form_page.view.current_row().name == "Claire Aubert"
+    assert new_form_page.view.current_row().kind is PartyKind.PERSON
 
 
-def test_the_draft_of_a_person_outlives_the_form_of_an_organisation(editing: MembersPage, qtbot: Any) -> None:
-    """A new member begins as an organisation: its empty fields emptied those of the person begun before."""
-    editing.editing._change_kind(PartyKind.PERSON.value)
-    settle(editing, qtbot)
-    type_in(editing, "admitted_by", "Bureau de mars", qtbot)
-    editing.editing.editor.close_keeping()  # type: ignore[union-attr]
-    editing.new_record()
-    settle(editing, qtbot)
-    editing.editing._change_kind(PartyKind.PERSON.value)
-    settle(editing, qtbot)
-    assert editing.editing.editor.form.value("admitted_by") == "Bureau de mars"  # type: ignore[union-attr]
+def test_the_draft_of_a_person_survives_the_form_opening_as_an_organisation(
+    new_form_page: MembersPage, qtbot: Any
+) -> None:
+    new_form_page.editing._change_kind(PartyKind.PERSON.value)
+    settle(new_form_page, qtbot)
+    type_in(new_form_page, "admitted_by", "Bureau de mars", qtbot)
+    new_form_page.editing.editor.close_keeping()  # type: ignore[union-attr]
+
+    new_form_page.new_record()
+    settle(new_form_page, qtbot)
+    new_form_page.editing._change_kind(PartyKind.PERSON.value)
+    settle(new_form_page, qtbot)
+    assert new_form_page.editing.editor.form.value("admitted_by") == "Bureau de mars"  # type: ignore[union-attr]
 
 
-def test_only_what_was_changed_is_sent(page: MembersPage, qtbot: Any) -> None:
+def test_only_the_changed_fields_are_in_the_edit_command(page: MembersPage, qtbot: Any) -> None:
     page.edit_record()
     settle(page, qtbot)
     sent: list[EditMember] = []
@@ -210,7 +220,7 @@ def test_only_what_was_changed_is_sent(page: MembersPage, qtbot: Any) -> None:
     assert not page.editing.is_open
 
 
-def test_another_headcount_is_that_of_today_and_the_old_one_stays(
+def test_editing_the_headcount_adds_a_new_one_and_keeps_the_old_one(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
     row = next(member for member in page.view.shown_rows() if member.headcount)
@@ -225,20 +235,34 @@ def test_another_headcount_is_that_of_today_and_the_old_one_stays(
     assert row.headcount in [headcount.count for headcount in counts[1:]]
 
 
-def test_two_changes_of_one_record_are_shown_field_by_field(page: MembersPage, app: Application, qtbot: Any) -> None:
+def wait_for_conflict_dialog(qtbot: Any) -> MemberConflictDialog:
+    def find_dialogs() -> list[MemberConflictDialog]:
+        widgets = QApplication.topLevelWidgets()
+        return [widget for widget in widgets if isinstance(widget, MemberConflictDialog) and widget.isVisible()]
+
+    qtbot.waitUntil(lambda: bool(find_dialogs()))
+    return find_dialogs()[0]
+
+
+def test_a_concurrent_edit_asks_only_about_the_fields_that_both_changed(
+    page: MembersPage, app: Application, qtbot: Any
+) -> None:
     row = page.view.current_row()
     page.edit_record()
     settle(page, qtbot)
+
     detail = app.members.member(row.id)
     with other_workstation(app) as other:
         other.members.edit_member(
             EditMember(party_id=row.id, version=detail.version, website="https://eux.example", notes="Vu au salon")
         )
     settle(page, qtbot)
+
     type_in(page, "website", "https://nous.example", qtbot)
     page.editing.editor.submit()  # type: ignore[union-attr]
-    dialog = asked_of_both(qtbot)
+    dialog = wait_for_conflict_dialog(qtbot)
     assert dialog.keys == ["website"]
+
     dialog.choose("website", mine=True)
     dialog.resolve()
     settle(page, qtbot)
@@ -247,53 +271,46 @@ def test_two_changes_of_one_record_are_shown_field_by_field(page: MembersPage, a
     assert not page.editing.is_open
 
 
-def asked_of_both(qtbot: Any) -> MemberConflictDialog:
-    """Wait for the conflict dialog and return it."""
-
-    def conflict_dialogs() -> list[MemberConflictDialog]:
-        return [w for w in QApplication.topLevelWidgets() if isinstance(w, MemberConflictDialog) and w.isVisible()]
-
-    qtbot.waitUntil(lambda: bool(conflict_dialogs()))
-    return conflict_dialogs()[0]
-
-
-def test_what_was_typed_outlives_a_second_change_elsewhere(page: MembersPage, app: Application, qtbot: Any) -> None:
+def test_the_input_is_kept_as_a_draft_after_two_conflicts_in_a_row(
+    page: MembersPage, app: Application, qtbot: Any
+) -> None:
     row = page.view.current_row()
     page.edit_record()
     settle(page, qtbot)
     type_in(page, "website", "https://nous.example", qtbot)
-    record = page.editing.editor.submit  # type: ignore[union-attr]
+
+    # The first save comes from the editor, the second from the conflict dialog.
+    save = page.editing.editor.submit  # type: ignore[union-attr]
     for theirs in ("https://un.example", "https://deux.example"):
         with other_workstation(app) as other:
             version = other.members.member(row.id).version
             other.members.edit_member(EditMember(party_id=row.id, version=version, website=theirs))
-        record()
-        dialog = asked_of_both(qtbot)
-        record = dialog.resolve
+        save()
+        dialog = wait_for_conflict_dialog(qtbot)
+        save = dialog.resolve
     dialog.reject()
     settle(page, qtbot)
+
     page.editing.close_keeping()
     page.edit_record()
     settle(page, qtbot)
     assert page.editing.editor.form.value("website") == "https://nous.example"  # type: ignore[union-attr]
 
 
-def test_a_contact_is_added_and_a_second_representative_follows_the_first(
-    page: MembersPage, app: Application, qtbot: Any
-) -> None:
+def test_a_new_representative_replaces_the_former_one(page: MembersPage, app: Application, qtbot: Any) -> None:
     row = page.view.current_row()
     dialog = open_contact_dialog(page, row.id, row.name, None)
     dialog.form.set_values({"first_name": "Nadia", "last_name": "Nasri", "roles": (ContactRoleKind.REPRESENTATIVE,)})
     dialog.submit()
     settle(page, qtbot)
-    held = [
+    representatives = [
         contact for contact in app.members.member(row.id).contacts if ContactRoleKind.REPRESENTATIVE in contact.roles
     ]
-    assert [contact.name for contact in held] == ["Nadia Nasri"]
+    assert [contact.name for contact in representatives] == ["Nadia Nasri"]
     assert page.view.current_row().representative == "Nadia Nasri"
 
 
-def test_a_contact_without_a_name_stays_open_with_its_sentence(page: MembersPage) -> None:
+def test_a_contact_without_a_name_is_refused_on_the_name_field(page: MembersPage) -> None:
     row = page.view.current_row()
     dialog = open_contact_dialog(page, row.id, row.name, None)
     dialog.submit()
@@ -301,51 +318,56 @@ def test_a_contact_without_a_name_stays_open_with_its_sentence(page: MembersPage
     dialog.reject()
 
 
-def test_what_was_typed_of_a_contact_outlives_escape_until_it_is_recorded_or_forgotten(
-    page: MembersPage, user: SimulatedUser
-) -> None:
+def test_the_draft_of_a_contact_survives_escape_until_it_is_discarded(page: MembersPage, user: SimulatedUser) -> None:
     row = page.view.current_row()
 
-    def opened() -> FormDialog:
+    def open_dialog() -> FormDialog:
         dialog = open_contact_dialog(page, row.id, row.name, None)
         user.wait()
         return dialog
 
-    dialog = opened()
+    dialog = open_dialog()
     user.click(dialog.form.fields["last_name"].control)
     user.type("Nasri")
     user.press("Escape")
     assert not [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, FormDialog) and widget.isVisible()
     ]
-    dialog = opened()
+
+    dialog = open_dialog()
     assert dialog.form.values()["last_name"] == "Nasri"
-    (forget,) = [button for button in dialog.findChildren(QPushButton) if button.text() == "Effacer la saisie"]
-    user.click(forget)
-    assert opened().form.values()["last_name"] == ""
+
+    (discard,) = [button for button in dialog.findChildren(QPushButton) if button.text() == "Effacer la saisie"]
+    user.click(discard)
+    assert open_dialog().form.values()["last_name"] == ""
     user.press("Escape")
 
 
-def test_striking_off_asks_who_decided_and_why(page: MembersPage, app: Application, qtbot: Any) -> None:
+def test_striking_off_needs_who_decided_and_why_and_readmission_keeps_the_number(
+    page: MembersPage, app: Application, qtbot: Any
+) -> None:
     row = next(member for member in page.view.shown_rows() if member.state is State.ACTIVE)
     page.view.select_id(row.id)
     page.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
+
     dialog = open_state_change_dialog(page, row)
     dialog.form.set_values({"state": State.STRUCK_OFF})
     dialog.submit()
     assert set(dialog.form.invalid_keys()) == {"decided_by", "reason"}
+
     dialog.form.set_values({"decided_by": "Conseil d’administration", "reason": "Cotisation impayée"})
     dialog.submit()
     settle(page, qtbot)
     after = app.members.member(row.id).membership
     assert after is not None
     assert after.state is State.STRUCK_OFF
-    back = open_readmission_dialog(page, row)
-    back.submit()
+
+    readmission = open_readmission_dialog(page, row)
+    readmission.submit()
     settle(page, qtbot)
-    again = app.members.member(row.id)
-    assert len(again.memberships) == 2
-    assert again.memberships[0].number == row.number
+    readmitted = app.members.member(row.id)
+    assert len(readmitted.memberships) == 2
+    assert readmitted.memberships[0].number == row.number
 
 
 def test_a_headcount_is_recorded_with_its_day(page: MembersPage, app: Application, qtbot: Any) -> None:
@@ -358,19 +380,20 @@ def test_a_headcount_is_recorded_with_its_day(page: MembersPage, app: Applicatio
     assert page.view.current_row().headcount == 77
 
 
-def test_undo_takes_the_new_member_back(editing: MembersPage, qtbot: Any) -> None:
-    before = len(editing.model.rows)
-    type_in(editing, "name", "Ephemere", qtbot)
-    editing.editing.editor.submit()  # type: ignore[union-attr]
-    settle(editing, qtbot)
-    assert len(editing.model.rows) == before + 1
-    editing.context.runner.submit(lambda _progress: editing.app.undo())
-    settle(editing, qtbot)
-    assert len(editing.model.rows) == before
+def test_undo_removes_the_new_member_from_the_list(new_form_page: MembersPage, qtbot: Any) -> None:
+    before = len(new_form_page.model.rows)
+    type_in(new_form_page, "name", "Ephemere", qtbot)
+    new_form_page.editing.editor.submit()  # type: ignore[union-attr]
+    settle(new_form_page, qtbot)
+    assert len(new_form_page.model.rows) == before + 1
+
+    new_form_page.context.runner.submit(lambda _progress: new_form_page.app.undo())
+    settle(new_form_page, qtbot)
+    assert len(new_form_page.model.rows) == before
 
 
-def test_the_page_says_the_words_of_the_form_in_french(editing: MembersPage) -> None:
-    editor = editing.editing.editor
+def test_the_form_of_a_new_member_is_in_french(new_form_page: MembersPage) -> None:
+    editor = new_form_page.editing.editor
     assert editor is not None
     assert editor.title.text() == _("New member") == "Nouvel adhérent"
     assert editor.record.text() == "Créer l’adhérent"

@@ -1,10 +1,11 @@
-"""Labels and cards on the sheets that lie in the printer."""
+"""Test printing labels and cards on sheets."""
 
 # ruff: noqa: F811  (fixtures are asked for by name)
 
 from __future__ import annotations
 
 import io
+import math
 from collections.abc import Callable
 from datetime import date
 from pathlib import Path
@@ -25,46 +26,48 @@ from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
-OPEN: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
+DIALOG_OPENERS: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
     "labels": lambda page: AddressLabelsDialog(page, page.view.shown_rows()[:30]).begin(),
     "cards": lambda page: MembershipCardsDialog(page, page.context).begin(),
 }
 
 
-@pytest.mark.parametrize("kind", OPEN)
-def test_the_printer_is_measured_once(
+@pytest.mark.parametrize("kind", DIALOG_OPENERS)
+def test_the_sheet_the_offsets_and_the_next_free_cell_are_remembered(
     page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, kind: str
 ) -> None:
-    """Sheet, shift and next free cell are there the next time."""
     monkeypatch.setattr(page.context, "ask_save", lambda *_given: tmp_path / "sheets.pdf")
-    dialog = OPEN[kind](page)
+    dialog = DIALOG_OPENERS[kind](page)
     settle(page, qtbot)
     other = [ref for ref, sheet in LABEL_SHEETS.items() if sheet.is_cards == (kind == "cards")][-1]
     dialog.form.set_values({"sheet": other, "start_cell": 2, "right": 1.5, "down": -0.5})
     count = dialog._count
     dialog.save_pdf()
     settle(page, qtbot)
-    again = OPEN[kind](page)
+
+    again = DIALOG_OPENERS[kind](page)
     settle(page, qtbot)
     placing = again.build_placement()
     assert placing is not None
     assert (placing.sheet, placing.offset_mm) == (other, (1.5, -0.5))
     assert placing.start_cell == 2, "the same batch is a reprint"
+
     again.set_ready(["somebody else"], today="")
     assert again.form.value("start_cell") == (1 + count) % LABEL_SHEETS[other].cell_count + 1
     again.reject()
     settle(page, qtbot)
 
 
-@pytest.mark.parametrize("kind", OPEN)
+@pytest.mark.parametrize("kind", DIALOG_OPENERS)
 def test_the_preview_says_how_many_sheets_will_be_printed(page: MembersPage, qtbot: Any, kind: str) -> None:
-    dialog = OPEN[kind](page)
+    dialog = DIALOG_OPENERS[kind](page)
     settle(page, qtbot)
-    sheet_count = -(-dialog._count // LABEL_SHEETS[dialog.form.value("sheet")].cell_count)
+    sheet_count = math.ceil(dialog._count / LABEL_SHEETS[dialog.form.value("sheet")].cell_count)
     assert sheet_count > 1
     assert dialog.preview.position_label.text().endswith(str(sheet_count))
     assert dialog.page_count_label.text().startswith(str(sheet_count))
-    dialog.preview.show_pdf(_first_page(), total_pages=6)
+
+    dialog.preview.show_pdf(build_one_page_pdf(), total_pages=6)
     settle(page, qtbot)
     assert dialog.preview.position_label.text().endswith("6"), "of many members only the first sheets are drawn"
     dialog.reject()
@@ -88,10 +91,12 @@ def test_ticked_members_get_next_years_cards_on_a_new_sheet(
     settle(page, qtbot)
     dialog.save_pdf()
     settle(page, qtbot)
+
     ticked_ids = ticked_ids[:4]
     dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
     settle(page, qtbot)
     assert dialog.form.value("start_cell") == 6
+
     choose_next_option(dialog, "year")
     settle(page, qtbot)
     assert dialog.form.value("start_cell") == 1
@@ -109,18 +114,20 @@ def test_chosen_field_is_kept_and_offsets_appear_on_request(page: MembersPage, q
     settle(page, qtbot)
     assert dialog.draft is not None
     assert dialog.draft.field_keys == (dialog.form.value("first_field"),)
+
     assert not dialog.form.fields["right"].isVisible()
     dialog.align_button.click()
     assert dialog.form.fields["right"].isVisible()
     dialog.reject()
 
 
-def test_whoever_is_late_with_the_dues_can_be_left_without_a_card(page: MembersPage, qtbot: Any) -> None:
+def test_members_late_with_their_dues_can_be_left_out_of_the_cards(page: MembersPage, qtbot: Any) -> None:
     late = {row.id for row in page.model.rows if row.status is MemberStatus.LATE}
     dialog = MembershipCardsDialog(page, page.context).begin()
     settle(page, qtbot)
     assert dialog.draft is not None
     assert late & {card.party_id for card in dialog.draft.cards}
+
     box = dialog.form.fields["no_late"].control
     assert isinstance(box, QCheckBox)
     assert str(len(late)) in box.text()
@@ -131,7 +138,7 @@ def test_whoever_is_late_with_the_dues_can_be_left_without_a_card(page: MembersP
     settle(page, qtbot)
 
 
-def _first_page() -> bytes:
+def build_one_page_pdf() -> bytes:
     buffer = io.BytesIO()
     write_labels(buffer, [AddressLabel(lines=("Cobalt", "79000 NIORT"))], author="", sheet="L7160")
     return buffer.getvalue()

@@ -1,4 +1,4 @@
-"""The members' screens looked at as a careful tester would: names for what takes the focus, no text cut off."""
+"""Test that the members' screens have accessible names and no cut text."""
 
 # ruff: noqa: F811  (fixtures are asked for by name)
 
@@ -27,30 +27,30 @@ from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 SIZES = [(1366, 719), (1366, 639), (900, 451)]
 
 
-def assert_good(widget: QWidget) -> None:
+def assert_accessible_and_uncut(widget: QWidget) -> None:
     assert_accessible(widget)
     assert_no_cut_text(widget, allow_elided=True)
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("size", SIZES)
-def test_the_list_and_the_inspector_are_whole(
+def test_the_list_and_the_inspector_are_accessible_and_uncut(
     page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str
 ) -> None:
     app_theme.choose(scheme=scheme)
     page.resize(*size)
     page.page_layout.open_panel()
     settle(page, qtbot)
-    assert_good(page)
+    assert_accessible_and_uncut(page)
     page.view.selectAll()
     settle(page, qtbot)
-    assert_good(page)
+    assert_accessible_and_uncut(page)
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("is_new", [True, False])
-def test_the_editor_is_whole(
+def test_the_editor_is_accessible_and_uncut(
     page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str, is_new: bool
 ) -> None:
     app_theme.choose(scheme=scheme)
@@ -62,21 +62,21 @@ def test_the_editor_is_whole(
     settle(page, qtbot)
     editor = page.editing.editor
     assert editor is not None
-    assert_good(page)
+    assert_accessible_and_uncut(page)
     if is_new:
         editor.submit()
         settle(page, qtbot)
-        assert_good(page)
+        assert_accessible_and_uncut(page)
 
 
 def test_larger_text_cuts_nothing(page: MembersPage, app_theme: Theme, qtbot: Any) -> None:
     app_theme.choose(text_size=125)
     page.new_record()
     settle(page, qtbot)
-    assert_good(page)
+    assert_accessible_and_uncut(page)
 
 
-def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
+def test_the_dialogs_are_accessible_and_uncut(page: MembersPage, qtbot: Any) -> None:
     rows = page.view.shown_rows()[:3]
     row = rows[0]
     for make in (
@@ -89,23 +89,22 @@ def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
         dialog = make()
         assert dialog is not None
         settle(page, qtbot)
-        assert_good(dialog)
+        assert_accessible_and_uncut(dialog)
         dialog.reject()
         settle(page, qtbot)
 
 
-def test_the_status_is_said_in_words(page: MembersPage) -> None:
-    """A state is colour, sign and word, and the screen reader hears the word."""
-    column = next(at for at, column in enumerate(page.model.columns) if column.key == "status")
-    accessible_text = page.model.index(0, column).data(Qt.ItemDataRole.AccessibleTextRole)
-    assert accessible_text.split(" ", 1)[1]
+def test_a_screen_reader_gets_the_status_in_words(page: MembersPage) -> None:
+    position = [column.key for column in page.model.columns].index("status")
+    accessible_text = page.model.index(0, position).data(Qt.ItemDataRole.AccessibleTextRole)
+    assert page.model.columns[position].text(page.view.shown_rows()[0]) in accessible_text.split(" ", 1)[1]
 
 
 def test_f6_goes_from_toolbar_to_list_to_panel(page: MembersPage) -> None:
     assert page.focus_areas() == [page.header, page.toolbar, page.view, page.right]
 
 
-def test_the_list_says_once_that_no_dues_were_called(page: MembersPage) -> None:
+def test_only_the_dues_column_says_that_no_dues_were_requested(page: MembersPage) -> None:
     row = replace(page.model.rows[0], status=MemberStatus.NOT_CALLED)
     columns = {column.key: column for column in build_member_columns(lambda: page.setting)}
     assert [columns[key].text(row) for key in ("status", "dues")] == ["Actif", "non demandée"]

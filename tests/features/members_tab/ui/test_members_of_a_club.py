@@ -96,7 +96,10 @@ def list_first_names(page: MembersPage) -> list[str]:
 
 
 def open_form(page: MembersPage, first_name: str = "") -> Any:
-    page.editing.open_edit(find_row(page, first_name).id) if first_name else page.new_record()
+    if first_name:
+        page.editing.open_edit(find_row(page, first_name).id)
+    else:
+        page.new_record()
     wait(page)
     return page.editing.editor
 
@@ -119,6 +122,7 @@ def test_the_list_shows_persons_with_their_custom_fields_and_no_company_word(clu
     assert titles == ["Nom", "Prénom", "Téléphone", "E-mail", "Tarif", "Cotisation", "Pupitre"]
     assert club.view.horizontalScrollBar().maximum() == 0
     assert list_first_names(club) == ["Hugo", "Annie", "Michel", "Zoé"], "a guardian is no member"
+
     rows = club.model.rows
     menus = (club.actions_.build_menu(rows[:1]), club.actions_.build_menu(rows), club.toolbar.build_chip_menu(""))
     texts = [action.text() for menu in menus for action in list_entries(menu)]
@@ -139,6 +143,7 @@ def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo
     fill(editor, housemate_id="Annie Duval", guardian="Paul Roux", guardian_email="paul@example.org")
     wait(club)
     assert editor.scroller.verticalScrollBar().maximum() == 0
+
     editor.submit()
     wait(club)
     detail = club.app.members.member(find_row(club, "Léa").id)
@@ -148,6 +153,7 @@ def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo
         "paul@example.org",
         False,
     )
+
     club.app.undo()
     wait(club)
     assert len(club.model.rows) == 4
@@ -170,12 +176,14 @@ def test_editing_leaves_a_household_and_keeps_the_fields_that_the_form_lacks(clu
 def test_a_guardian_who_is_no_member_is_found_and_edited_from_the_child(club: MembersPage) -> None:
     hugo = find_row(club, "Hugo")
     assert MemberRoute(hugo.id) in [answer.route for answer in club.app.search.find("sophie martin").results]
+
     club.show_record(find_row(club, "Annie").id)
     club.go_to(MemberRoute(hugo.guardian_id))
     club.load_current_record()
     wait(club)
     club.inspector.relatives.lines()[0].click()
     wait(club)
+
     dialog = find_dialog(club, FormDialog)
     fill(dialog, email="s.martin@example.org")
     dialog.submit()
@@ -196,7 +204,9 @@ def test_the_childs_form_changes_the_address_that_mail_uses(club: MembersPage) -
     assert (hugo.email, hugo.phone_or_mobile) == ("new@example.org", "+33639981000")
     club.show_record(hugo.id)
     wait(club)
-    shown = {" ".join(one.text().split()) for one in club.inspector.findChildren(QAbstractButton) if one.isVisible()}
+    shown = {
+        " ".join(button.text().split()) for button in club.inspector.findChildren(QAbstractButton) if button.isVisible()
+    }
     assert {"new@example.org", "06 39 98 10 00"} <= shown
 
 
@@ -217,7 +227,7 @@ def test_a_known_guardian_brings_the_household_and_the_second_parent(club: Membe
     assert (tim.household, tim.email, tim.extra) == ("Hugo Chevalier, Tim Chevalier", hugo.email, second_parent)
 
 
-def test_another_guardian_takes_nothing_from_the_one_named_before(club: MembersPage) -> None:
+def test_naming_another_guardian_clears_the_details_of_the_previous_one(club: MembersPage) -> None:
     editor = open_form(club)
     fill(editor, born_on="01/01/2020", guardian="Sophie Martin")
     fill(editor, guardian="Paul Roux")
@@ -234,16 +244,18 @@ def test_a_mother_who_joins_is_one_person_in_her_childs_household(club: MembersP
     hugo = club.app.members.member(find_row(club, "Hugo").id)
     assert hugo.household == (hugo.guardian,)
     assert (hugo.guardian.is_member, hugo.guardian.email) == (True, "sophie@example.org")
+
     club.app.undo()
     assert not club.app.members.member(hugo.id).guardian.is_member
 
 
-def test_a_merge_shows_both_enrolments_and_what_they_come_to(club: MembersPage) -> None:
+def test_the_merge_dialog_shows_both_enrolments_and_the_resulting_due(club: MembersPage) -> None:
     app = club.app
     prices = {"Danse": 90, "Piano": 150}
     app.dues.save_activities([PricedActivity(name=name, amount=Decimal(price)) for name, price in prices.items()])
     ids = [add_person(app, "Max Fin", activity_ids=(row.activity_id,)) for row in app.dues.activities()]
     app.dues.mark_paid(ids, PaymentMethod.CASH, app.today)
+
     open_merge_dialog(club, *ids)
     wait(club)
 
@@ -258,8 +270,10 @@ def test_a_custom_field_is_filtered_and_changed_in_bulk(club: MembersPage) -> No
     choices = {choice.text: choice.value for choice in club.toolbar.filters["extra.Pupitre"].choices}
     club.filtering.set_field_filter("extra.Pupitre", choices["Alto"])
     assert list_first_names(club) == ["Annie"]
+
     club.filtering.set_field_filter("extra.Pupitre", list(choices.values())[-1])
     assert list_first_names(club) == ["Hugo", "Zoé"], "the last choice lists those without a value"
+
     club.view.selectAll()
     club.actions_.change_custom_field()
     dialog = find_dialog(club, BulkEditDialog)
@@ -271,18 +285,20 @@ def test_a_custom_field_is_filtered_and_changed_in_bulk(club: MembersPage) -> No
     assert [row.extra["Pupitre"] for row in club.model.rows] == ["Ténor", "Alto", "Basse", "Ténor"]
 
 
-def test_those_who_have_not_paid_are_filtered_and_leave_in_one_step_without_debt(club: MembersPage) -> None:
+def test_unpaid_members_are_filtered_and_leave_in_one_step_without_debt(club: MembersPage) -> None:
     club.app.dues.mark_paid(
         [find_row(club, name).id for name in ("Annie", "Zoé")], PaymentMethod.CHEQUE, club.app.today
     )
     wait(club)
     club.toolbar.chips.choose("unpaid")
     assert list_first_names(club) == ["Hugo", "Michel"]
+
     club.context.choose = lambda _parent, _question: True
     club.actions_.mark_as_left(club.view.shown_rows())
     find_dialog(club, FormDialog).submit()
     wait(club)
     assert [(row.first_name, row.balance) for row in club.model.rows if row.has_left] == [("Hugo", 0), ("Michel", 0)]
+
     club.app.undo()
     wait(club)
     assert list_first_names(club) == ["Hugo", "Michel"]
@@ -352,6 +368,7 @@ def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(clu
     qtbot.keyClicks(editor.form.fields["discount"].control.number, "150")
     editor.submit()
     assert editor.form.invalid_keys() == ("discount",)
+
     editor.reject()
     editor = open_enrolment(club, "Zoé")
     discount = editor.form.fields["discount"].control
@@ -383,6 +400,7 @@ def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: 
 
 def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_print(club: MembersPage) -> None:
     piano, _theory = add_activities(club)
+
     club.filtering.search("duval")
     club.view.selectAll()
     club.bulk.findChild(QMenu).aboutToShow.emit()
@@ -393,8 +411,10 @@ def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_pri
     wait(club)
     dialog.submit()
     wait(club)
+
     club.filtering.search("piano")
     assert list_first_names(club) == ["Annie", "Michel"]
+
     club.go_to(ActivityMembersRoute(piano))
     wait(club)
     assert list_first_names(club) == ["Annie", "Michel"]
@@ -413,6 +433,7 @@ def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
     editor.form.fields[key].control.setText(typed)
     with RetryableOperation(device="Autre poste").activate():
         members.edit_member(EditMember(party_id=zoe.id, version=zoe.version, city="Ailleurs"))
+
     editor.submit()
     wait(club)
     if conflicts:
@@ -421,6 +442,7 @@ def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
         dialog.choose("city", mine=False)
         dialog.resolve()
         wait(club)
+
     saved = members.member(zoe.id)
     assert (getattr(saved, key), saved.city, club.editing.is_open) == (typed, "Ailleurs", False)
 

@@ -1,4 +1,4 @@
-"""What the panel beside the list of members tells at once."""
+"""Test the panel beside the list of members."""
 
 # ruff: noqa: F811  (fixtures are asked for by name)
 
@@ -32,22 +32,24 @@ def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
     settle(page, qtbot)
 
 
-def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
-    """What was noted, and the custom fields."""
+def test_the_panel_shows_notes_and_custom_fields_and_folds_long_notes(page: MembersPage, qtbot: Any) -> None:
     page.app.members.save_custom_field(SaveCustomField(name="Remarque du trésorier"))
     settle(page, qtbot)
     page.view.selectRow(1)  # no note of it is pinned
     box = page.inspector.pinned_box
     fields = page.inspector.fields
+
     edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
     assert (box.note.isVisible(), box.note.first.text()) == (True, "Ne veut plus de courrier papier")
     shown = [label.whole_text() for label in fields.findChildren(ElidedLabel) if label.isVisible()]
     assert shown == ["Remarque du trésorier", "liquidation ?"]
     assert not box.expand_button.isVisible()
+
     edit(page, qtbot, notes="\n".join(f"Appel du {day} mars" for day in range(1, 20)))
     assert "19 mars" not in box.note.first.text()
     box.expand_button.click()
     assert "19 mars" in box.note.first.text()
+
     edit(page, qtbot, notes="", extra={})
     assert not box.isVisible()
     assert not fields.isVisible()
@@ -67,24 +69,27 @@ def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: A
     assert not page.split.is_panel_shown
     page.load_members()
     settle(page, qtbot)
-    assert not page.split.is_panel_shown, "another answer of the file does not bring it back"
+    assert not page.split.is_panel_shown, "a reload does not show the panel again"
+
     line = page.view.visualRect(page.model.index(3, 2)).center()
     user.click(page.view.viewport(), line)
     assert page.split.is_panel_shown
     assert page.inspector.name.text() == page.view.shown_rows()[3].name
+
     page.inspector.closed.emit()
     user.click(page.view.viewport(), line)
-    assert not page.split.is_panel_shown, "who closed it with the cross wants the room"
+    assert not page.split.is_panel_shown, "a panel closed with its button stays closed"
 
 
-def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any) -> None:
+def test_recording_a_death_offers_to_cancel_what_is_owed(page: MembersPage, qtbot: Any) -> None:
     owing = next(row for row in page.view.shown_rows() if row.balance > 0)
     page.view.select_id(owing.id)
     settle(page, qtbot)
     dialog = open_state_change_dialog(page, replace(owing, kind=PartyKind.PERSON))
-    offered = [dialog.form.fields["state"].control.itemText(at) for at in range(6)]
+    offered = [dialog.form.fields["state"].control.itemText(position) for position in range(6)]
     assert _("Deceased") in offered
     assert _("Dissolved") not in offered
+
     dialog.form.fields["state"].control.set_value(State.DECEASED)
     page.context.choose = choose = Mock(return_value=True)
     dialog.submit()
@@ -106,34 +111,38 @@ def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, q
         assert page.app.members.member(row.id).membership.state is State.ACTIVE
 
 
-def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qtbot: Any, user: SimulatedUser) -> None:
-    page.actions_.record_headcount()
-    user.wait()
-    user.type("37")
-    user.press("Esc")
-    ((text, line),) = drafts_offered(page).items()
-    assert "nombre de salariés" in text
-    line.click()
-    user.wait()
-    dialog = QApplication.activeModalWidget()
-    assert isinstance(dialog, FormDialog)
-    assert dialog.form.value("count") == 37
-    dialog.submit()
-    settle(page, qtbot)
-    assert not drafts_offered(page)
-
-
-def drafts_offered(page: MembersPage) -> dict[str, Any]:
+def find_draft_buttons(page: MembersPage) -> dict[str, Any]:
     """Return the panel's visible draft buttons by accessible description."""
     lines = page.inspector.unfinished.findChildren(QPushButton)
     return {line.accessibleDescription(): line for line in lines if line.isVisible()}
 
 
-def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
+def test_the_panel_offers_to_resume_the_draft_of_a_headcount(
     page: MembersPage, qtbot: Any, user: SimulatedUser
 ) -> None:
-    """A draft that nobody sees is lost: after Échap, and after a crash, the card leads back to it."""
-    assert not drafts_offered(page)
+    page.actions_.record_headcount()
+    user.wait()
+    user.type("37")
+    user.press("Esc")
+    ((text, line),) = find_draft_buttons(page).items()
+    assert "nombre de salariés" in text
+
+    line.click()
+    user.wait()
+    dialog = QApplication.activeModalWidget()
+    assert isinstance(dialog, FormDialog)
+    assert dialog.form.value("count") == 37
+
+    dialog.submit()
+    settle(page, qtbot)
+    assert not find_draft_buttons(page)
+
+
+def test_the_panel_offers_to_resume_the_draft_of_its_own_member_only(
+    page: MembersPage, qtbot: Any, user: SimulatedUser
+) -> None:
+    assert not find_draft_buttons(page)
+
     page.edit_record()
     settle(page, qtbot)
     editor = page.editing.editor
@@ -142,25 +151,28 @@ def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
     user.wait()
     user.type("Cour du Moulin")
     user.press("Esc")
-    assert len(drafts_offered(page)) == 1
+    assert len(find_draft_buttons(page)) == 1
+
     page.view.selectRow(2)
     settle(page, qtbot)
-    assert not drafts_offered(page), "it is the draft of another member"
+    assert not find_draft_buttons(page), "it is the draft of another member"
+
     page.view.selectRow(0)
     settle(page, qtbot)
-    user.click(*drafts_offered(page).values())
+    user.click(*find_draft_buttons(page).values())
     settle(page, qtbot)
     editor = page.editing.editor
     assert editor is not None
     assert "Cour du Moulin" in editor.form.value("street")
+
     editor.discard_and_close()
-    assert not drafts_offered(page)
+    assert not find_draft_buttons(page)
 
 
-def test_the_card_offers_the_payment_and_the_contact_that_were_begun(page: MembersPage, qtbot: Any) -> None:
+def test_the_panel_offers_the_drafts_of_a_payment_and_of_a_contact(page: MembersPage, qtbot: Any) -> None:
     row = page.view.current_row()
     page.context.drafts.save(f"payment:{row.id}", {"amount": "100"})
     page.context.drafts.save(f"contact:new:{row.id}", {"last_name": "Gaillard"})
     page.load_members()
     settle(page, qtbot)
-    assert list(drafts_offered(page)) == ["Brouillon\u00a0: nouveau contact", "Brouillon\u00a0: paiement"]
+    assert list(find_draft_buttons(page)) == ["Brouillon\u00a0: nouveau contact", "Brouillon\u00a0: paiement"]

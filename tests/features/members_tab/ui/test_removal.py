@@ -1,4 +1,4 @@
-"""Remove a member through « Retirer… »."""
+"""Test removing a member through « Retirer… »."""
 
 from __future__ import annotations
 
@@ -33,11 +33,13 @@ def test_a_departure_is_proposed_first_and_a_former_member_can_be_archived(
     app = demo_window.context.opened
     member = next(row for row in app.overview.rows() if row.state is State.ACTIVE and not row.is_unpaid)
     assert list(open_removal(demo_window, user, member.id).choices) == list(Removal)
+
     user.press("Return")
     user.wait()
     user.press("Ctrl+Return")
     settle(demo_window)
     assert app.members.member(member.id).membership.state is State.RESIGNED
+
     assert list(open_removal(demo_window, user, member.id).choices) == [Removal.ARCHIVE, Removal.DELETE]
     user.press("Return")
     settle(demo_window)
