@@ -35,25 +35,28 @@ def decode(value: str) -> str:
     return str(make_header(decode_header(value)))
 
 
-@pytest.mark.parametrize("at", [None, datetime(2027, 6, 1, tzinfo=UTC)])
+@pytest.mark.parametrize("sent_at", [None, datetime(2027, 6, 1, tzinfo=UTC)])
 @pytest.mark.parametrize("text", TEXTS, ids=range(len(TEXTS)))
-def test_names_and_subject_decode_to_what_was_written(text: str, at: datetime | None) -> None:
+def test_names_and_subject_decode_to_what_was_written(text: str, sent_at: datetime | None) -> None:
     mail = ComposedMail(
-        name=text, email="a@example.org", subject=text, text="", sender="b@example.org", sender_name=text, at=at
+        name=text, email="a@example.org", subject=text, text="", sender="b@example.org", sender_name=text, at=sent_at
     )
     content = build_eml_bytes(mail)
     message = message_from_bytes(re.sub(rb"\r\n(?= )", b"", content))
+
+    usual_headers = ["From", "To", "Subject", "MIME-Version", "Content-Type", "Content-Transfer-Encoding"]
+    sending_headers = ["Date", "Message-ID"] if sent_at else ["X-Unsent"]
+    assert sorted(message.keys()) == sorted(usual_headers + sending_headers)
+
     written = " ".join(text.split())
-    assert sorted(message.keys()) == sorted(
-        ["From", "To", "Subject", "MIME-Version", "Content-Type", "Content-Transfer-Encoding"]
-        + (["Date", "Message-ID"] if at else ["X-Unsent"])
-    )
     assert decode(message["Subject"]) == written
     for field, expected in (("To", "a@example.org"), ("From", "b@example.org")):
         name, address = parseaddr(message[field])
         assert (decode(name), address) == (written, expected)
+
     assert max(map(len, content.split(b"\r\n"))) <= 998
-    assert max(map(len, content[content.index(b"\r\nSubject: ") :].split(b"\r\n"))) <= 78  # a name is in one piece
+    # The names, which come before the subject, are not folded.
+    assert max(map(len, content[content.index(b"\r\nSubject: ") :].split(b"\r\n"))) <= 78
 
 
 WORDS = st.text("abzAZ09éèôœÇ’€«»😀'\",;:<>@()\\=?_.%-", min_size=1, max_size=14)
@@ -79,6 +82,7 @@ def test_a_mail_reader_gets_back_the_subject_the_names_and_the_file_name(
         sender_name=name,
         attachments=(file,),
     )
+
     message = message_from_bytes(build_eml_bytes(mail), policy=default)
     assert message["Subject"] == subject
     for field, expected in (("To", mail.email), ("From", mail.sender)):
@@ -98,6 +102,7 @@ def test_attachment_and_message_id_add_no_header() -> None:
     at = datetime(2027, 6, 1, tzinfo=UTC)
     number = "<1@example.org>\r\nBcc: x@evil.example"
     mail = ComposedMail(name="", email="a@example.org", subject="", text="", attachments=(file,), number=number, at=at)
+
     parts = list(message_from_bytes(build_eml_bytes(mail)).walk())
     assert not any("Bcc" in part for part in parts)
     assert (parts[-1].get_filename(), parts[-1].get_content_type()) == ("a Bcc: x.pdf", "application/octet-stream")

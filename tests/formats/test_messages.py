@@ -1,4 +1,4 @@
-"""E-mails that any program reads, sent or opened for writing."""
+"""Test that sent e-mails and drafts are valid messages that any mail program reads."""
 
 from __future__ import annotations
 
@@ -50,23 +50,23 @@ def read_body(message: EmailMessage, kind: str) -> str:
     return str(body.get_content()).replace("\r\n", "\n")
 
 
-def test_a_draft_is_opened_for_writing_and_goes_to_one_reader() -> None:
+def test_draft_is_marked_unsent_and_has_one_recipient() -> None:
     message = read(build_eml_bytes(MAIL))
     assert message["X-Unsent"] == "1"
     assert [message[name] for name in ("From", "Cc", "Bcc", "Date", "Message-ID")] == [None] * 5
-    (reader,) = message["To"].addresses
-    assert (reader.display_name, reader.addr_spec) == (MAIL.name, MAIL.email)
+    (recipient,) = message["To"].addresses
+    assert (recipient.display_name, recipient.addr_spec) == (MAIL.name, MAIL.email)
     assert message["Subject"] == " ".join(MAIL.subject.split())
 
 
-def test_what_is_sent_says_who_when_and_how_to_leave() -> None:
+def test_sent_message_has_its_id_its_date_and_an_optional_unsubscribe_header() -> None:
     message = read(build_eml_bytes(replace(SENT, unsubscribe_subject="Ne plus recevoir la lettre")))
     assert (message["X-Unsent"], message["Message-ID"], message["Date"].datetime) == (None, SENT.number, SENT.at)
     assert message["List-Unsubscribe"] == "<mailto:bureau@asso.fr?subject=Ne%20plus%20recevoir%20la%20lettre>"
     assert read(build_eml_bytes(SENT))["List-Unsubscribe"] is None
 
 
-def test_text_page_and_files_come_through_whole() -> None:
+def test_plain_text_html_and_attachment_are_written_unchanged() -> None:
     message = read(build_eml_bytes(MAIL))
     assert (read_body(message, "plain"), read_body(message, "html")) == (MAIL.text, MAIL.page)
     (attached,) = message.iter_attachments()
@@ -74,34 +74,38 @@ def test_text_page_and_files_come_through_whole() -> None:
     assert (attached.get_filename(), attached.get_content()) == (MAIL.attachments[0].name, MAIL.attachments[0].content)
 
 
-def test_lines_end_as_mail_programs_ask_and_none_is_too_long() -> None:
+def test_lines_end_with_crlf_and_none_is_too_long() -> None:
     lines = build_eml_bytes(SENT).split(b"\r\n")
     assert all(b"\n" not in line for line in lines)
     assert max(len(line) for line in lines) <= 998
 
 
 @given(name=st.text(min_size=1, max_size=60), content=st.binary(max_size=400), text=st.text(max_size=300))
-def test_nothing_that_is_typed_becomes_a_reader_or_a_header(name: str, content: bytes, text: str) -> None:
+def test_typed_text_cannot_add_a_recipient_or_a_header(name: str, content: bytes, text: str) -> None:
     hostile = f"{name}\r\nBcc: x@example.org"
     attached = Attachment(name=f"a{name}\r\nX-Evil: 1", content=content, kind="application/octet-stream")
     message = read(
         build_eml_bytes(replace(MAIL, name=hostile, subject=hostile, text=f"a{text}\n", attachments=(attached,)))
     )
+
     assert message["Bcc"] is None
     assert [address.addr_spec for address in message["To"].addresses] == ["eve@example.org"]
     (attachment,) = message.iter_attachments()
     assert (attachment["X-Evil"], attachment.get_content()) == (None, content)
 
 
-def test_an_address_that_no_program_takes_is_refused_and_a_missing_folder_is_said(tmp_path: Path) -> None:
+def test_address_with_an_accent_before_the_at_sign_is_refused() -> None:
     with pytest.raises(InvalidMailAddressError):
         build_eml_bytes(replace(MAIL, email="hélène@example.org"))
+
+
+def test_writing_to_a_missing_folder_raises_an_infrastructure_error(tmp_path: Path) -> None:
     with pytest.raises(InfrastructureError):
         write_mail(tmp_path / "missing" / "a.eml", MAIL)
 
 
 @pytest.mark.parametrize("size", [0, 1, 56, 57, 58, 114])
-def test_a_file_that_ends_with_a_line_or_near_it_comes_whole(size: int) -> None:
+def test_attachment_whose_size_is_near_a_base64_line_is_written_unchanged(size: int) -> None:
     attached = Attachment(name="a.bin", content=bytes(range(size)), kind="application/octet-stream")
     (attachment,) = read(build_eml_bytes(replace(MAIL, attachments=(attached,)))).iter_attachments()
     assert attachment.get_content() == attached.content

@@ -1,4 +1,4 @@
-"""Text copied from Word, LibreOffice, a browser or a plain editor keeps its structure."""
+"""Test that text pasted from Word, LibreOffice, a browser or a plain editor keeps its structure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Files that nobody here wrote, checked against counts made without this program, when they are at hand."""
+"""Test the readers on real files, when they are available, against counts made without this program."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_accents_of_real_files_are_right() -> None:
     assert _column(read_table(REAL_FILES / "moneyguru_utf16_encoded.csv"), "Description") == ["fôø", "bàr"]
 
 
-def test_the_ledger_adds_up() -> None:
+def test_debits_and_credits_of_a_real_fec_add_up() -> None:
     table = read_table(REAL_FILES / "111111111FEC20221231.TXT")
     for header in ("Debit", "Credit"):
         assert sum(Decimal(cell.replace(",", ".") or "0") for cell in _column(table, header)) == Decimal("225682.23")

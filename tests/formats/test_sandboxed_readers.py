@@ -1,4 +1,4 @@
-"""Lists of other programs come in through one door, from a process apart."""
+"""Test that files from other programs are parsed only in the sandbox process."""
 
 from __future__ import annotations
 
@@ -56,10 +56,10 @@ from tests.helpers.formats.workbook_samples import xlsx
 
 pytestmark = pytest.mark.quick
 
-STRAY = b'<row r="1048576"><c s="1" r="XFD1048576" t="inlineStr"><is><t>x</t></is></c></row></sheetData>'
+STRAY_CELL = b'<row r="1048576"><c s="1" r="XFD1048576" t="inlineStr"><is><t>x</t></is></c></row></sheetData>'
 
 
-def test_a_table_comes_in_as_it_was_read() -> None:
+def test_table_read_in_the_sandbox_equals_the_one_read_directly() -> None:
     data = "Nom;Ville;Ville\nÉcume;Niort\n;\nBis;Saintes;x;y\n".encode()
     parsed = open_list_file(data, file_name="liste.csv")
     assert parsed.table == read_table(data)
@@ -67,20 +67,19 @@ def test_a_table_comes_in_as_it_was_read() -> None:
     assert isinstance(parsed.table.rows[0], Row)
 
 
-def test_contact_cards_come_in_whole() -> None:
+def test_vcards_are_read_in_the_sandbox_only_where_they_are_accepted() -> None:
     card = b"BEGIN:VCARD\nVERSION:3.0\nFN:Claire\nTEL;TYPE=CELL:06\nADR:;;1 rue;Niort;;79000;\nEND:VCARD\n"
     (parsed_card,) = open_list_file(card, takes_cards=True).cards
-    assert (parsed_card.full_name, parsed_card.telephones) == (
-        "Claire",
-        (VCardContactPoint(value="06", kinds=("CELL",)),),
-    )
+    assert parsed_card.full_name == "Claire"
+    assert parsed_card.telephones == (VCardContactPoint(value="06", kinds=("CELL",)),)
     assert parsed_card.addresses == (VCardAddress(street="1 rue", city="Niort", postcode="79000"),)
+
     with pytest.raises(UnreadableFileError, match="contact"):
         open_list_file(card, file_name="a.vcf")
 
 
-def test_a_workbook_that_kills_its_reader_is_told_damaged(tmp_path: Path) -> None:
-    """A stray cell at the far end of a sheet ended the program."""
+def test_workbook_that_kills_its_reader_is_reported_as_damaged(tmp_path: Path) -> None:
+    """Test a stray cell at the far end of a sheet."""
 
     def filled(book: Any) -> None:
         book.add_worksheet("Liste").write_column(0, 0, ["Nom", "Écume"])
@@ -88,16 +87,17 @@ def test_a_workbook_that_kills_its_reader_is_told_damaged(tmp_path: Path) -> Non
     buffer = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(xlsx(filled))) as source, zipfile.ZipFile(buffer, "w") as target:
         for name in source.namelist():
-            target.writestr(name, source.read(name).replace(b"</sheetData>", STRAY))
+            target.writestr(name, source.read(name).replace(b"</sheetData>", STRAY_CELL))
     stray = tmp_path / "liste.xlsx"
     stray.write_bytes(buffer.getvalue())
-    # The reader dies of it, or says so itself since its version 0.11.
+
+    # The reader either crashes or, since its version 0.11, raises an error.
     with pytest.raises(UnreadableFileError, match=r"abîmé|endommagé"):
         open_list_file(stray)
 
 
-# What takes the bytes of a file apart; and the modules that do, with where their bytes come from.
-READING = re.compile(
+# The calls and libraries that parse the bytes of a file.
+PARSER_PATTERN = re.compile(
     rf"{name_pattern(read_table, read_vcards)}\("
     r"|csv\.reader|calamine|zipfile|tarfile|defusedxml|ElementTree|lxml|Image\.open"
     r"|ImageReader\(|PdfDocument\(|PdfReader|loadFromData|addApplicationFont|QImageReader|TTFont\(|pickle|marshal\."
@@ -119,7 +119,8 @@ SANDBOXED_MODULES = {
     secretariat.formats.evoting_results_reader,
     secretariat.formats.text_extraction,
 }
-OWN = {
+# The modules that match the pattern outside the sandbox, and why each is safe.
+EXEMPT_MODULES = {
     secretariat.features.association.export_archive: "writes an archive, and reads none",
     secretariat.features.association.export_service: "writes an archive, and reads none",
     secretariat.features.reports.ui.chapter_editor: "pictures drawn anew when they were chosen",
@@ -128,7 +129,7 @@ OWN = {
     secretariat.features.mail.message_spool: "values written here a moment ago, in a file without a name",
     secretariat.features.closing.documents.accountant_archive: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
-    secretariat.pdf.enclosures: ("counts and binds, unread, pages written here or anew by the process apart"),
+    secretariat.pdf.enclosures: "counts and joins, without reading them, pages written here or by the sandbox",
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
     secretariat.startup.selftest: "PDFs written here",
@@ -138,9 +139,9 @@ OWN = {
 }
 
 
-def test_files_from_outside_are_read_apart_and_nowhere_else() -> None:
-    """Another module that takes a file apart belongs behind ``core/sandbox.py``."""
-    assert find_modules(READING) == SANDBOXED_MODULES | OWN.keys()
+def test_external_files_are_parsed_only_in_sandboxed_modules() -> None:
+    """Test that any new module which parses a file is run through ``core/sandbox.py``."""
+    assert find_modules(PARSER_PATTERN) == SANDBOXED_MODULES | EXEMPT_MODULES.keys()
     callers = find_importers(
         read_table, read_vcards, read_workbook, read_delimited, redraw_image_in_sandbox, rewrite_pdf_in_sandbox
     )

@@ -1,4 +1,4 @@
-"""Rows of a list that only look like movements, fees beside amounts, balances that do not follow."""
+"""Test the ambiguous rows of a bank statement: balances, pending lines, fees and truncated endings."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ LCL = """02/03/2026;480;Virement;;;VIR SEPA ALIZE SAS;;
 13/03/2026;-12,9;Prélèvement;;FRAIS TENUE DE COMPTE;;;
 16/03/2026;-60;Chèque;7654321;;;;
 """
-FIRST = "01/03/2026;1000,00;;00999 123456Z\n"
-LAST = "31/03/2026;1407,1;;00999 123456Z\n"
+OPENING_ROW = "01/03/2026;1000,00;;00999 123456Z\n"
+CLOSING_ROW = "31/03/2026;1407,1;;00999 123456Z\n"
 PLAIN = "Date;Libellé;Montant\n02/03/2026;VIR ALIZE;480,00\n13/03/2026;FRAIS;-12,90\n"
 
 
@@ -31,34 +31,41 @@ def amounts(text: str, **answers: str) -> list[int]:
     return [line[2] for line in read(text, **answers)[1]]
 
 
+def fingerprints(text: str) -> list[int]:
+    return [line.fingerprint for line in read(text).lines]
+
+
 @pytest.mark.parametrize(
     ("text", "opening"),
     [
-        (FIRST + LCL + LAST, 100000),
-        (LCL + LAST, None),
-        (LAST + LCL, None),
-        (LCL + LAST.replace("Z", "Z;;;;"), None),
-        ("".join(reversed((FIRST + LCL + LAST).splitlines(keepends=True))), 100000),
+        (OPENING_ROW + LCL + CLOSING_ROW, 100000),
+        (LCL + CLOSING_ROW, None),
+        (CLOSING_ROW + LCL, None),
+        (LCL + CLOSING_ROW.replace("Z", "Z;;;;"), None),
+        ("".join(reversed((OPENING_ROW + LCL + CLOSING_ROW).splitlines(keepends=True))), 100000),
     ],
 )
-def test_a_row_with_the_number_of_the_account_and_no_word_is_its_balance(text: str, opening: int | None) -> None:
+def test_row_with_an_account_number_and_no_text_is_a_balance(text: str, opening: int | None) -> None:
     assert read_section_fields(text, "number", "count", "opening", "closing") == ("00999123456Z", 3, opening, 140710)
 
 
 @pytest.mark.parametrize("text", ["", "SOLDE", "Solde 2026"])
-def test_a_row_that_may_be_a_balance_or_a_payment_is_asked(text: str) -> None:
+def test_row_that_may_be_a_balance_or_a_payment_raises_a_question(text: str) -> None:
     text = f"{PLAIN}31/03/2026;{text};150,00\n"
     assert (read(text)[0]["question"].about, read(text)[0]["question"].sample[:10]) == ("bare", "31/03/2026")
     assert read_section_fields(text, "count", "closing", bare="balance") == (2, 15000)
     assert read_section_fields(text, "count", "closing", bare="movement") == (3, None)
 
 
-def test_only_a_bank_writes_the_balance_of_a_day_and_only_a_payment_has_a_payer() -> None:
+def test_row_labelled_as_the_balance_of_a_day_is_a_balance() -> None:
     assert read_section_fields(PLAIN + "31/03/2026;SOLDE AU 31/03/2026;150,00\n", "count", "closing") == (2, 15000)
+
+
+def test_row_with_a_payer_is_a_payment_even_if_labelled_as_a_balance() -> None:
     assert amounts("Date;Nom;Libellé;Montant\n13/03/2026;ORME;Solde 2026;1,00\n14/03/2026;EAU;X;-2,00\n") == [100, -200]
 
 
-def test_an_amount_with_a_text_and_no_day_is_told() -> None:
+def test_row_with_an_amount_and_no_date_is_reported_as_unread() -> None:
     assert read_section_fields(PLAIN + ";VIR ORME;50,00\n;Total;517,10\n", "count", "unread") == (2, [(4, "VIR ORME")])
 
 
@@ -66,12 +73,12 @@ STATES = "Date;Libellé;Montant;État\n13/03/2026;VIR ALIZE;480,00;Terminé\n14/
 
 
 @pytest.mark.parametrize("state", ["RENVOYÉ", "Paiement refusé", "En attente de validation", "DECLINED"])
-def test_a_line_that_was_never_booked_is_counted_apart(state: str) -> None:
+def test_line_that_was_never_booked_is_counted_as_pending(state: str) -> None:
     assert read_section_fields(STATES.format(state), "total", "pending") == (48000, 1)
 
 
 @pytest.mark.parametrize(("state", "about"), [("Gelé", "state gele"), ("Non payé", "state non-paye")])
-def test_a_state_that_is_not_known_is_asked(state: str, about: str) -> None:
+def test_unknown_state_raises_a_question(state: str, about: str) -> None:
     text = STATES.format(state)
     assert read(text)[0]["question"].about == about
     assert (amounts(text, **{about: "yes"}), amounts(text, **{about: "no"})) == ([48000, -5000], [48000])
@@ -86,7 +93,7 @@ WALLET = [
 
 
 @pytest.mark.parametrize("step", [1, -1])
-def test_fees_that_the_balance_proves_are_lines_of_their_own(step: int) -> None:
+def test_fees_confirmed_by_the_balance_become_separate_lines(step: int) -> None:
     text = "Type,Date de début,Date de fin,Description,Montant,Frais,Devise,État,Solde\n" + "".join(WALLET[::step])
     assert amounts(text)[::step] == [48000, -20000, -20, 6000, -100]
     assert read_section_fields(text, "opening", "closing", "pending") == (100000, 133880, 1)
@@ -102,29 +109,28 @@ def test_fees_that_the_balance_proves_are_lines_of_their_own(step: int) -> None:
         "13/03/2026;ALIZE;480,00;-7,45;472,55;472,55\n14/03/2026;ORME;-60,00;1,15;-58,85;413,70\n",
     ],
 )
-def test_a_member_paid_the_gross_amount_on_the_day_of_the_payment(text: str) -> None:
+def test_payment_has_its_gross_amount_and_creation_date_and_a_separate_fee(text: str) -> None:
     text += text.splitlines(keepends=True)[1].replace(";472,55\n", ";886,25\n").replace("13", "15")
     assert amounts(text) == [48000, -745, -6000, 115, 48000, -745]
     assert read_section_fields(text, "first_on") == (date(2026, 3, 13),)
 
 
-def test_fees_that_nothing_proves_are_asked() -> None:
+def test_fees_without_a_balance_to_confirm_them_raise_a_question() -> None:
     text = "Date;Libellé;Montant;Frais\n13/03/2026;ALIZE;480,00;\n14/03/2026;LOYER;-200,00;0,20\n"
     assert read(text)[0]["question"].about == "fees"
     assert (amounts(text, fees="apart"), amounts(text, fees="within")) == ([48000, -20000, -20], [48000, -20000])
 
 
-def test_a_balance_that_does_not_follow_is_kept_to_tell_what_is_missing() -> None:
+def test_balances_are_kept_when_a_row_is_missing() -> None:
     rows = LISTS["Crédit mutuel"].splitlines(keepends=True)
-    assert read_section_fields("".join(rows[:3] + rows[4:]), "opening", "total", "closing") == (
-        100000,
-        165378 + 1290,
-        265378,
-    )
-    of_the_day = "".join(rows).replace("1467,10", "1419,22").replace(rows[4], "")
-    assert read_section_fields(of_the_day, "opening") == (None,), (
-        "each day's last balance on all its lines denies nothing"
-    )
+    text = "".join(rows[:3] + rows[4:])
+    assert read_section_fields(text, "opening", "total", "closing") == (100000, 165378 + 1290, 265378)
+
+
+def test_end_of_day_balance_repeated_on_each_line_gives_no_opening_balance() -> None:
+    rows = LISTS["Crédit mutuel"].splitlines(keepends=True)
+    text = "".join(rows).replace("1467,10", "1419,22").replace(rows[4], "")
+    assert read_section_fields(text, "opening") == (None,)
 
 
 def test_lines_in_another_currency_are_not_added_to_euros() -> None:
@@ -134,33 +140,35 @@ def test_lines_in_another_currency_are_not_added_to_euros() -> None:
 
 
 @pytest.mark.parametrize("end", ["16/03/2026;VIR ORME;12", "16/03/2026;VIR ORME;1250,5", "16/03/2026;VIR OR"])
-def test_a_last_line_that_stops_short_is_asked(end: str) -> None:
+def test_last_line_that_may_be_truncated_raises_a_question(end: str) -> None:
     assert read(PLAIN + end)[0]["question"].about == "end"
     assert read_section_fields(PLAIN + end, "count", "unread_count", end="cut") == (2, 1)
 
 
-def test_a_last_line_may_be_whole_without_its_end() -> None:
+def test_last_line_without_a_newline_can_be_complete() -> None:
     assert amounts(PLAIN.rstrip()) == [48000, -1290]
     assert amounts(PLAIN + "16/03/2026;VIR ORME;12", end="whole") == [48000, -1290, 1200]
 
 
-def test_rows_that_were_pasted_twice_have_the_same_prints() -> None:
-    assert {line[0] for line in read(PLAIN + PLAIN.partition("\n")[2])[1]} == {line[0] for line in read(PLAIN)[1]}
+def test_rows_pasted_twice_have_the_same_fingerprints() -> None:
+    assert set(fingerprints(PLAIN + PLAIN.partition("\n")[2])) == set(fingerprints(PLAIN))
 
 
-def test_an_amount_that_no_account_holds_is_refused() -> None:
+def test_implausibly_large_amount_is_refused() -> None:
     with pytest.raises(UnreadableFileError, match="VIR ALIZE"):
         read(PLAIN.replace("480", "999999999999999"))
 
 
-def test_a_payment_of_helloasso_names_its_payer_and_says_nothing_of_its_transfer() -> None:
+def test_helloasso_payment_has_its_payer_and_its_own_date_rather_than_that_of_the_payout() -> None:
     (line,) = read(
         "Montant total;Date du versement;Date du paiement;Versé;Nom payeur;Prénom payeur;Email payeur;Raison sociale;"
         "Campagne;Moyen de paiement\n60,00;21/03/2026;15/03/2026;Oui;Odin;Hugo;h@ecume.example;Écume;Adhésion;Carte\n"
     )[1]
-    assert line[1:5] == (date(2026, 3, 15), 6000, "Écume Adhésion", "Hugo Odin")
+    assert (line.booked_on, line.amount) == (date(2026, 3, 15), 6000)
+    assert (line.text, line.payer) == ("Écume Adhésion", "Hugo Odin")
 
 
-def test_the_id_of_a_transaction_is_no_text() -> None:
+def test_transaction_id_goes_into_the_payment_reference_and_not_the_text() -> None:
     text = "Date,Amount,Counterparty name,Transaction ID,Reference\n2026-03-13,-9.00,Orme,qt_001,FAC 12\n"
-    assert read(text)[1][0][3:8] == ("FAC 12", "Orme", "", "", "qt_001")
+    line = read(text).lines[0]
+    assert (line.text, line.payer, line.iban, line.email, line.reference) == ("FAC 12", "Orme", "", "", "qt_001")

@@ -1,9 +1,8 @@
-"""Statements of banks: whatever their format, the same movements, each sum as the bank counts it."""
+"""Test that every format of bank statement gives the same lines, with the totals that the bank counts."""
 
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
 
 import pytest
 
@@ -15,7 +14,7 @@ from secretariat.formats.statements.cell_parsing import (
     parse_amount_cell,
     parse_date_cell,
 )
-from secretariat.formats.statements.statement_types import StatementFile
+from secretariat.formats.statements.statement_types import StatementFile, StatementLine
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, HELLOASSO, LINES, LISTS, OFX, camt
 from tests.helpers.formats.statements import read
@@ -23,14 +22,18 @@ from tests.helpers.formats.statements import read
 pytestmark = pytest.mark.quick
 
 
-def moves(lines: list[Any]) -> list[tuple[str, int, str]]:
-    return sorted((str(line[1]), line[2], line[3]) for line in lines)
+def summarise(lines: list[StatementLine]) -> list[tuple[str, int, str]]:
+    return sorted((str(line.booked_on), line.amount, line.text) for line in lines)
+
+
+def fingerprints(text: str | bytes) -> list[int]:
+    return [line.fingerprint for line in read(text).lines]
 
 
 @pytest.mark.parametrize("bank", LISTS)
 def test_the_list_of_each_bank_gives_its_movements_without_a_question(bank: str) -> None:
     about, lines = read(LISTS[bank])
-    assert moves(lines) == sorted(LINES)
+    assert summarise(lines) == sorted(LINES)
     (section,) = about["sections"]
     assert (section["total"], section["unread"]) == (165378, [])
     if section["opening"] is not None:
@@ -55,27 +58,29 @@ def test_the_account_is_known_where_the_file_names_it(bank: str, number: str) ->
 
 
 @pytest.mark.parametrize("text", [OFX, camt("02"), camt("08")])
-def test_messages_between_programs_give_the_same_movements_and_balance(text: str) -> None:
+def test_ofx_and_camt_give_the_same_lines_and_balance(text: str) -> None:
     about, lines = read(text)
-    assert moves(lines) == sorted(LINES)
+    assert summarise(lines) == sorted(LINES)
     (section,) = about["sections"]
     assert (section["closing"], section["closing_on"]) == (265378, date(2026, 3, 16))
     assert section["pending"] == (1 if "camt" in text else 0)
 
 
-def test_the_payer_is_the_other_side() -> None:
+def test_camt_payer_is_the_counterparty_of_each_line() -> None:
     _about, lines = read(camt())
     assert [line[4] for line in lines] == ["Payeur", "Payé", "Payé", "Payeur"]
 
 
-def test_a_cfonb_file_says_who_paid_and_why() -> None:
+def test_cfonb_file_gives_the_balances_payers_and_references() -> None:
     about, lines = read(CFONB)
     (section,) = about["sections"]
     assert (section["opening"], section["closing"], section["total"]) == (1250000, 1375472, 125472)
     assert [str(line[1]) for line in lines] == ["2026-09-01", "2026-09-02", "2026-09-02", "2026-09-03"]
+
     first = lines[0]
-    assert first[2:5] == (48000, "VIR SEPA RECU ACME NUMERIQUE COTISATION 2026 COT-2026-0042", "ACME NUMERIQUE SAS")
-    assert (first[7], str(lines[1][9])) == ("COT-2026-0042", "2026-09-03")
+    assert (first.amount, first.payer) == (48000, "ACME NUMERIQUE SAS")
+    assert first.text == "VIR SEPA RECU ACME NUMERIQUE COTISATION 2026 COT-2026-0042"
+    assert (first.reference, str(lines[1].value_on)) == ("COT-2026-0042", "2026-09-03")
 
 
 @pytest.mark.parametrize(
@@ -94,8 +99,11 @@ def test_a_cfonb_file_says_who_paid_and_why() -> None:
         (0, "0000000166587J", -1_665_871_00),
     ],
 )
-def test_the_last_sign_of_a_cfonb_amount_is_a_figure_and_a_sign(decimals: int, written: str, hundredths: int) -> None:
-    assert read(CFONB.replace("0000000004800{", written).replace("EUR2", f"EUR{decimals}"))[1][0][2] == hundredths
+def test_last_character_of_a_cfonb_amount_gives_its_last_digit_and_its_sign(
+    decimals: int, written: str, hundredths: int
+) -> None:
+    text = CFONB.replace("0000000004800{", written).replace("EUR2", f"EUR{decimals}")
+    assert read(text).lines[0].amount == hundredths
 
 
 def test_a_cfonb_file_in_francs_has_no_decimals() -> None:
@@ -104,10 +112,10 @@ def test_a_cfonb_file_in_francs_has_no_decimals() -> None:
 
 
 def test_a_cfonb_file_without_ends_of_lines_or_with_blank_ones_is_read_the_same() -> None:
-    whole = read(CFONB)[1]
-    assert read(CFONB.replace("\n", ""))[1] == whole
-    assert read(CFONB.replace("\n", "\r\n\r\n"))[1] == whole
-    assert read("\n".join(line.rstrip() for line in CFONB.split("\n")))[1] == whole
+    expected = read(CFONB)[1]
+    assert read(CFONB.replace("\n", ""))[1] == expected
+    assert read(CFONB.replace("\n", "\r\n\r\n"))[1] == expected
+    assert read("\n".join(line.rstrip() for line in CFONB.split("\n")))[1] == expected
 
 
 @pytest.mark.parametrize(
@@ -138,7 +146,7 @@ def test_amounts_are_read_as_banks_write_them(text: str, amount: int | None) -> 
     assert parse_amount_cell(text.strip(), detect_decimal_mark([text.strip()])) == amount
 
 
-def test_thousands_are_told_from_decimals_by_the_whole_column() -> None:
+def test_decimal_mark_is_detected_from_the_whole_column() -> None:
     assert detect_decimal_mark(["60.000", "1.500"]) == ","
     assert detect_decimal_mark(["60.000", "1.500", "12.5"]) == "."
     assert detect_decimal_mark(["1,500", "12,345,678"]) == "."
@@ -168,23 +176,25 @@ def test_the_day_comes_first_unless_the_file_proves_otherwise() -> None:
     assert detect_date_order(["02/03/2026", "05/03/2026", "09/03/2026"], is_french=True) == "dmy"
     assert detect_date_order(["02/03/2026"], is_french=True) == "dmy"
     assert detect_date_order(["02/03/2026", "05/03/2026"], is_french=False) == ""
-    assert detect_date_order(["03/02/2026", "03/05/2026", "03/09/2026"], is_french=True) == "", (
-        "a French site used in English"
-    )
+    # A French site used in English: the order stays undecided.
+    assert detect_date_order(["03/02/2026", "03/05/2026", "03/09/2026"], is_french=True) == ""
     assert detect_date_order(["03/02/2026", "03/05/2026", "03/09/2026", "04/01/2026"], is_french=False) == "mdy"
 
 
-def test_what_a_list_does_not_tell_is_asked_once_each() -> None:
+def test_each_ambiguity_raises_one_question_and_remembered_answers_are_reused() -> None:
     text = "Data,Opis,Kwota A,Kwota B\n01/02/2026,chleb,10,20\n02/02/2026,mleko,11,5\n"
     about, _lines = read(text)
     assert about["question"].about == "column"
     assert [answer for answer, _meaning in about["question"].choices] == ["3", "4"]
+
     about, _lines = read(text, column="4")
     assert about["question"].about == "sign"
     about, _lines = read(text, column="4", sign="out")
     assert about["question"].about == "days"
+
     about, lines = read(text, column="4", sign="out", days="mdy")
-    assert moves(lines) == [("2026-01-02", -2000, "chleb"), ("2026-02-02", -500, "mleko")]
+    assert summarise(lines) == [("2026-01-02", -2000, "chleb"), ("2026-02-02", -500, "mleko")]
+
     parsed = stream_statement(
         text.encode(),
         file_name="x",
@@ -200,25 +210,25 @@ def test_payments_of_helloasso_are_money_that_came_in() -> None:
     assert [(line[2], line[4], line[6]) for line in lines] == [(6000, "Aubert", "claire@abeille.example")]
 
 
-def test_the_same_line_has_the_same_print_in_every_copy() -> None:
+def test_line_has_the_same_fingerprint_in_every_encoding_and_a_repeat_gets_a_new_one() -> None:
     text = LISTS["Crédit agricole"].replace("3 CHEQUES", "3 CHÈQUES é")
-    prints = [line[0] for line in read(text)[1]]
-    assert len(set(prints)) == 4
-    assert [line[0] for line in read(text.encode("cp1252"))[1]] == prints
-    assert [line[0] for line in read(text.encode("utf-8").decode("cp1252"))[1]] == prints, "accents read wrongly once"
-    longer = text + "16/03/2026;REMISE 3 CHÈQUES é;;1 234,56;;\n"
-    again = [line[0] for line in read(longer)[1]]
-    assert (again[:4], len(set(again))) == (prints, 5), "a second one that is alike is another one"
+    expected = fingerprints(text)
+    assert len(set(expected)) == 4
+    assert fingerprints(text.encode("cp1252")) == expected
+    assert fingerprints(text.encode("utf-8").decode("cp1252")) == expected, "accents read wrongly once"
+
+    with_repeat = fingerprints(text + "16/03/2026;REMISE 3 CHÈQUES é;;1 234,56;;\n")
+    assert (with_repeat[:4], len(set(with_repeat))) == (expected, 5)
 
 
 @pytest.mark.parametrize("text", [LISTS["Crédit mutuel"], LISTS["Crédit agricole"], CFONB, OFX])
-def test_a_file_that_holds_itself_twice_has_each_print_once_for_each_copy(text: str) -> None:
-    whole = {line[0] for line in read(text)[1]}
-    assert {line[0] for line in read(text + text)[1]} == whole
-    assert {line[0] for line in read(text + "\n" + text)[1]} == whole
+def test_file_that_contains_itself_twice_gives_no_new_fingerprint(text: str) -> None:
+    expected = set(fingerprints(text))
+    assert set(fingerprints(text + text)) == expected
+    assert set(fingerprints(text + "\n" + text)) == expected
 
 
-def test_an_unreadable_line_is_told_with_its_place() -> None:
+def test_unreadable_line_is_reported_with_its_number() -> None:
     text = LISTS["Fortuneo"].replace("47,88", "4?,88").replace("02/03", "99/03")
     (section,) = read(text)[0]["sections"]
     assert (section["count"], section["unread"]) == (2, [(2, "99/03/2026"), (4, "-4?,88")])
@@ -239,21 +249,27 @@ def test_an_unreadable_line_is_told_with_its_place() -> None:
         (b"Date;Compte;Debit;Credit\n2026-09-12;512;80,00;\n2026-09-12;756;;80,00\n", "logiciel de comptabilité"),
     ],
 )
-def test_what_is_no_whole_statement_is_refused_in_one_sentence(data: bytes, message: str) -> None:
+def test_truncated_or_foreign_file_is_refused_with_its_reason(data: bytes, message: str) -> None:
     with pytest.raises(UnreadableFileError, match=message):
         read(data)
 
 
-def test_a_statement_comes_in_from_the_process_apart() -> None:
+def test_statement_is_read_through_the_sandbox() -> None:
     file = open_statement(camt().encode())
     assert isinstance(file, StatementFile)
     (section,) = file.sections
     assert (section.first_on, section.total) == (date(2026, 3, 2), 165378)
-    ((at, lines),) = file.blocks
-    assert (at, [(str(line.booked_on), line.amount, line.text) for line in lines]) == (0, LINES)
-    asked = open_statement(b"Date;Texte;Somme\n02/03/2026;VIR;12,00\n")
-    assert asked.question
-    assert asked.question.choices[0][0] == "in"
+    ((section_index, lines),) = file.blocks
+    assert (section_index, [(str(line.booked_on), line.amount, line.text) for line in lines]) == (0, LINES)
+
+
+def test_question_is_returned_from_the_sandbox() -> None:
+    file = open_statement(b"Date;Texte;Somme\n02/03/2026;VIR;12,00\n")
+    assert file.question
+    assert file.question.choices[0][0] == "in"
+
+
+def test_truncated_statement_is_refused_through_the_sandbox() -> None:
     with pytest.raises(UnreadableFileError, match="endommagé ou incomplet"):
         open_statement(camt()[:-9].encode())
 
@@ -281,8 +297,8 @@ def test_ofx_purchases_without_a_sign_are_asked_about() -> None:
 def test_ofx_line_in_another_currency_is_left_out_unless_it_is_converted() -> None:
     for tag, count in (("CURRENCY", 0), ("ORIGCURRENCY", 1)):
         foreign = _card_statement(("POS", "-9.00"), extra=f"<{tag}><CURRATE>1.1<CURSYM>USD</{tag}>")
-        own = "<STMTTRN><DTPOSTED>20260309<TRNAMT>-1.00</STMTTRN></BANKTRANLIST>"
-        (section,) = read(foreign.replace("</BANKTRANLIST>", own))[0]["sections"]
+        euro_line = "<STMTTRN><DTPOSTED>20260309<TRNAMT>-1.00</STMTTRN></BANKTRANLIST>"
+        (section,) = read(foreign.replace("</BANKTRANLIST>", euro_line))[0]["sections"]
         assert (section["count"], section["foreign"]) == (1 + count, 1 - count)
 
 
@@ -301,7 +317,7 @@ def test_camt_takes_the_currency_of_its_amounts_and_asks_for_a_missing_direction
     assert read(_camt_entries(("EUR", "")))[0]["question"].about == "direction"
 
 
-def test_columns_that_the_user_points_at_replace_the_detected_ones() -> None:
+def test_columns_chosen_by_the_user_replace_the_detected_ones() -> None:
     text = "Saisi;Passé;Libellé;Pourquoi;A;B;Après\n01/03/2026;13/03/2026;x1;LOYER;40,00;;60,00\n"
     text += "02/03/2026;14/03/2026;x2;DON;;15,00;75,00\n"
     about, lines = read(text, columns=",day,,text,debit,credit,balance")

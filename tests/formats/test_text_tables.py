@@ -1,4 +1,4 @@
-"""CSV and text files in every shape that French programs give them."""
+"""Test the reading of CSV and text files in the shapes that French programs give them."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ ROWS = [tuple(line.split(";")) for line in LINES.splitlines()[1:]]
         (LINES.encode("utf-16-be"), "utf-16-be"),
     ],
 )
-def test_each_encoding_is_told_and_gives_the_same_rows(data: bytes, encoding: str) -> None:
+def test_each_encoding_is_detected_and_gives_the_same_rows(data: bytes, encoding: str) -> None:
     table = read_table(data)
     assert table.encoding == encoding
     assert table.headers == ("Raison sociale", "Prénom", "Nom", "CP", "Ville", "Courriel")
@@ -55,12 +55,12 @@ def test_each_encoding_is_told_and_gives_the_same_rows(data: bytes, encoding: st
         ("FIDÉLITÉ\u00a0: ÉTÉ\u00a0»;À L’ÉCOLE\n", "cp1252"),
     ],
 )
-def test_cp850_and_cp1252_are_told_by_where_accents_stand(text: str, codec: str) -> None:
+def test_cp850_and_cp1252_are_distinguished_by_their_accents(text: str, codec: str) -> None:
     assert guess_encoding(text.encode(codec)) == codec
 
 
 @pytest.mark.parametrize("delimiter", [";", ",", "\t", "|"])
-def test_the_separator_is_the_one_that_cuts_evenly(delimiter: str) -> None:
+def test_separator_is_the_one_that_gives_equal_column_counts(delimiter: str) -> None:
     lines = [
         ["Nom", "Adresse", "CP"],
         ['"Martin SA"', '"12, rue des Prés; bât. B|2"', "16000"],
@@ -99,15 +99,15 @@ def test_titles_above_the_headers_are_left_out_and_counted() -> None:
 
 
 @pytest.mark.parametrize("mark", ["", "\ufeff"])
-def test_headers_and_titles_that_stand_again_below_are_no_lines(mark: str) -> None:
-    """Two lists put one below the other."""
+def test_repeated_title_and_header_rows_are_skipped_with_a_warning(mark: str) -> None:
+    """Test two lists put one below the other."""
     title = "Liste des adhérents;;;;;\r\n"
     table = read_table((mark + title + LINES + mark + title + LINES).encode())
     assert [row.cells for row in table.rows] == ROWS * 2
     assert "ligne 6" in table.warnings[0]
 
 
-def test_a_name_that_stands_twice_in_a_list_without_headers_stays() -> None:
+def test_repeated_name_in_a_list_without_headers_is_kept() -> None:
     assert len(read_table(b"Aubert\nCaron\nAubert\n").rows) == 2
 
 
@@ -147,13 +147,13 @@ def test_years_may_be_headers() -> None:
     assert table.headers == ("Nom", "CP", "2024", "2025", "2026")
 
 
-def test_headers_told_only_by_their_place_are_warned_of() -> None:
+def test_headers_guessed_only_from_their_position_bring_a_warning() -> None:
     table = read_table(b"Zorglub;Bidule\nabc;def\nghi;jkl\n")
     assert table.has_header
     assert "ligne 1" in table.warnings[0].lower()
 
 
-def test_the_user_has_the_last_word_on_headers() -> None:
+def test_has_header_option_overrides_the_detection() -> None:
     assert len(read_table(b"Nom;CP\nMartin;16000\n", has_header=False).rows) == 2
     table = read_table(b"1;16000\n2;17000\n", has_header=True)
     assert table.headers == ("1", "16000")
@@ -181,12 +181,12 @@ def test_a_quoted_cell_of_several_lines_counts_from_its_first_line() -> None:
     assert table.rows[0].cells[1] == "12 rue A\nBat. B"
 
 
-def test_spaces_of_all_kinds_go_at_the_ends_only() -> None:
+def test_every_kind_of_space_is_stripped_only_at_the_ends_of_a_cell() -> None:
     table = read_table("Nom;Ville\n\u00a0Jean\u00a0Paul \u202f;\u200bNice\ufeff\n".encode())
     assert table.rows[0].cells == ("Jean\u00a0Paul", "Nice")
 
 
-def test_headers_of_the_same_name_stay_apart() -> None:
+def test_columns_with_the_same_header_stay_separate() -> None:
     table = read_table('"Nom","Titre","Prénom","Nom","Société "\n"A","B","C","D","E"\n'.encode("cp1252"))
     assert table.headers == ("Nom", "Titre", "Prénom", "Nom", "Société")
     assert table.rows[0].cells == ("A", "B", "C", "D", "E")
@@ -251,7 +251,7 @@ def test_a_wrong_file_is_refused_with_what_to_do(data: bytes, message: str) -> N
     assert sentence.endswith((".", ")."))
 
 
-def test_an_imposed_encoding_that_does_not_fit_says_where() -> None:
+def test_imposed_encoding_is_used_and_refused_if_wrong_or_unknown() -> None:
     with pytest.raises(UnreadableFileError, match="ligne 2"):
         read_table("Nom;CP\nZoé;16000\n".encode("cp1252"), encoding="utf-8")
     assert read_table("Nom\nZoé\n".encode("cp1252"), encoding="latin-1").rows[0].cells == ("Zoé",)
@@ -271,7 +271,7 @@ def test_a_missing_file_and_a_folder_are_refused_by_name(tmp_path: Path) -> None
         read_table(tmp_path)
 
 
-def test_a_file_with_headers_only_says_so() -> None:
+def test_file_with_headers_only_has_no_rows_and_one_warning() -> None:
     table = read_table(b"Nom;CP;Ville\n")
     assert table.rows == []
     assert table.headers == ("Nom", "CP", "Ville")
@@ -286,7 +286,7 @@ def test_the_signature_forgets_accents_case_and_punctuation_but_not_order() -> N
     assert compute_header_signature(["Nom", "Nom"]) != compute_header_signature(["Nom"])
 
 
-def test_a_hundred_thousand_short_rows_are_read_at_once() -> None:
+def test_hundred_thousand_rows_are_read_in_under_five_times_the_csv_module() -> None:
     data = ("Nom;CP;Ville\n" + "Entreprise inventée;16000;Angoulême\n" * 100_000).encode()
 
     def read() -> None:
@@ -295,31 +295,36 @@ def test_a_hundred_thousand_short_rows_are_read_at_once() -> None:
     assert measure_time_ratio(read, lambda: list(csv.reader(data.decode().splitlines(), delimiter=";")), turns=3) < 5
 
 
-def test_accents_that_another_program_broke_are_mended_and_it_is_said() -> None:
+def test_mojibake_is_repaired_with_a_warning() -> None:
     right = "Nom;Prénom;Ville\nD’Hélène;Noël à;Angoulême – ÉTÉ\n"
     table = read_table(right.encode().decode("cp1252", "replace").replace("\ufffd", "\x81").encode())
     assert table.headers == ("Nom", "Prénom", "Ville")
     assert table.rows[0].cells[:2] == ("D’Hélène", "Noël à")
     assert "accents" in table.warnings[0]
+
+
+def test_only_the_broken_cells_of_a_mixed_file_are_repaired() -> None:
     mixed = "Nom;Salle\nHervÃ©;« Le Café\u00a0»\nRené;MARCHÉ\u00a0: 2\n"
     assert [row.cells for row in read_table(mixed.encode()).rows] == [
         ("Hervé", "« Le Café\u00a0»"),
         ("René", "MARCHÉ\u00a0: 2"),
     ]
+
+
+def test_portuguese_accents_are_not_taken_for_mojibake() -> None:
     portuguese = "Nome;Cidade\nJoão;SÃO PAULO\nÂngela;Â"
     assert read_table(portuguese.encode()).rows[0].cells == ("João", "SÃO PAULO")
     assert "accents" not in str(read_table(portuguese.encode()).warnings)
 
 
-def test_two_lines_of_headers_at_the_top_have_nothing_above_them() -> None:
+def test_two_header_rows_are_merged_and_not_counted_as_preamble() -> None:
     text = "Société;;Contact;\nNom;Ville;Nom;Prénom\nTannerie;Cognac;Aubert;Claire\n"
     table = read_table(text.encode())
     assert (table.preamble_count, table.headers[0], table.headers[3]) == (0, "Société : Nom", "Contact : Prénom")
     assert read_table(f"Liste des adhérents\n{text}".encode()).preamble_count == 1
 
 
-def test_a_line_of_thousands_of_cells_is_refused_before_each_is_judged() -> None:
-    """A damaged web page made an import think for minutes."""
+def test_row_of_thousands_of_cells_is_refused() -> None:
     with pytest.raises(UnreadableFileError, match="5003"):
         read_table(("Nom;Ville\nAlpha;Pau" + ";" * 5_001 + "x\n").encode())
 

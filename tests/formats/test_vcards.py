@@ -1,4 +1,4 @@
-"""Contact cards as telephones and mail programs write them."""
+"""Test the reading and writing of vCards, as telephones and mail programs write them."""
 
 from __future__ import annotations
 
@@ -112,8 +112,8 @@ def test_outlook_2003_is_read() -> None:
 
 
 def test_android_is_read_and_the_preferred_number_comes_first() -> None:
-    alone, card = read_vcards(ANDROID)
-    assert alone.emails == (VCardContactPoint(value="seule@exemple.test"),)
+    email_only_card, card = read_vcards(ANDROID)
+    assert email_only_card.emails == (VCardContactPoint(value="seule@exemple.test"),)
     assert (card.full_name, card.family_name, card.given_name) == ("Ñ Éloïse Fictive", "Éloïse", "Ñ")
     assert [telephone.value for telephone in card.telephones] == ["06 00 00 00 01", "05 45 00 00 02"]
     assert card.note == "un\ndeux"
@@ -145,7 +145,7 @@ def test_a_file_without_a_card_is_refused() -> None:
         read_vcards(b"Nom;CP\nMartin;16000\n")
 
 
-def test_cards_are_written_for_every_program(tmp_path: Path) -> None:
+def test_cards_are_written_as_folded_vcard_3_and_read_back(tmp_path: Path) -> None:
     target = tmp_path / "contacts.vcf"
     card = VCard(
         full_name="Zoé; Lefèvre",
@@ -157,6 +157,7 @@ def test_cards_are_written_for_every_program(tmp_path: Path) -> None:
     )
     write_vcards(target, [card, card])
     data = target.read_bytes()
+
     lines = data.split(b"\r\n")
     assert lines[:3] == [b"BEGIN:VCARD", b"VERSION:3.0", "FN:Zoé\\; Lefèvre".encode()]
     assert b"EMAIL;TYPE=INTERNET;TYPE=WORK:a@exemple.test" in lines
@@ -168,7 +169,7 @@ def test_cards_are_written_for_every_program(tmp_path: Path) -> None:
 TEXT = st.text(st.characters(blacklist_categories=("Cs", "Cc", "Cn", "Zs", "Zl", "Zp", "Cf")), max_size=60)
 
 
-@given(st.lists(TEXT.filter(bool), min_size=4, max_size=4))
+@given(st.special_values(TEXT.filter(bool), min_size=4, max_size=4))
 def test_cards_read_back_as_written(texts: list[str]) -> None:
     name, street, note, telephone = texts
     card = VCard(
@@ -182,11 +183,16 @@ def test_cards_read_back_as_written(texts: list[str]) -> None:
 
 
 def test_no_field_of_a_card_is_lost_when_it_is_written() -> None:
-    reached = (VCardContactPoint(value="a"),)
+    contact_points = (VCardContactPoint(value="a"),)
     address = (VCardAddress(city="Nouméa"),)
-    lists = {"emails": reached, "telephones": reached, "addresses": address, "url": "https://exemple.test/a"}
-    lists["custom_values"] = (("extra.a; b", "c; d\ne"),)
-    card = VCard(**{field.name: lists.get(field.name, f"{field.name}, b; c") for field in fields(VCard)})
+    special_values = {
+        "emails": contact_points,
+        "telephones": contact_points,
+        "addresses": address,
+        "url": "https://exemple.test/a",
+    }
+    special_values["custom_values"] = (("extra.a; b", "c; d\ne"),)
+    card = VCard(**{field.name: special_values.get(field.name, f"{field.name}, b; c") for field in fields(VCard)})
     assert read_vcards(build_vcard_bytes(card)) == [card]
 
 

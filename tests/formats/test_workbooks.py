@@ -1,4 +1,4 @@
-"""Workbooks: what their cells say, whatever type the spreadsheet gave them."""
+"""Test that the cells of a workbook are read as text, and that damaged workbooks are refused."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS, arc
 pytestmark = pytest.mark.quick
 
 
-def _members(book: Any) -> None:
+def _write_members(book: Any) -> None:
     book.add_worksheet("Vide")
     worksheet = book.add_worksheet("Adhérents")
     worksheet.merge_range(0, 0, 0, 4, "Liste fictive des adhérents")
@@ -29,13 +29,9 @@ def _members(book: Any) -> None:
 
 
 def test_numbers_dates_and_booleans_of_xlsx_become_text() -> None:
-    table = read_table(xlsx(_members), file_name="liste.csv")
-    assert (table.format, table.sheet, table.sheets, table.preamble_count) == (
-        "xlsx",
-        "Adhérents",
-        ("Vide", "Adhérents"),
-        1,
-    )
+    table = read_table(xlsx(_write_members), file_name="liste.csv")
+    assert (table.format, table.sheet, table.preamble_count) == ("xlsx", "Adhérents", 1)
+    assert table.sheets == ("Vide", "Adhérents")
     assert table.headers == ("Raison sociale", "CP", "SIRET", "Entrée le", "À jour", "Part")
     assert [(row.line, row.cells) for row in table.rows] == [
         (5, ("Inventex", "01000", "12345678200077", "2024-03-01", "Oui", "0,3")),
@@ -44,31 +40,31 @@ def test_numbers_dates_and_booleans_of_xlsx_become_text() -> None:
 
 
 def test_a_sheet_is_chosen_by_name_and_an_unknown_one_refused() -> None:
-    def two(book: Any) -> None:
+    def write_two_years(book: Any) -> None:
         for name in ("2025", "2026"):
             book.add_worksheet(name).write_column(0, 0, ["Nom", f"Membre {name}"])
 
-    assert read_table(xlsx(two)).rows[0].cells == ("Membre 2026",), "of a sheet for each year, the latest"
-    assert read_table(xlsx(two), sheet="2025").rows[0].cells == ("Membre 2025",)
+    assert read_table(xlsx(write_two_years)).rows[0].cells == ("Membre 2026",), "of a sheet for each year, the latest"
+    assert read_table(xlsx(write_two_years), sheet="2025").rows[0].cells == ("Membre 2025",)
     with pytest.raises(UnreadableFileError, match="2025, 2026"):
-        read_table(xlsx(two), sheet="2027")
+        read_table(xlsx(write_two_years), sheet="2027")
 
 
-def test_the_filled_sheets_that_are_not_read_are_told() -> None:
-    def several(book: Any) -> None:
+def test_warning_names_the_visible_filled_sheets_that_were_not_read() -> None:
+    def write_several_sheets(book: Any) -> None:
         for name in ("Entreprises", "Écoles", "Feuil3", "Caché"):
             worksheet = book.add_worksheet(name)
             if name != "Feuil3":
                 worksheet.write_column(0, 0, ["Nom", f"Membre {name}"])
         worksheet.hide()
 
-    (warning,) = read_table(xlsx(several)).warnings
+    (warning,) = read_table(xlsx(write_several_sheets)).warnings
     assert warning.endswith(": Écoles.")
-    assert not read_table(xlsx(several), sheet="Entreprises").warnings
+    assert not read_table(xlsx(write_several_sheets), sheet="Entreprises").warnings
 
 
-def test_a_hidden_sheet_is_not_chosen_by_itself() -> None:
-    def hidden(book: Any) -> None:
+def test_hidden_sheet_is_not_chosen_by_default() -> None:
+    def write_with_hidden_sheet(book: Any) -> None:
         shown = book.add_worksheet("Liste")
         secret = book.add_worksheet("Calculs")
         shown.write_column(0, 0, ["Nom", "Machin"])
@@ -77,7 +73,7 @@ def test_a_hidden_sheet_is_not_chosen_by_itself() -> None:
         shown.activate()
         secret.hide()
 
-    assert read_table(xlsx(hidden)).sheet == "Liste"
+    assert read_table(xlsx(write_with_hidden_sheet)).sheet == "Liste"
 
 
 def test_the_old_xls_is_read() -> None:
@@ -121,15 +117,15 @@ def test_an_html_page_named_xls_gives_its_largest_table() -> None:
 
 
 def test_a_cut_off_workbook_is_refused() -> None:
-    data = xlsx(_members)
+    data = xlsx(_write_members)
     with pytest.raises(UnreadableFileError, match="endommagé"):
         read_table(data[: len(data) // 2])
 
 
-@pytest.mark.parametrize("kept", [30, 600, 1_537, 3_834, 4_608])
-def test_an_old_xls_cut_off_anywhere_is_refused_and_nothing_worse(kept: int) -> None:
+@pytest.mark.parametrize("size", [30, 600, 1_537, 3_834, 4_608])
+def test_old_xls_truncated_anywhere_is_refused(size: int) -> None:
     with pytest.raises(UnreadableFileError):
-        read_table(XLS[:kept])
+        read_table(XLS[:size])
 
 
 @pytest.mark.parametrize("position", [30, 32, 44, 48, 76])
@@ -138,7 +134,7 @@ def test_an_old_xls_with_a_wrong_header_is_refused(position: int) -> None:
         read_table(XLS[:position] + bytes([XLS[position] ^ 0x41]) + XLS[position + 1 :])
 
 
-def test_an_old_xls_whose_sectors_go_round_in_circles_is_refused() -> None:
+def test_old_xls_with_a_loop_in_its_sector_chain_is_refused() -> None:
     fat = (int.from_bytes(XLS[76:80], "little") + 1) * 512
     with pytest.raises(UnreadableFileError, match="endommagé"):
         read_table(XLS[:fat] + b"\0" * 64 + XLS[fat + 64 :])
@@ -156,7 +152,7 @@ def test_a_workbook_without_a_filled_cell_is_refused() -> None:
         read_table(xlsx(lambda book: book.add_worksheet()))
 
 
-def test_other_archives_and_letters_are_refused() -> None:
+def test_other_archives_and_text_documents_are_refused() -> None:
     with pytest.raises(UnreadableFileError, match="archive"):
         read_table(archive(photo_jpg=b"x"))
     with pytest.raises(UnreadableFileError, match="document texte"):
@@ -178,17 +174,17 @@ def test_a_locked_ods_is_refused() -> None:
 def test_a_workbook_that_unpacks_to_too_much_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(workbook_reader, "UNPACKED_LIMIT", 1_000)
     with pytest.raises(UnreadableFileError, match="trop volumineux"):
-        read_table(xlsx(_members))
+        read_table(xlsx(_write_members))
 
 
-def test_a_cell_at_the_far_end_of_a_sheet_is_refused_before_it_eats_the_memory() -> None:
-    def far(book: Any) -> None:
+def test_cell_at_the_far_end_of_a_sheet_is_refused_as_too_large() -> None:
+    def reach_far_end(book: Any) -> None:
         worksheet = book.add_worksheet()
         worksheet.write(0, 0, "Nom")
         worksheet.write(1_048_575, 16_383, "loin")
 
     with pytest.raises(UnreadableFileError, match="trop grande"):
-        read_table(xlsx(far))
+        read_table(xlsx(reach_far_end))
 
 
 @pytest.mark.parametrize("left", [0, 1, 3])
@@ -219,12 +215,12 @@ def test_empty_cells_merged_around_the_table_do_not_matter(first: tuple[int, int
 
 
 def test_formatted_but_empty_cells_at_the_far_end_do_not_matter() -> None:
-    def far(book: Any) -> None:
+    def reach_far_end(book: Any) -> None:
         worksheet = book.add_worksheet()
         worksheet.write_column(0, 0, ["Nom", "Machin"])
         worksheet.write_blank(1_048_575, 16_383, None, book.add_format({"bold": True}))
 
-    assert read_table(xlsx(far)).rows[0].cells == ("Machin",)
+    assert read_table(xlsx(reach_far_end)).rows[0].cells == ("Machin",)
 
 
 MANIFEST = """<?xml version="1.0"?>
@@ -264,11 +260,11 @@ def test_the_empty_end_of_an_ods_sheet_does_not_matter() -> None:
 def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
     columns = ' table:number-columns-repeated="16384"'
     repeated = ODS_ROW.format(rows=' table:number-rows-repeated="1048576"', columns=columns, text="x")
-    far = (
+    reach_far_end = (
         f"{EMPTY_END}<table:table-row><table:table-cell{columns}/>"
         "<table:table-cell><text:p>x</text:p></table:table-cell></table:table-row>"
     )
-    for rows in (repeated, far):
+    for rows in (repeated, reach_far_end):
         with pytest.raises(UnreadableFileError, match="trop grande"):
             read_table(_ods(rows))
 
@@ -289,5 +285,5 @@ def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
         (None, ""),
     ],
 )
-def test_a_value_reads_as_a_person_would_have_typed_it(value: object, text: str) -> None:
+def test_cell_value_is_formatted_as_a_person_would_type_it(value: object, text: str) -> None:
     assert workbook_reader.format_workbook_value(value) == text
