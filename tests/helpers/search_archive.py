@@ -10,7 +10,7 @@ import random
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 
@@ -63,20 +63,34 @@ _ONSETS = (
 _MIDDLES = ("b", "ch", "d", "l", "m", "n", "nn", "r", "rr", "ss", "t", "v")
 _ENDS = ("aud", "eau", "el", "er", "et", "ier", "in", "ois", "ot", "oux", "ard", "and")
 
-# By member's number: name, town, other facts; then contacts with their function, mobile and line at work.
-_FIXED_MEMBERS: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str], ...]]] = {
-    31: (
+
+class _Contact(NamedTuple):
+    name: str
+    function: str
+    mobile: str = ""
+    work_phone: str = ""
+
+
+class _Member(NamedTuple):
+    name: str
+    city: str
+    facts: dict[str, str]
+    contacts: tuple[_Contact, ...] = ()
+
+
+_FIXED_MEMBERS = {  # by member number
+    31: _Member(
         "Caillou & Fils Informatique",
         "Niort",
         {"phone": "+33536497710", "siret": "81234567600017"},
-        (("Karim Khelifi", "Gérant", "+33639981201", ""),),
+        (_Contact("Karim Khelifi", "Gérant", mobile="+33639981201"),),
     ),
-    47: ("Atelier Brume", "Poitiers", {}, (("Pauline Quéré", "Directrice", "+33639981218", ""),)),
-    52: ("L’Œuvre Vive", "Saintes", {}, (("Aïssatou N’Diaye", "Comptable", "", "+33536497755"),)),
-    58: ("Tramontane Énergies", "Rochefort", {}, (("Soizic Le Goffic", "Présidente", "", ""),)),
-    63: ("Encre Marine", "La Rochelle", {}, ()),
-    70: ("Boulangerie des Halles", "Melle", {}, ()),
-    71: ("Boulangerie du Pont", "Niort", {}, ()),
+    47: _Member("Atelier Brume", "Poitiers", {}, (_Contact("Pauline Quéré", "Directrice", mobile="+33639981218"),)),
+    52: _Member("L’Œuvre Vive", "Saintes", {}, (_Contact("Aïssatou N’Diaye", "Comptable", work_phone="+33536497755"),)),
+    58: _Member("Tramontane Énergies", "Rochefort", {}, (_Contact("Soizic Le Goffic", "Présidente"),)),
+    63: _Member("Encre Marine", "La Rochelle", {}),
+    70: _Member("Boulangerie des Halles", "Melle", {}),
+    71: _Member("Boulangerie du Pont", "Niort", {}),
 }
 _FIXED_SENTENCES = (
     "Le conseil décide l’achat d’un **vidéoprojecteur** pour la grande salle.",
@@ -162,16 +176,29 @@ def write_archive(file: Path, *, members: int, years: int) -> None:
         app.close_without_backup()
 
 
+def _list_meetings(years: int) -> list[tuple[date, MeetingKind, str]]:
+    """Return the ``(day, kind, title)`` of sixteen meetings a year before ``LAST_DAY``, oldest first."""
+    meetings = []
+    for year in range(LAST_DAY.year - years, LAST_DAY.year + 1):
+        for month in (1, 2, 3, 4, 5, 7, 9, 10, 11, 12):
+            meetings.append((date(year, month, 13), MeetingKind.BOARD, "Conseil d’administration"))
+        for month in (1, 3, 5, 9, 11):
+            meetings.append((date(year, month, 22), MeetingKind.BUREAU, "Bureau"))
+        meetings.append((date(year, 6, 18), MeetingKind.ORDINARY, f"Assemblée générale ordinaire {year}"))
+
+    past_meetings = sorted((day, kind, title) for day, kind, title in meetings if day < LAST_DAY)
+    return past_meetings[-16 * years :]
+
+
 class _Archive:
     def __init__(self, unit: WriteUnit, members: int) -> None:
         self._unit = unit
         self._rng = random.Random(SEED)
         self._persons = people(2 * members)
+
         # Keep searched words out of random names, so that a partial name has one right answer.
-        searched_words = {word for name, *_facts in _FIXED_MEMBERS.values() for word in split_words(name)[:2]} - {
-            "atelier",
-            "energies",
-        }
+        searched_words = {word for member in _FIXED_MEMBERS.values() for word in split_words(member.name)[:2]}
+        searched_words -= {"atelier", "energies"}
         heads = [head for head in COMPANY_PREFIXES if searched_words.isdisjoint(split_words(head))]
         self._firms = [" ".join(map(self._rng.choice, (heads, COMPANY_SUFFIXES, heads))) for _index in range(members)]
         self._ids: list[int] = []
@@ -182,35 +209,41 @@ class _Archive:
     def _phone(self, start: str) -> str:
         return f"+33{start}{self._rng.randrange(10**6):06d}"
 
+    def _draw_member(self, index: int) -> _Member:
+        contacts = tuple(
+            _Contact(name, self._rng.choice(("Gérant", "Directrice", "Comptable")), mobile=self._phone("612"))
+            for name in self._persons[2 * index : 2 * index + 2]
+        )
+        return _Member(self._firms[index], self._rng.choice(COMMUNES)[1], {}, contacts)
+
+    def _get_party_id(self, member_number: int) -> int:
+        return self._ids[member_number - 1]
+
     def add_members(self) -> None:
         unit = self._unit
-        rng = self._rng
         firms = []
         persons = []
         contacts = []
-        for index, drawn in enumerate(self._firms):
-            usual = tuple(
-                (name, rng.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
-                for name in self._persons[2 * index : 2 * index + 2]
-            )
-            name, city, facts, member_contacts = _FIXED_MEMBERS.get(
-                index + 1, (drawn, rng.choice(COMMUNES)[1], {}, usual)
-            )
-            domain = "-".join(split_words(name)[:2]) + ".example"
-            contact_details = {"city": city, "phone": self._phone("549"), "email": f"contact@{domain}"}
-            firms.append(self._party(name, **contact_details | facts))
-            for person, function, mobile, phone in member_contacts:
-                email = f"{normalize(person)[0]}.{split_words(person)[-1]}@{domain}"
-                persons.append(self._party(person, kind="person", mobile=mobile, email=email))
-                contacts.append((index, {"function": function, "phone": phone}))
+        for index in range(len(self._firms)):
+            member = _FIXED_MEMBERS.get(index + 1, self._draw_member(index))
+            domain = "-".join(split_words(member.name)[:2]) + ".example"
+            contact_details = {"city": member.city, "phone": self._phone("549"), "email": f"contact@{domain}"}
+            firms.append(self._party(member.name, **contact_details | member.facts))
+            for contact in member.contacts:
+                email = f"{normalize(contact.name)[0]}.{split_words(contact.name)[-1]}@{domain}"
+                persons.append(self._party(contact.name, kind="person", mobile=contact.mobile, email=email))
+                contacts.append((index, {"function": contact.function, "phone": contact.work_phone}))
+
         ids = self._ids = unit.insert_rows(Party, firms)
+        person_ids = unit.insert_rows(Party, persons)
         unit.insert_rows(
             Contact,
             [
                 {"organisation_id": ids[index], "person_id": person_id, **facts}
-                for (index, facts), person_id in zip(contacts, unit.insert_rows(Party, persons), strict=True)
+                for (index, facts), person_id in zip(contacts, person_ids, strict=True)
             ],
         )
+
         category = unit.session.scalar(select(Category.id)) or unit.add(Category(name="Entreprise")).id
         unit.insert_rows(
             Membership,
@@ -219,7 +252,7 @@ class _Archive:
                 for number, id_ in enumerate(ids, 1)
             ],
         )
-        unit.add(PartyName(party_id=ids[62], name="Imprimerie Bellanger", until=date(2024, 1, 1)))
+        unit.add(PartyName(party_id=self._get_party_id(63), name="Imprimerie Bellanger", until=date(2024, 1, 1)))
 
     def _sentences(self) -> str:
         rng = self._rng
@@ -228,19 +261,7 @@ class _Archive:
 
     def add_meetings(self, years: int) -> None:
         unit = self._unit
-        rng = self._rng
         body = unit.add(Committee(kind=CommitteeKind.COMMISSION, name="Commission des usages")).id
-        held = [
-            (date(year, month, 13 + shift), kind, title)
-            for year in range(LAST_DAY.year - years, LAST_DAY.year + 1)
-            for months, shift, kind, title in (
-                ((1, 2, 3, 4, 5, 7, 9, 10, 11, 12), 0, MeetingKind.BOARD, "Conseil d’administration"),
-                ((1, 3, 5, 9, 11), 9, MeetingKind.BUREAU, "Bureau"),
-                ((6,), 5, MeetingKind.ORDINARY, f"Assemblée générale ordinaire {year}"),
-            )
-            for month in months
-        ]
-        held = sorted(meeting for meeting in held if meeting[0] < LAST_DAY)[-16 * years :]
         ids = unit.insert_rows(
             Meeting,
             [
@@ -254,13 +275,26 @@ class _Archive:
                     "state": "closed",
                     "minutes_state": "signed",
                 }
-                for index, (day, kind, title) in enumerate(held)
+                for index, (day, kind, title) in enumerate(_list_meetings(years))
             ],
         )
+        self._add_minutes(ids)
+
+        for title, text in _DOCUMENTS.items():
+            digest = store_attachment(unit.session, text.encode(), file_name=f"{title}.txt", media_type="text/plain")
+            unit.add(MeetingDocument(meeting_id=ids[0], title=title, file_name=f"{title}.txt", digest=digest))
+
+    def _add_minutes(self, meeting_ids: list[int]) -> None:
+        """Give each meeting an agenda, minutes and three decisions."""
+        unit = self._unit
+        rng = self._rng
         minutes = []
         items = []
         decisions = []
-        for id_, sentence in zip(reversed(ids), (*[""] * 6, *_FIXED_SENTENCES, *[""] * len(ids)), strict=False):
+
+        # Going back in time from the seventh latest meeting, the minutes get one fixed sentence each.
+        sentences = [""] * 6 + list(_FIXED_SENTENCES) + [""] * len(meeting_ids)
+        for id_, sentence in zip(reversed(meeting_ids), sentences, strict=False):
             parts = []
             for position, point in enumerate(_POINTS, 1):
                 items.append({"meeting_id": id_, "position": position, "title": point})
@@ -269,6 +303,7 @@ class _Archive:
             minutes.append({"meeting_id": id_, "body": "\n\n".join(filter(None, parts)), "saved_at": unit.now})
             decisions += [{"meeting_id": id_, "text": f"Revoir {rng.choice(_MATTERS)}"} for _index in range(3)]
         decisions[20]["text"] = "Appeler l’assureur au sujet du local"
+
         unit.insert_rows(MeetingMinutes, minutes)
         unit.insert_rows(MeetingAgendaItem, items)
         unit.insert_rows(
@@ -278,56 +313,54 @@ class _Archive:
                 for index, decision in enumerate(decisions)
             ],
         )
-        for title, text in _DOCUMENTS.items():
-            digest = store_attachment(unit.session, text.encode(), file_name=f"{title}.txt", media_type="text/plain")
-            unit.add(MeetingDocument(meeting_id=ids[0], title=title, file_name=f"{title}.txt", digest=digest))
 
     def add_activity(self, years: int) -> None:
         """Add events, and for each member two notes and payments within the last three years."""
-        unit = self._unit
-        rng = self._rng
-        ids = self._ids
+        self._add_events(years)
+        self._add_notes(years)
+        self._add_payments(min(3, years))
 
-        def random_instant(within: int = years) -> datetime:
-            return datetime.combine(LAST_DAY, time(8), UTC) - timedelta(days=rng.randrange(365 * within))
+    def _draw_instant(self, years: int) -> datetime:
+        return datetime.combine(LAST_DAY, time(8), UTC) - timedelta(days=self._rng.randrange(365 * years))
 
-        titles = [f"{rng.choice(_OUTINGS)} {rng.choice(_THEMES)}" for _index in range(100 * years)]
+    def _add_events(self, years: int) -> None:
+        titles = [f"{self._rng.choice(_OUTINGS)} {self._rng.choice(_THEMES)}" for _index in range(100 * years)]
         titles += ["Petit-déjeuner cybersécurité", "Visite du port de commerce"]
-        unit.insert_rows(
-            Event,
-            [
-                {
-                    "uid": f"e{rank}",
-                    "title": title,
-                    "starts_at": (day := random_instant()),
-                    "ends_at": day,
-                    "changed_at": day,
-                }
-                for rank, title in enumerate(titles)
-            ],
-        )
-        noted = [(id_, f"A appelé pour {rng.choice(_MATTERS)}.") for id_ in ids * 2]
-        noted += [(ids[30], "Veut un stand de 9 m² au salon."), (ids[46], "Ne plus relancer par courrier.")]
-        unit.insert_rows(
-            Note, [{"party_id": id_, "text": text, "at": random_instant(), "author": "Léa"} for id_, text in noted]
-        )
-        paid = [(id_, Decimal(150 * rng.randint(1, 9)), "") for id_ in ids * min(3, years)]
-        paid.append((ids[46], Decimal("1237.50"), "4417203"))
-        account_id = load_default_account_id(unit.session)
-        unit.insert_rows(
-            Payment,
-            [
-                {
-                    "party_id": id_,
-                    "number": f"P-{rank:06d}",
-                    "kind": TransactionKind.PAYMENT,
-                    "account_id": account_id,
-                    "paid_on": (paid_on := random_instant(min(3, years)).date()),
-                    "booked_on": paid_on,
-                    "amount": amount,
-                    "method": "cheque" if cheque else "transfer",
-                    "cheque_number": cheque,
-                }
-                for rank, (id_, amount, cheque) in enumerate(paid)
-            ],
-        )
+
+        rows = []
+        for rank, title in enumerate(titles):
+            start = self._draw_instant(years)
+            rows.append({"uid": f"e{rank}", "title": title, "starts_at": start, "ends_at": start, "changed_at": start})
+        self._unit.insert_rows(Event, rows)
+
+    def _add_notes(self, years: int) -> None:
+        notes = [(id_, f"A appelé pour {self._rng.choice(_MATTERS)}.") for id_ in self._ids * 2]
+        notes.append((self._get_party_id(31), "Veut un stand de 9 m² au salon."))
+        notes.append((self._get_party_id(47), "Ne plus relancer par courrier."))
+
+        rows = [
+            {"party_id": id_, "text": text, "at": self._draw_instant(years), "author": "Léa"} for id_, text in notes
+        ]
+        self._unit.insert_rows(Note, rows)
+
+    def _add_payments(self, years: int) -> None:
+        payments = [(id_, Decimal(150 * self._rng.randint(1, 9)), "") for id_ in self._ids * years]
+        payments.append((self._get_party_id(47), Decimal("1237.50"), "4417203"))
+        account_id = load_default_account_id(self._unit.session)
+
+        rows = []
+        for rank, (party_id, amount, cheque_number) in enumerate(payments):
+            paid_on = self._draw_instant(years).date()
+            row = {
+                "party_id": party_id,
+                "number": f"P-{rank:06d}",
+                "kind": TransactionKind.PAYMENT,
+                "account_id": account_id,
+                "paid_on": paid_on,
+                "booked_on": paid_on,
+                "amount": amount,
+                "method": "cheque" if cheque_number else "transfer",
+                "cheque_number": cheque_number,
+            }
+            rows.append(row)
+        self._unit.insert_rows(Payment, rows)

@@ -1,4 +1,4 @@
-"""Provide shared test setup: accounting."""
+"""Read what the accounts lack, and pay by cheque, in the accounting tests."""
 
 from __future__ import annotations
 
@@ -13,8 +13,10 @@ from tests.helpers.services.accounting_sample import (
 
 
 def lacking(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, tuple[int, object]]:
+    """Return ``(count, amount or days)`` for each kind of issue that the checks before closing find in a period."""
     return {gap.lack: (gap.count, gap.amount or gap.days) for gap in app.closing.accounts(span).gaps}
 
 
 def cheque(app: Application, party_id: int, amount: int) -> int:
+    """Record a payment by a cheque that can be deposited from today, and return its id."""
     return pay(app, party_id, amount, method=PaymentMethod.CHEQUE, deposit_from=app.today)

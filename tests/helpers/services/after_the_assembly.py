@@ -1,4 +1,4 @@
-"""Provide shared test setup: after the assembly."""
+"""Hold an assembly, for the tests of what follows it."""
 
 from __future__ import annotations
 
@@ -24,6 +24,7 @@ AMENDMENT = "L’article 12 des statuts est ainsi rédigé : « le cinquième de
 
 
 def open_assembly(app: Application, clock: FixedClock, meeting: int) -> None:
+    """Check in every voter at 18:30 on the day of the assembly, and open it."""
     clock.instant = datetime.combine(app.meetings.detail(meeting).held_on, time(18, 30), PARIS)
     for entry in app.meetings.roll(meeting).entries:
         if entry.may_vote:
@@ -48,14 +49,17 @@ def held(app: Application, clock: FixedClock) -> int:
     )
     accounts = add_resolution(app, meeting, "Budget", text="Le budget est adopté.")
     statutes = add_resolution(app, meeting, "Quorum", text=AMENDMENT, agenda_item_id=item)
+
     open_assembly(app, clock, meeting)
     for resolution in app.voting.resolutions(meeting):
         if resolution.id in (accounts, statutes):
             adopt(app, resolution.id)
     app.live_meeting.close_meeting(meeting)
+
     app.minutes.record_external_convocation(
         RecordExternalConvocation(meeting_id=meeting, sent_on=date(2027, 5, 28), channel=Channel.EMAIL)
     )
+
     with app.store.write("Annex") as unit:
         digest = store_attachment(unit.session, b"Poste;Montant", file_name="budget.csv", media_type="text/csv")
         unit.add(Annex(meeting_id=meeting, title="Budget 2028", file_name="budget.csv", digest=digest))

@@ -41,8 +41,14 @@ _HEADS = (
     "Rivage",
 )
 _TAILS = ("Conseil", "Data", "Études", "Formation", "Ingénierie", "Logiciel", "Média", "Réseaux", "Santé", "Web")
-_FIRST = (("Madame", "Claire"), ("Monsieur", "Basile"), ("Madame", "Édith"), ("Monsieur", "Karim"), ("Madame", "Odile"))
-_LAST = ("Aubert", "Bonneau", "Cordier", "Delmas", "Évrard", "Fournier")
+_FIRST_NAMES = (
+    ("Madame", "Claire"),
+    ("Monsieur", "Basile"),
+    ("Madame", "Édith"),
+    ("Monsieur", "Karim"),
+    ("Madame", "Odile"),
+)
+_LAST_NAMES = ("Aubert", "Bonneau", "Cordier", "Delmas", "Évrard", "Fournier")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -78,34 +84,13 @@ def create_assembly_sample(app: Application) -> AssemblySample:
                 effective_on=date(2020, 1, 1),
             )
         )
+
     category = app.members.save_category(SaveCategory(name="Entreprises"))
     names = [f"{head} {tail}" for head in _HEADS for tail in _TAILS]
-    members = tuple(
-        app.members.add_members_in_bulk(
-            [
-                NewMemberData(
-                    name=name,
-                    category_id=category,
-                    channel=Channel.PAPER if rank % 3 == 0 else Channel.EMAIL,
-                    street=f"{rank + 1}, rue des Tisserands",
-                    postcode="63000",
-                    city="Clermont-Ferrand",
-                    email=f"contact{rank}@example.org",
-                    joined_on=date(2020, 3, 1),
-                    contacts=(
-                        NewContact(
-                            civility=_FIRST[rank % 5][0],
-                            first_name=_FIRST[rank % 5][1],
-                            last_name=f"{_LAST[rank % 6]}-{_LAST[(rank // 30) % 6]}",
-                            roles=(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS),
-                        ),
-                    ),
-                )
-                for rank, name in enumerate(names)
-            ]
-        )
-    )
+    new_members = [_build_member(rank, name, category) for rank, name in enumerate(names)]
+    members = tuple(app.members.add_members_in_bulk(new_members))
     _pay(app, members[:-LATE], category)
+
     board = app.committees.save_committee(
         SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.BOARD, seats=9, term_months=36)
     )
@@ -126,6 +111,27 @@ def create_assembly_sample(app: Application) -> AssemblySample:
             )
         )
     return AssemblySample(members=members, board_id=board, people=people)
+
+
+def _build_member(rank: int, name: str, category_id: int) -> NewMemberData:
+    civility, first_name = _FIRST_NAMES[rank % 5]
+    representative = NewContact(
+        civility=civility,
+        first_name=first_name,
+        last_name=f"{_LAST_NAMES[rank % 6]}-{_LAST_NAMES[(rank // 30) % 6]}",
+        roles=(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS),
+    )
+    return NewMemberData(
+        name=name,
+        category_id=category_id,
+        channel=Channel.PAPER if rank % 3 == 0 else Channel.EMAIL,
+        street=f"{rank + 1}, rue des Tisserands",
+        postcode="63000",
+        city="Clermont-Ferrand",
+        email=f"contact{rank}@example.org",
+        joined_on=date(2020, 3, 1),
+        contacts=(representative,),
+    )
 
 
 def _pay(app: Application, members: tuple[int, ...], category: int) -> None:

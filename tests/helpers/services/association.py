@@ -1,4 +1,4 @@
-"""Provide shared test setup: association."""
+"""Draw pictures for the tests of the association's logo and signatures."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from PIL import Image
 
 
 def image(kind: str = "PNG", size: tuple[int, int] = (60, 30)) -> bytes:
+    """Return a picture of random noise, in the file format ``kind``."""
     file = io.BytesIO()
     Image.effect_noise(size, 50).save(file, kind)
     return file.getvalue()

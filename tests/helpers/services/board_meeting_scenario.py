@@ -1,4 +1,4 @@
-"""Provide shared test setup: board meeting scenario."""
+"""Play a board meeting in which members leave and come back between five votes."""
 
 from __future__ import annotations
 
@@ -38,17 +38,22 @@ def play(app: Application, clock: FixedClock) -> tuple[int, dict[str, int], list
         app.voting.save_resolution(SaveResolution(meeting_id=meeting, title=title, text=f"{title} : adopté."))
         for title in TITLES
     ]
+
     check_in_all_and_open(app, clock, meeting, people)
     figures = [vote(app, clock, resolutions[0], at(15, 10))]
+
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Hugo"]))
     figures.append(vote(app, clock, resolutions[1], at(15, 30), against=1))
+
     clock.instant = at(15, 48)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Karim"], holder_id=people["Léa"]))
     figures.append(vote(app, clock, resolutions[2], at(15, 55), against=2))
+
     clock.instant = at(16, 10)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Léa"]))
     figures.append(vote(app, clock, resolutions[3], at(16, 15)))
+
     clock.instant = at(16, 20)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Karim"]))
     figures.append(vote(app, clock, resolutions[4], at(16, 30)))

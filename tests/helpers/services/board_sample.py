@@ -62,9 +62,11 @@ def prepare_board(app: Application) -> tuple[int, dict[str, int]]:
                 meeting_kind=MeetingKind.BOARD, name=name, value=value, article="art. 9", effective_on=date(2020, 1, 1)
             )
         )
+
     board = app.committees.save_committee(
         SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.BOARD, seats=17)
     )
+
     people: dict[str, int] = {}
     with app.store.write("People") as unit:
         for name in NAMES:
@@ -82,6 +84,7 @@ def prepare_board(app: Application) -> tuple[int, dict[str, int]]:
                 )
             )
             people[first] = party.id
+
     for rank, person_id in enumerate(people.values()):
         app.committees.save_mandate(
             SaveMandate(
@@ -92,6 +95,7 @@ def prepare_board(app: Application) -> tuple[int, dict[str, int]]:
                 planned_end_on=date(2029, 6, 1),
             )
         )
+
     meeting = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 6, 17), starts=time(15, 0), room="Siège")
     )

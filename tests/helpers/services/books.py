@@ -24,6 +24,7 @@ class YearFigures(NamedTuple):
 
 
 def read_report_figures(app: Application, year: int) -> YearFigures:
+    """Read the figures of the financial year that starts in ``year`` from its report."""
     report = app.ledger.report(year)
     kinds = {account.id: account.kind for account in app.ledger.accounts()}
     balances = [
@@ -34,7 +35,7 @@ def read_report_figures(app: Application, year: int) -> YearFigures:
 
 
 def read_fec_figures(app: Application, year: int, folder: Path) -> YearFigures:
-    """Export a year's FEC into a folder, check that it balances, and add up its lines."""
+    """Export the FEC of the financial year that starts in ``year``, check that it balances, and add up its lines."""
     archive = folder / "accounts.zip"
     first_on = app.ledger.report(year).period.first_on
     period = AccountingPeriod(first_on, first_on.replace(year=year + 1) - timedelta(days=1))

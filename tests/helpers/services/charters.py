@@ -1,4 +1,4 @@
-"""Provide shared test setup: charters."""
+"""Write and sign sample charters."""
 
 from __future__ import annotations
 
@@ -15,8 +15,10 @@ TODAY = date(2027, 6, 1)
 
 
 def write(app: Application, pledge_id: int | None = None, **overrides: Any) -> int:
+    """Save a new charter, or the second version of the charter ``pledge_id``, and return its id."""
     usual = {"title": "Charte", "text": "Nous payons à temps.", "dated_on": FIRST}
-    usual |= {"text": "Nous payons à temps.\nNous réparons.", "dated_on": SECOND} if pledge_id else {}
+    if pledge_id:
+        usual |= {"text": "Nous payons à temps.\nNous réparons.", "dated_on": SECOND}
     return app.service(ChartersService).save_charter(SaveCharter(id=pledge_id, **usual | overrides))
 
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: clock."""
+"""Define the instant at which the ``clock`` fixture is fixed."""
 
 from __future__ import annotations
 

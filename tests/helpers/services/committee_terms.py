@@ -1,4 +1,4 @@
-"""Provide shared test setup: committee terms."""
+"""Create a board, persons and companies for the tests of terms of office."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ def create_board(app: Application) -> int:
 
 
 def person(app: Application, name: str, **more: object) -> int:
+    """Add a person who is not a member, and return the party id."""
     with app.store.write("Person") as unit:
         first, _space, last = name.partition(" ")
         values = {
@@ -37,5 +38,6 @@ def person(app: Application, name: str, **more: object) -> int:
 
 
 def company(app: Application, name: str, parent_id: int | None = None) -> int:
+    """Add a company that is not a member, and return its party id."""
     with app.store.write("Company") as unit:
         return unit.add(Party(name=name, sort_key=sort_name(name), folded_name=normalize(name), parent_id=parent_id)).id

@@ -1,4 +1,4 @@
-"""Provide shared test setup: convening."""
+"""Convene meetings, and build and count the pages of their PDFs."""
 
 from __future__ import annotations
 
@@ -37,6 +37,7 @@ def page_count(file: Path | BytesIO) -> int:
 
 
 def issue(app: Application, meeting_id: int, target: Path, **more: object) -> tuple[Path, ...]:
+    """Convene every addressee of a meeting, and return the PDF file in a tuple."""
     convoke(app, meeting_id, target, party_ids=load_default_channels(app, meeting_id), **more)  # type: ignore[arg-type]
     return (target,)
 
@@ -49,12 +50,14 @@ def board(app: Application, sample: MeetingSample, people: int = 2) -> int:
             meeting_kind=MeetingKind.BOARD, name="seats_per_organisation", value=None, effective_on=date(2020, 1, 1)
         )
     )
+
     choices = [choice for choice in app.committees.person_choices() if choice.organisation_id][:people]
     company = sample.members["Tramontane"]
     for person in choices:
         app.committees.save_mandate(
             SaveMandate(body_id=body, person_id=person.person_id, organisation_id=company, starts_on=date(2026, 1, 1))
         )
+
     meeting = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 6, 29), starts=time(12), room="Siège", body_id=body)
     )

@@ -1,4 +1,4 @@
-"""Provide shared test setup: convocations."""
+"""Read the text of printed convocations."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: deposit slips."""
+"""Build cheque payments for the tests of deposit slips."""
 
 from __future__ import annotations
 

@@ -46,6 +46,7 @@ def create_debtors(app: Application, *, currency: str = "EUR") -> dict[str, int]
     }
     app.association.update_association(UpdateAssociation(version=1, territory=Territory.METROPOLE, **settings))
     app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier"))
+
     party_ids = {
         "Horizon": _company(app, "Horizon & Fils", _contact("Monsieur", "Olivier", "Kervella")),
         "Écume": _company(app, "Écume", _contact("Madame", "Léa", "Carlier"), joined_on=date(2027, 1, 2)),
@@ -53,6 +54,7 @@ def create_debtors(app: Application, *, currency: str = "EUR") -> dict[str, int]
         "Awa": _person(app, "Madame", "Awa"),
         "Yann": _person(app, "Monsieur", "Yann"),
     }
+
     flat_line = ScaleLineRow(
         category_id=SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None, amount=Decimal(60)
     )

@@ -1,4 +1,4 @@
-"""Sample association for dues tests: three companies, an honorary member and a dues scale."""
+"""Provide a sample association for the dues tests: three companies, an honorary member and a scale."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ DUE_ON = date(2027, 2, 28)
 
 
 def build_brackets(category_id: int = COMPANIES) -> tuple[ScaleLineRow, ...]:
-    """Build scale lines by headcount: up to 9: 300 €, 10–25: 600 €, 26–50: 900 €, more: 1 200 € (COT-2)."""
+    """Build scale lines by headcount: up to 9: 300 €, 10–25: 600 €, 26–50: 900 €, more: 1 200 €."""
     bounds = ((0, 9, 300), (10, 25, 600), (26, 50, 900), (51, None, 1200))
     return tuple(
         ScaleLineRow(
@@ -115,4 +115,5 @@ def prepare_with_dues(app: Application, *, currency: str = "EUR") -> dict[str, i
 def find_parties_to_remind(app: Application) -> set[int]:
     """Return the ids of the parties due for a reminder today, even those without an address."""
     rows = app.dues.debts_detail().rows
-    return {row.id for row in rows if row.late and (row.held is None or row.held.hold is ReminderHoldReason.NO_ADDRESS)}
+    late_rows = [row for row in rows if row.late]
+    return {row.id for row in late_rows if row.held is None or row.held.hold is ReminderHoldReason.NO_ADDRESS}

@@ -1,4 +1,4 @@
-"""The meetings sample with a duplicate of the member Tramontane, entered in March."""
+"""Provide the meetings sample with a duplicate of the member Tramontane, entered in March."""
 
 from __future__ import annotations
 
@@ -32,8 +32,10 @@ class DuplicatesSample:
 def prepare_duplicates(app: Application) -> DuplicatesSample:
     """Create the sample: the older record has paid its 300 € and the newer one owes the same amount."""
     sample = meetings_sample.prepare(app)
+
     old = sample.members["Tramontane"]
     edit(app, old, name="Tramontane I.A.", siret=SIRET, phone="04 71 00 00 51")
+
     karim = NewContact(
         first_name="Karim",
         last_name="Khelifi",
@@ -63,6 +65,7 @@ def prepare_duplicates(app: Application) -> DuplicatesSample:
             notes="Vu au salon",
         )
     )
+
     copy_due(app, new, like=old)
     with app.store.write("Counted last year") as unit:
         unit.session.query(Headcount).filter_by(party_id=old).one().counted_on = date(2026, 1, 1)

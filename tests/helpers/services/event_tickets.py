@@ -1,4 +1,4 @@
-"""Provide shared test setup: event tickets."""
+"""Import, pay and refund places at an event."""
 
 from __future__ import annotations
 
@@ -20,12 +20,14 @@ TODAY = date(2027, 6, 1)
 
 
 def listed(app: Application, text: str) -> tuple[int, RegistrationRow]:
+    """Import a list of participants into a new workshop; return the event's id and its first registration."""
     event_id = prepare_workshop(app)
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text=text))
     return event_id, app.events.registrations(event_id)[0]
 
 
 def again(app: Application, row: RegistrationRow) -> RegistrationRow:
+    """Reload a registration."""
     return next(registration for registration in app.events.registrations(row.event_id) if registration.id == row.id)
 
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: events."""
+"""Build sample events and their participants."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ PARIS = ZoneInfo("Europe/Paris")
 
 
 def draft(title: str = "Petit déjeuner IA", on: date = TODAY, **changes: object) -> CreateEvent:
+    """Build the command that creates a breakfast from 8:30 to 10:00."""
     values: dict[str, object] = {
         "title": title,
         "kind": EventKind.BREAKFAST,
@@ -31,6 +32,7 @@ def draft(title: str = "Petit déjeuner IA", on: date = TODAY, **changes: object
 
 
 def edited(app: Application, event_id: int, **changes: object) -> EditEvent:
+    """Build the command that edits an event made by ``draft``, keeping its title, day and capacity."""
     row = app.events.detail(event_id).row
     command = draft(row.title, row.starts_on, capacity=row.capacity)
     values = {name: getattr(command, name) for name in EditEvent.__dataclass_fields__ if hasattr(command, name)}
@@ -58,7 +60,7 @@ def full(app: Application, clock: FixedClock) -> int:
 
 @pytest.fixture
 def person(app: Application) -> tuple[int, int]:
-    """Yasmine Toumi of Quai Libre, a member: the ids of the person and of the organisation."""
+    """Add Yasmine Toumi of Quai Libre, a member; return the ids of the person and of the organisation."""
     with app.store.write("Quai Libre") as unit:
         category = unit.add(Category(name="Entreprises"))
         company = unit.add(Party(name="Quai Libre", sort_key="quai libre", folded_name="quai libre"))

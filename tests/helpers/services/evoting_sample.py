@@ -1,4 +1,4 @@
-"""Sample assembly of 20 May 2026 with eight online voters, and exports of e-voting tools."""
+"""Provide a sample assembly of 20 May 2026 with eight online voters, and exports of e-voting tools."""
 
 from __future__ import annotations
 
@@ -52,8 +52,8 @@ def parse_vote_file(data: bytes, name: str = "votes.csv") -> VoteFile:
 class EvotingSample:
     """Drive an assembly with online voting.
 
-    ``members`` maps member numbers (from 1) to party ids. ``first`` and ``second`` are the ids of the resolutions «
-    Rapport moral » and « Comptes 2025 ».
+    ``members`` maps member numbers (from 1) to party ids. ``first`` and ``second`` are the ids of the resolutions
+    « Rapport moral » and « Comptes 2025 ».
     """
 
     app: Application
@@ -91,8 +91,8 @@ class EvotingSample:
         election = self.app.voting.save_election(replace(command, **changes))
         with self.app.store.read() as unit:
             people = {row.name: row.person_id for row in load_contacts(unit.session, EVENING.date())}
-        commands = (SaveCandidate(election_id=election, person_id=people[name]) for name in names)
-        return election, list(map(self.app.voting.save_candidate, commands))
+        commands = [SaveCandidate(election_id=election, person_id=people[name]) for name in names]
+        return election, [self.app.voting.save_candidate(command) for command in commands]
 
 
 def counts(reading: VoteImportPreview) -> list[tuple[int, ...]]:
@@ -114,6 +114,7 @@ def _create_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[int
     app.association.create_association(CreateAssociation(name="Réseau Hybride", city="Rennes"))
     for name, value in (("electronic_vote_allowed", True), ("requires_up_to_date", False), ("quorum", None)):
         set_rule(app, name, value, MeetingKind.ORDINARY)
+
     with app.store.write("Categories") as unit:
         unit.add(Category(id=1, name="Entreprises"))
     members = {}
@@ -121,6 +122,7 @@ def _create_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[int
         number, name, person, email = line.split(";")
         first_name, last_name = person.split(" ", 1)
         members[int(number)] = add_company(app, name, ("", first_name, last_name), email=email)
+
     meeting = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2026, 5, 20), starts=time(18), room="Salle", city="Rennes")
     )

@@ -27,6 +27,7 @@ def confirm_entitlement(app: Application, signature: Path | None = None) -> None
         association.street = "8, place des Ateliers"
         association.postcode = "63000"
         association.city = "Clermont-Ferrand"
+
     stored = app.service(GiftsService).book().entitlement
     command = SaveEntitlement(
         version=stored.version if stored else None,

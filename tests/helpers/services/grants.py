@@ -1,4 +1,4 @@
-"""Provide shared test setup: grants."""
+"""Record sample grants, their instalments and other transactions."""
 
 from __future__ import annotations
 
@@ -19,11 +19,13 @@ TODAY = date(2027, 6, 1)
 
 
 def asked(app: Application, amount: int = 120_000, **other: Any) -> int:
+    """Record a grant requested from the region for 2026, and return its id."""
     values = {"funder": "Région", "action": "Animation", "year_from": 2026} | other
     return app.service(GrantsService).save_grant(SaveGrant(asked=Decimal(amount), **values))
 
 
 def granted(app: Application, amount: int = 120_000, **other: Any) -> int:
+    """Record a grant that was requested and granted in full, and return its id."""
     id_ = asked(app, amount, **other)
     app.service(GrantsService).record_decision(
         RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(amount))

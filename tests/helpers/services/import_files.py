@@ -1,4 +1,4 @@
-"""Helpers that write member lists in several file formats for the import tests."""
+"""Write member lists in several file formats for the import tests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: invoices."""
+"""Issue invoices for dues."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ SIRET = "75143787200029"
 
 
 def settle(app: Application, territory: Territory = Territory.METROPOLE, **settings: str) -> None:
+    """Update the association's territory and settings."""
     version = app.association.detail().version
     app.association.update_association(UpdateAssociation(version=version, territory=territory, **settings))
 
@@ -26,6 +27,7 @@ def due_of(app: Application, party_id: int) -> DueRow:
 
 
 def issue(app: Application, *party_ids: int, taxation: Taxation = Taxation.OUTSIDE, **more: str) -> tuple[int, ...]:
+    """Invoice the latest due of each member, and return the ids of the invoices."""
     due_ids = tuple(due_of(app, party_id).id for party_id in party_ids)
     return app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=taxation, **more))
 

@@ -1,4 +1,4 @@
-"""Sample mail account, recipients and messages for the outbox tests."""
+"""Provide a sample mail account, recipients and messages for the outbox tests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: meeting newcomers."""
+"""Add members for the tests of those who join shortly before a meeting."""
 
 from __future__ import annotations
 
@@ -10,4 +10,5 @@ from tests.helpers.services.meetings_sample import HONORARY
 
 
 def join(app: Application, name: str, on: date) -> int:
+    """Add an honorary member who joins on a day, and return its party id."""
     return app.members.add_member(AddMember(name=name, category_id=HONORARY, joined_on=on))
