@@ -1,4 +1,4 @@
-"""A person changes firm: the past stays with the first, and what was hers there is settled."""
+"""Test a contact's change of employer: her past stays with the first firm, and her roles there are settled."""
 
 from __future__ import annotations
 
@@ -19,93 +19,121 @@ from tests.helpers.services.meetings_sample import COMPANIES, convoke, mark_conv
 from tests.helpers.tables import assert_undoable
 
 
-def test_only_what_he_has_from_that_day_on_is_listed_and_a_place_that_was_paid_stays(app: Application) -> None:
-    he = marc(app)
-    had = app.merge.preview_departure(he.contact, JUNE_10, he.members["Brume"])
-    assert (had.is_representative, had.colleagues[0].name) == (True, "Lucas Perrin")
-    assert [(registration.title, registration.follows) for registration in had.registrations] == [
+def test_the_preview_lists_only_later_registrations_and_a_paid_place_stays_with_the_firm(app: Application) -> None:
+    sample = marc(app)
+    preview = app.merge.preview_departure(sample.contact, JUNE_10, sample.members["Brume"])
+    assert (preview.is_representative, preview.colleagues[0].name) == (True, "Lucas Perrin")
+    assert [(registration.title, registration.follows) for registration in preview.registrations] == [
         ("Formation, 24 juin", False),
         ("Visite, 1er juillet", True),
     ]
-    assert "29 juin" in had.seats[0].detail
-    alternate_departure = app.merge.preview_departure(he.alternate)
-    assert not any(
-        (
-            alternate_departure.is_representative,
-            alternate_departure.registrations,
-            alternate_departure.clubs,
-            alternate_departure.seats,
-        )
-    )
+    assert "29 juin" in preview.seats[0].detail
 
 
-def test_a_change_ahead_takes_effect_on_its_day_and_the_past_stays_with_the_first_firm(app: Application) -> None:
-    he = marc(app)
-    old = he.members["Abeille"]
-    new = he.members["Brume"]
-    assert_undoable(app, lambda: move(app, he))
-    for day, head, mail in ((date(2027, 6, 9), "Marc Fontanel", OLD_MAIL), (JUNE_10, "Lucas Perrin", NEW_MAIL)):
-        assert next(row.representative for row in app.overview.rows(day) if row.id == old) == head
-        own = app.members.member(he.person).email
+def test_the_preview_is_empty_for_an_alternate_without_commitments(app: Application) -> None:
+    preview = app.merge.preview_departure(marc(app).alternate)
+    assert not any((preview.is_representative, preview.registrations, preview.clubs, preview.seats))
+
+
+def test_a_future_change_takes_effect_on_its_day_and_the_past_stays_with_the_first_firm(app: Application) -> None:
+    sample = marc(app)
+    old = sample.members["Abeille"]
+    new = sample.members["Brume"]
+
+    assert_undoable(app, lambda: move(app, sample))
+
+    for day, representative, mail in (
+        (date(2027, 6, 9), "Marc Fontanel", OLD_MAIL),
+        (JUNE_10, "Lucas Perrin", NEW_MAIL),
+    ):
+        assert next(row.representative for row in app.overview.rows(day) if row.id == old) == representative
+        personal_email = app.members.member(sample.person).email
         with app.store.read() as unit:
-            assert MemberEmailResolver(unit.session, day).get_person_email(he.person, own) == mail
+            assert MemberEmailResolver(unit.session, day).get_person_email(sample.person, personal_email) == mail
     assert app.members.member(old, JUNE_10).contacts[0].roles == (
         ContactRoleKind.REPRESENTATIVE,
         ContactRoleKind.INVOICING,
     )
-    assert [contact.email for contact in app.members.member(he.person).represents] == [OLD_MAIL, NEW_MAIL]
-    assert [app.events.detail(event_id).registrations[0].organisation_id for event_id in he.events] == [old, old, new]
+    assert [contact.email for contact in app.members.member(sample.person).represents] == [OLD_MAIL, NEW_MAIL]
+
+    assert [app.events.detail(event_id).registrations[0].organisation_id for event_id in sample.events] == [
+        old,
+        old,
+        new,
+    ]
     assert mandates(app) == [(old, date(2027, 6, 9)), (old, None), (new, None)]  # the board's is never ended
-    agenda = app.meetings.detail(he.board).agenda
+    agenda = app.meetings.detail(sample.board).agenda
     assert "Mandat de Marc Fontanel, qui quitte Abeille Data" in [item.title for item in agenda]
     assert [task.partition("\xa0:")[0] for task in tasks(app)] == ["Demander qui vient à la place de Marc Fontanel"]
 
 
-def test_a_club_ends_where_the_new_firm_is_no_member_and_a_seat_without_anybody_is_a_task(app: Application) -> None:
-    he = marc(app)
-    club = app.merge.preview_departure(he.contact).clubs[0]
-    move(app, he, organisation_id=he.members["Bocage"], successor_id=None, clubs=frozenset({club.id}), since=app.today)
+def test_moving_to_a_non_member_ends_club_mandates_and_a_seat_without_a_successor_gives_a_task(
+    app: Application,
+) -> None:
+    sample = marc(app)
+    club = app.merge.preview_departure(sample.contact).clubs[0]
+    move(
+        app,
+        sample,
+        organisation_id=sample.members["Bocage"],
+        successor_id=None,
+        clubs=frozenset({club.id}),
+        since=app.today,
+    )
+
     assert len(mandates(app)) == 2
     assert tasks(app)[0].startswith("Poste à pourvoir")
-    assert app.members.member(he.person).email == NEW_MAIL
+    assert app.members.member(sample.person).email == NEW_MAIL
 
 
-def test_after_the_convocation_the_roll_names_the_successor_who_is_to_be_sent_one(app: Application) -> None:
-    he = marc(app)
-    convoke(app, he.assembly)
-    mark_convocations_sent(app, he.assembly)
-    if app.meetings.roll(he.assembly).frozen_at is None:
-        app.meetings.freeze_roll(he.assembly)
-    move(app, he)
-    line = next(entry for entry in app.meetings.roll(he.assembly).entries if entry.party_id == he.members["Abeille"])
+def test_after_the_convocation_the_roll_names_the_successor_and_a_task_asks_to_convene_him(app: Application) -> None:
+    sample = marc(app)
+    convoke(app, sample.assembly)
+    mark_convocations_sent(app, sample.assembly)
+    if app.meetings.roll(sample.assembly).frozen_at is None:
+        app.meetings.freeze_roll(sample.assembly)
+
+    move(app, sample)
+
+    line = next(
+        entry for entry in app.meetings.roll(sample.assembly).entries if entry.party_id == sample.members["Abeille"]
+    )
     assert line.representative == "Lucas Perrin"
     assert tasks(app)[0].startswith("Envoyer la convocation à Lucas Perrin")
 
 
-def test_where_he_cannot_go_is_said_beside_its_field(app: Application) -> None:
-    he = marc(app)
+def test_an_invalid_firm_date_or_email_is_refused_on_its_field(app: Application) -> None:
+    sample = marc(app)
     for changes, field in (
-        ({"organisation_id": he.members["Abeille"]}, "organisation_id"),
-        ({"organisation_id": he.person}, "organisation_id"),
+        ({"organisation_id": sample.members["Abeille"]}, "organisation_id"),
+        ({"organisation_id": sample.person}, "organisation_id"),
         ({"since": date(2023, 1, 1)}, "since"),
         ({"email": "marc"}, "email"),
     ):
         with pytest.raises(ValidationError) as refused:
-            move(app, he, **changes)
+            move(app, sample, **changes)
         assert [*refused.value.errors] == [field]
+
+
+def test_a_contact_cannot_be_his_own_successor(app: Application) -> None:
+    sample = marc(app)
     with pytest.raises(ContactChangeError, match="n’est plus un contact"):
-        move(app, he, successor_id=he.contact)
-    move(app, he, since=app.today)
+        move(app, sample, successor_id=sample.contact)
+
+
+def test_a_contact_cannot_leave_the_same_firm_twice(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample, since=app.today)
     with pytest.raises(ContactChangeError, match="déjà enregistré"):
-        move(app, he, organisation_id=he.members["Perdue"], since=app.today)
+        move(app, sample, organisation_id=sample.members["Perdue"], since=app.today)
 
 
-def test_a_known_person_is_named_where_the_same_name_is_typed_for_another_firm(app: Application) -> None:
-    he = marc(app)
-    assert [namesake.organisation for namesake in app.merge.find_namesakes("marc FONTANEL", he.members["Brume"])] == [
-        "Abeille Data"
-    ]
-    assert not app.merge.find_namesakes("Marc Fontanel", he.members["Abeille"])
+def test_a_namesake_is_found_only_among_the_contacts_of_other_firms(app: Application) -> None:
+    sample = marc(app)
+    assert [
+        namesake.organisation for namesake in app.merge.find_namesakes("marc FONTANEL", sample.members["Brume"])
+    ] == ["Abeille Data"]
+    assert not app.merge.find_namesakes("Marc Fontanel", sample.members["Abeille"])
 
 
 def test_a_member_in_person_becomes_the_contact_of_a_firm_and_may_resign(app: Application) -> None:
@@ -115,37 +143,38 @@ def test_a_member_in_person_becomes_the_contact_of_a_firm_and_may_resign(app: Ap
     assert_undoable(app, lambda: app.merge.become_contact(command))
     detail = app.members.member(person)
     assert (detail.memberships[0].state, detail.represents[0].function) == (State.RESIGNED, "DSI")
+
     with pytest.raises(ContactChangeError, match="Seule une personne"):
         app.merge.become_contact(BecomeContact(person_id=firm, organisation_id=firm, since=app.today))
 
 
-def test_a_second_change_before_one_that_lies_ahead_does_not_give_him_two_firms(app: Application) -> None:
-    he = marc(app)
-    move(app, he)
+def test_a_change_is_refused_while_a_later_one_is_planned(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample)
     with pytest.raises(ContactChangeError, match="Atelier Brume"):
-        move(app, he, organisation_id=he.members["Doyenne"], since=date(2027, 6, 5), successor_id=None)
+        move(app, sample, organisation_id=sample.members["Doyenne"], since=date(2027, 6, 5), successor_id=None)
 
 
 @pytest.mark.parametrize("email", [NEW_MAIL, ""])
-def test_his_personal_data_never_go_to_the_firm_that_he_left(app: Application, email: str) -> None:
-    he = marc(app)
-    move(app, he, since=app.today, email=email)
+def test_a_copy_of_personal_data_is_never_addressed_to_the_former_employer(app: Application, email: str) -> None:
+    sample = marc(app)
+    move(app, sample, since=app.today, email=email)
     with app.store.read() as unit:
-        (person,) = load_selected_subjects(unit.session, [he.person], app.today)
+        (person,) = load_selected_subjects(unit.session, [sample.person], app.today)
         assert build_subject_recipient(unit.session, person, app.today).email == email
 
 
-def test_his_leaving_has_a_line_of_its_own_in_the_journal_and_so_has_the_making_of_the_record(app: Application) -> None:
-    he = marc(app)
-    move(app, he, since=app.today)
-    titles = [entry.title for entry in app.overview.load_record(he.members["Abeille"]).journal]
+def test_the_journal_of_the_former_firm_shows_the_departure_and_one_creation(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample, since=app.today)
+    titles = [entry.title for entry in app.overview.load_record(sample.members["Abeille"]).journal]
     assert "Marc Fontanel quitte Abeille Data pour Atelier Brume" in titles
     assert titles.count("Fiche créée") == 1
 
 
-def test_a_change_that_lies_ahead_is_told_with_its_day_and_the_present_firm_is_found_first(app: Application) -> None:
-    he = marc(app)
-    move(app, he)
+def test_a_future_change_is_shown_with_its_date_and_search_lists_the_current_firm_first(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample)
     assert app.history(limit=1)[0].label == "Marc Fontanel quittera Abeille Data pour Atelier Brume le 10/06/2027"
     answers = app.search.find("fontanel marc").sections[0].results
     now, later = (" ".join(answer.entry.detail.split()) for answer in answers)

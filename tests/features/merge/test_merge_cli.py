@@ -1,4 +1,4 @@
-"""``merge``, and the saved lists of ``members``."""
+"""Test the ``merge`` command, the saved lists of ``members``, and errors in options."""
 
 from __future__ import annotations
 
@@ -14,14 +14,17 @@ def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run
 
     before = run_json("members", "list")
     kept, absorbed = [row for row in before if row["representative"] and row["status"] == "active"][:2]
-    both = ("merge", kept["number"], absorbed["number"])
-    assert "Rien n’a été enregistré" in run("--db", demo, *both, "--dry-run").out
-    wrong = run("--db", demo, *both, "--take", "couleur")
+    merge_command = ("merge", kept["number"], absorbed["number"])
+
+    assert "Rien n’a été enregistré" in run("--db", demo, *merge_command, "--dry-run").out
+    wrong = run("--db", demo, *merge_command, "--take", "couleur")
     assert (wrong.code, "name" in wrong.err) == (1, True)
-    assert run_json(*both, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
+
+    assert run_json(*merge_command, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
     assert [(row["number"], row["kept"]) for row in run_json("merge", "--done")] == [
         (absorbed["number"], absorbed["name"])
     ]
+
     assert run("--db", demo, "merge", "--separate", kept["number"]).code == 1
     assert "séparée" in run("--db", demo, "merge", "--separate", absorbed["number"]).out
     assert run_json("members", "list") == before
@@ -29,22 +32,23 @@ def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run
     assert run("--db", demo, "merge", kept["number"]).code == 1
 
 
-def test_criteria_are_saved_as_a_list_and_asked_again_by_its_name(run: Run, demo: Path) -> None:
+def test_criteria_are_saved_as_a_list_that_is_then_used_by_name(run: Run, demo: Path) -> None:
     listing = ("--db", demo, "members", "list", "--json")
     large = json.loads(run(*listing, "--where", "headcount at_least 100", "--save", "Grandes").out)
     assert min(row["headcount"] for row in large) >= 100
     assert json.loads(run(*listing, "--list", "grandes").out) == large
     assert json.loads(run("--db", demo, "members", "lists", "--json").out)[0]["count"] == len(large)
+
     assert "at_least" in run(*listing, "--where", "headcount over 100").err
     assert run(*listing, "--list", "Petites").code == 1
 
 
-def test_what_contradicts_itself_or_lacks_is_said_in_a_french_sentence(run: Run, demo: Path) -> None:
+def test_conflicting_missing_or_invalid_options_are_explained_in_french(run: Run, demo: Path) -> None:
     for typed, message in (
         ("merge 0001 0002 --keep name --take name", "Retirez l’une des deux options"),
         ("events import 1", "indiquez l’une de ces options"),
         ("events import 1 a.csv --text a", "ne peut pas être utilisée avec"),
         ("badges 1 a.pdf --blank 100", "de 0 à 99"),
     ):
-        ran = run("--db", demo, *typed.split())
-        assert (ran.code > 0, message in ran.err) == (True, True), ran.err
+        result = run("--db", demo, *typed.split())
+        assert (result.code > 0, message in result.err) == (True, True), result.err

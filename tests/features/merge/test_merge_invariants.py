@@ -1,4 +1,4 @@
-"""Whoever is merged, separating restores the tables; nothing sealed or locked changes; no table is forgotten."""
+"""Test that separating restores every table, and that a merge forgets none and changes nothing locked."""
 
 from __future__ import annotations
 
@@ -28,15 +28,15 @@ from tests.helpers.tables import dump_tables
 pytestmark = [pytest.mark.both_databases, pytest.mark.gate]
 
 
-def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> None:
-    """A new one nearly always needs ``info=FOLLOWS_MERGE`` on its column."""
+def test_every_column_that_refers_to_a_party_has_a_merge_policy() -> None:
+    """Catch a new column without a policy: it nearly always needs ``info=FOLLOWS_MERGE``."""
     assert len(get_merge_policies()) > 40
     assert not [
         f"{column.table.name}.{column.name}" for column, policy in get_merge_policies().items() if policy is None
     ]
 
 
-def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app: Application) -> None:
+def test_rows_of_every_following_table_move_to_the_kept_record_and_back(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     following = [
         column for column, policy in get_merge_policies().items() if policy in (OnMerge.FOLLOWS, OnMerge.UNTIL_HELD)
@@ -47,56 +47,68 @@ def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app:
         for column in following:
             make(unit, get_model_class(column.table.name), **{column.name: absorbed})
     before = dump_tables(app.store)
+
     merge_id = merge(app, kept, absorbed)
     with app.store.read() as unit:
-        left = [
+        not_moved = [
             column for column in following if unit.session.scalar(select(column).where(column == absorbed)) is not None
         ]
-    assert not left
+    assert not not_moved
+
     app.merge.unmerge(merge_id)
     assert dump_tables(app.store) == before
 
 
 @long_timeout
 @pytest.mark.release
-def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration: Path, tmp_path: Path) -> None:
-    """Two to four of any state, with any choices, separated in any order that is allowed; under a lock, beside sealed
-    minutes and a frozen roll."""
+def test_random_merges_keep_the_minute_book_and_locked_figures_and_are_fully_separated(
+    demonstration: Path, tmp_path: Path
+) -> None:
+    """Merge two to four records of any state with random choices, then separate them in any allowed order."""
     app = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat")))
     random = Random(38)
     app.meetings.freeze_roll(app.meetings.find(app.meetings.next_assembly_reference()))
-    app.closing.lock(until := app.today - timedelta(days=90))
+    until = app.today - timedelta(days=90)
+    app.closing.lock(until)
     span = AccountingPeriod(date(2020, 1, 1), until)
     before = dump_tables(app.store)
     figures = app.closing.accounts(span).figures
     assert app.minute_book.entries()
+
     with app.store.read() as unit:
         persons = list(unit.session.scalars(select(Party.id).where(Party.kind == "person").order_by(Party.id)))
     by_status = defaultdict(set)
-    for row in (row for row in app.overview.rows() if row.id not in persons):
-        by_status[row.status].add(row.id)
-    for at in range(rounds(3, 300)):
+    for row in app.overview.rows():
+        if row.id not in persons:
+            by_status[row.status].add(row.id)
+
+    for round_number in range(rounds(3, 300)):
         firms = sorted({id_ for ids in by_status.values() for id_ in random.sample(sorted(ids), min(2, len(ids)))})
-        left = random.sample(firms if at % 3 else persons, 2 + at % 4 % 3)
+        candidates = persons if round_number % 3 == 0 else firms
+        record_count = (2, 3, 4, 2)[round_number % 4]
+        remaining = random.sample(candidates, record_count)
+
         merge_ids = []
-        while len(left) > 1:
-            one, other = random.sample(left, 2)
-            seen = app.merge.compare(one, other, kept_id=one)
-            sources = {point.key: random.choice((one, other)) for point in seen.differences}
-            staying = frozenset(random.choice(duplicate.calls).id for duplicate in seen.duplicate_dues)
-            merge_ids.append(merge(app, seen.kept.id, seen.absorbed.id, sources=sources, staying=staying))
-            left.remove(seen.absorbed.id)
+        while len(remaining) > 1:
+            first_id, second_id = random.sample(remaining, 2)
+            comparison = app.merge.compare(first_id, second_id, kept_id=first_id)
+            sources = {point.key: random.choice((first_id, second_id)) for point in comparison.differences}
+            staying = frozenset(random.choice(duplicate.calls).id for duplicate in comparison.duplicate_dues)
+            merge_ids.append(merge(app, comparison.kept.id, comparison.absorbed.id, sources=sources, staying=staying))
+            remaining.remove(comparison.absorbed.id)
         assert app.minute_book.verify() is None
         assert app.closing.accounts(span).figures == figures
+
         while merge_ids:
-            first = next(
+            separable = next(
                 merge_id
                 for merge_id in random.sample(merge_ids, len(merge_ids))
                 if not app.merge.preview_unmerge(merge_id).obstacle
             )
-            app.merge.unmerge(first)
-            merge_ids.remove(first)
+            app.merge.unmerge(separable)
+            merge_ids.remove(separable)
         assert dump_tables(app.store) == before
+
     assert app.store.check_integrity() == "ok"
     app.close_without_backup()
 
@@ -113,9 +125,9 @@ def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration:
         ("Élodie|Lambert|accueil@t.fr", "|Fontanel|accueil@t.fr", False),
     ],
 )
-def test_who_is_the_same_person_in_two_records(one: str, other: str, is_same: bool) -> None:
-    both = [
-        NewContact(**dict(zip(("first_name", "last_name", "email"), party_id.split("|"), strict=True)))
-        for party_id in (one, other)
+def test_two_contacts_are_recognised_as_one_person_by_name_or_email(one: str, other: str, is_same: bool) -> None:
+    contacts = [
+        NewContact(**dict(zip(("first_name", "last_name", "email"), text.split("|"), strict=True)))
+        for text in (one, other)
     ]
-    assert is_same_person(*both) is is_same_person(*reversed(both)) is is_same
+    assert is_same_person(*contacts) is is_same_person(*reversed(contacts)) is is_same

@@ -1,7 +1,7 @@
 """Test that merging two records keeps the activities of both and the money on them, and that it can be undone."""
 
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 
@@ -15,6 +15,15 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+
+
+class Enrolment(NamedTuple):
+    """Hold a member's activities, the amounts of the lines of her due, what is left to pay, and her credit."""
+
+    activities: set[str]
+    lines: list[Decimal]
+    balance: Decimal
+    credit: Decimal
 
 
 class School:
@@ -33,14 +42,13 @@ class School:
     def pay(self, *party_ids: int) -> None:
         self.app.dues.mark_paid(party_ids, PaymentMethod.CASH, self.app.today)
 
-    def read(self, party_id: int) -> tuple[set[str], list[Decimal], Decimal, Decimal]:
-        """Return a member's activities, the lines of the due, what is left to pay, and the credit."""
+    def read(self, party_id: int) -> Enrolment:
         (due,) = (due for due in self.app.dues.member_dues(party_id) if not due.is_cancelled)
         with self.app.store.read() as unit:
             taken_ids = load_members_on(unit.session, self.app.today)[party_id].activity_ids
             lines = sorted(share.amount for share in load_due_shares(unit.session, [due.id])[due.id])
         names = {name for name, id_ in self.activities.items() if id_ in taken_ids}
-        return names, lines, due.balance, self.app.dues.payment_draft(party_id).credit
+        return Enrolment(names, lines, due.balance, self.app.dues.payment_draft(party_id).credit)
 
 
 @pytest.fixture
@@ -127,7 +135,7 @@ def test_an_activity_and_its_payment_move_between_the_dues_of_two_housemates(app
 
     merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
     assert school.read(old) == ({"Danse", "Piano"}, [65, 90, 150], 0, 0)
-    assert sum(school.read(ida)[1]) == 65
+    assert sum(school.read(ida).lines) == 65
 
     app.merge.unmerge(merge_id)
     assert (school.read(old), school.read(new)) == before
@@ -143,4 +151,5 @@ def test_activities_stay_with_their_money_if_it_was_used_since_the_merge(app: Ap
 
     app.merge.unmerge(merge_id)
 
-    assert school.read(old)[:3] == ({"Danse", "Piano"}, [10, 40, 90, 150], 0)
+    kept = school.read(old)
+    assert (kept.activities, kept.lines, kept.balance) == ({"Danse", "Piano"}, [10, 40, 90, 150], 0)

@@ -1,4 +1,4 @@
-"""All that a record owes, is owed or has paid follows a merge, and returns with an unmerge."""
+"""Test that all that a record owes, is owed or has paid follows a merge, and returns on separation."""
 
 from __future__ import annotations
 
@@ -30,23 +30,26 @@ pytestmark = pytest.mark.both_databases
 
 @pytest.mark.parametrize("is_locked", [False, True])
 def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_locked: bool) -> None:
-    both = prepare_duplicates(app)
-    claim = add_claim(app, both.new, date(2027, 3, 2))
-    gift = add_gift(app, 50, date(2027, 3, 3), party_id=both.new)
+    duplicates = prepare_duplicates(app)
+    claim = add_claim(app, duplicates.new, date(2027, 3, 2))
+    gift = add_gift(app, 50, date(2027, 3, 3), party_id=duplicates.new)
     if is_locked:
         with app.store.write("Locked") as unit:
             unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by=""))
     before = dump_tables(app.store)
+
     assert "1 somme due, 1 opération comptable" in [
-        effect.title for effect in app.merge.compare(both.old, both.new).effects
+        effect.title for effect in app.merge.compare(duplicates.old, duplicates.new).effects
     ]
-    merge_id = merge(app, both.old, both.new)
-    others = ReceivableFilter(party_id=both.old, kinds=(ReceivableKind.OTHER,))
+
+    merge_id = merge(app, duplicates.old, duplicates.new)
+    others = ReceivableFilter(party_id=duplicates.old, kinds=(ReceivableKind.OTHER,))
     assert [row.id for row in app.ledger.receivables(others)] == [claim]
-    assert gift in [row.id for row in app.ledger.transactions(TransactionFilter(party_id=both.old))]
+    assert gift in [row.id for row in app.ledger.transactions(TransactionFilter(party_id=duplicates.old))]
     with app.store.read() as unit:
         booked_to = {unit.get(Receivable, claim).booked_to, unit.get(Transaction, gift).booked_to}
-    assert booked_to == {both.new if is_locked else None}
+    assert booked_to == {duplicates.new if is_locked else None}
+
     assert {"1 somme due", "1 opération comptable"} <= {
         effect.title for effect in app.merge.preview_unmerge(merge_id).returns
     }
@@ -55,40 +58,42 @@ def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_loc
 
 
 def test_a_held_cheque_returns_to_its_own_due(app: Application) -> None:
-    both = prepare_duplicates(app)
-    pay(app, both.new, 100, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
+    duplicates = prepare_duplicates(app)
+    pay(app, duplicates.new, 100, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
     before = dump_tables(app.store)
-    app.merge.unmerge(merge(app, both.old, both.new))
+    app.merge.unmerge(merge(app, duplicates.old, duplicates.new))
     assert dump_tables(app.store) == before
 
 
 def test_a_duplicate_due_stays_cancelled_once_its_money_was_refunded(app: Application) -> None:
-    both = prepare_duplicates(app)
-    payment_id = pay(app, both.new, 100)
-    merge_id = merge(app, both.old, both.new)
+    duplicates = prepare_duplicates(app)
+    payment_id = pay(app, duplicates.new, 100)
+    merge_id = merge(app, duplicates.old, duplicates.new)
     with app.store.write("Refunded") as unit:
         refund_credit(unit, payment_id, Decimal(100), app.today, PaymentMethod.TRANSFER)
+
     assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
     app.merge.unmerge(merge_id)
-    assert [(due.is_cancelled, due.paid) for due in app.dues.member_dues(both.new)] == [(True, 0)]
+    assert [(due.is_cancelled, due.paid) for due in app.dues.member_dues(duplicates.new)] == [(True, 0)]
     assert app.ledger.count_unbalanced() == 0
 
 
 def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(app: Application) -> None:
-    both = prepare_duplicates(app)
-    payment_id = pay(app, both.new, 100)
-    merge_id = merge(app, both.old, both.new)
+    duplicates = prepare_duplicates(app)
+    payment_id = pay(app, duplicates.new, 100)
+    merge_id = merge(app, duplicates.old, duplicates.new)
     with app.store.write("Upgraded") as unit:
         unit.session.execute(update(journal_change).filter_by(table_name="split").values(table_name="allocation"))
         unit.mark_table_changed(Transaction)
+
     assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
     app.merge.unmerge(merge_id)
     with app.store.read() as unit:
-        assert unit.session.scalar(select(Payment.party_id).filter_by(id=payment_id)) == both.new
+        assert unit.session.scalar(select(Payment.party_id).filter_by(id=payment_id)) == duplicates.new
     assert app.ledger.count_unbalanced() == 0
 
 
-def test_of_two_registrations_the_paid_one_stays(app: Application) -> None:
+def test_of_two_registrations_for_one_event_the_paid_one_is_kept(app: Application) -> None:
     event_id = prepare_workshop(app)
     kept = add_person_member(app, "Anne", "Roy")
     absorbed = add_person_member(app, "Anna", "Roy")
@@ -96,9 +101,11 @@ def test_of_two_registrations_the_paid_one_stays(app: Application) -> None:
         app.events.register(RegisterParticipant(event_id=event_id, person_id=person_id))
     paid = event_tickets.pay(app, registrations_by_name(app, event_id)["Anna Roy"], 10)
     before = dump_tables(app.store)
+
     merge_id = merge(app, kept, absorbed)
     rows = [row for row in app.events.registrations(event_id) if row.person_id == kept and row.state != "cancelled"]
     assert [(row.id, row.paid) for row in rows] == [(paid.id, 10)]
+
     app.merge.unmerge(merge_id)
     assert dump_tables(app.store)["split"] == before["split"]
     assert all(row.state != "cancelled" for row in app.events.registrations(event_id))
@@ -115,10 +122,10 @@ def test_a_member_who_gave_or_is_owed_money_is_not_deleted(app: Application) -> 
             app.members.delete_members([party_id])
 
 
-def test_the_activity_of_a_member_shows_gifts_and_claims(app: Application) -> None:
-    both = prepare_duplicates(app)
-    add_gift(app, 20, party_id=both.new)
-    add_claim(app, both.new)
-    details = {line.key.partition(":")[0]: line.detail for line in app.overview.load_record(both.new).journal}
+def test_the_journal_of_a_member_shows_gifts_and_claims(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    add_gift(app, 20, party_id=duplicates.new)
+    add_claim(app, duplicates.new)
+    details = {line.key.partition(":")[0]: line.detail for line in app.overview.load_record(duplicates.new).journal}
     assert details["transaction"] == "Dons"
     assert "à payer par l’association" in details["receivable"]

@@ -1,4 +1,4 @@
-"""The joining date of a member whose two records are merged."""
+"""Test the joining date of a member whose two records are merged."""
 
 from __future__ import annotations
 
@@ -47,15 +47,15 @@ def test_a_merge_does_not_count_the_years_after_a_resignation(app: Application) 
 
 
 @pytest.mark.parametrize(
-    ("older_state", "told"),
+    ("older_state", "expected"),
     [(State.ACTIVE, "01/01/2015"), (State.SUSPENDED, "Suspendu"), (State.RESIGNED, "Démission")],
 )
-def test_a_merge_tells_the_date_that_stays_and_the_state_that_goes(
-    app: Application, older_state: State, told: str
+def test_the_preview_of_a_merge_names_the_joining_date_kept_or_the_state_lost(
+    app: Application, older_state: State, expected: str
 ) -> None:
     older, newer = add_duplicates(app, older_state)
     effects = app.merge.compare(older, newer, kept_id=newer).effects
-    assert any(told in effect.title + effect.detail for effect in effects)
+    assert any(expected in effect.title + effect.detail for effect in effects)
 
 
 def test_a_member_without_a_joining_date_is_kept_rather_than_a_later_record(app: Application) -> None:

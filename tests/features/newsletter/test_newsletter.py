@@ -1,4 +1,4 @@
-"""The weekly letter: who reads it, what it tells each of them, and what becomes of it by itself."""
+"""Test the weekly newsletter: its readers, what each of them gets, and how it follows events and tenders."""
 
 from __future__ import annotations
 
@@ -51,12 +51,12 @@ def reader_ids(app: Application) -> dict[str, int]:
     return add_newsletter_readers(app)
 
 
-def reader(letters: NewsletterLetters, name: str) -> Addressee:
+def find_reader(letters: NewsletterLetters, name: str) -> Addressee:
     return next(addressee for addressee in letters.addressees if addressee.name == name)
 
 
 def newsletter_text(letters: NewsletterLetters, name: str) -> str:
-    return " ".join(render_letter_text(letters.build_letter(reader(letters, name), by_email=True)).split())
+    return " ".join(render_letter_text(letters.build_letter(find_reader(letters, name), by_email=True)).split())
 
 
 def send(app: Application, letters: NewsletterLetters) -> int:
@@ -64,11 +64,13 @@ def send(app: Application, letters: NewsletterLetters) -> int:
     return queue_mailing(app, letters, chosen, enclosures=(), sender="bonjour@arvenne.example", held_s=20)
 
 
-def answer(sender: str, subject: str) -> bytes:
+def build_reply(sender: str, subject: str) -> bytes:
     return f"From: {sender}\nDate: Sun, 30 May 2027 10:00:00 +0200\nSubject: {subject}\n\nMerci\n".encode()
 
 
-def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str, int]) -> None:
+def test_each_reader_gets_a_letter_with_her_own_registrations_and_tenders(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
     breakfast = event(app, "Les mots de passe", date(2027, 6, 17))
     event(app, "Après les vacances", date(2027, 9, 7))
     (claire,) = app.events.search_people("Claire Aubert")
@@ -76,12 +78,14 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
         RegisterParticipant(event_id=breakfast, person_id=claire.person_id, organisation_id=reader_ids[WOMAN])
     )
     tender(app)
+
     letters = app.service(NewsletterService).letters()
     assert [(addressee.name, letters.format_variant_name(addressee)) for addressee in letters.addressees] == [
         (WOMAN, "1 appel d’offres"),
         (MAN, "Sans appel d’offres"),
         (PAPER, "Sans appel d’offres"),
     ]
+
     woman = newsletter_text(letters, WOMAN)
     man = newsletter_text(letters, MAN)
     assert woman.startswith("Bonjour Claire, ")
@@ -93,15 +97,16 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
     assert newsletter_text(letters, PAPER).startswith("Bonjour, ")
 
 
-def test_the_page_and_the_paper_say_what_the_text_says(app: Application, reader_ids: dict[str, int]) -> None:
+def test_the_html_and_the_pdf_show_the_tender_with_its_link(app: Application, reader_ids: dict[str, int]) -> None:
     event(app, "Les mots de passe", date(2027, 6, 17))
     tender(app)
     letters = app.service(NewsletterService).letters()
-    woman = reader(letters, WOMAN)
+    woman = find_reader(letters, WOMAN)
     page = render_letter_html(letters.build_letter(woman, by_email=True))
     assert '<a href="https://marches.example/audit">Audit du CHU</a>' in page
     unsubscribe = "mailto:bonjour@arvenne.example?subject=Ne%20plus%20recevoir%20la%20lettre"
     assert f'<a href="{unsubscribe}">la lettre d’information</a>' in page
+
     file = io.BytesIO()
     letters.write_pages(file, letters.addressees, ())
     assert len(pypdf.PdfReader(file).pages) == 3
@@ -111,103 +116,110 @@ def test_the_page_and_the_paper_say_what_the_text_says(app: Application, reader_
     assert "s’inscrire (" not in printed
 
 
-def test_who_no_longer_wants_the_letter_gets_none(app: Application, reader_ids: dict[str, int]) -> None:
+def test_an_unsubscribe_reply_stops_the_tenders_or_the_whole_newsletter(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
+    newsletter = app.service(NewsletterService)
     tender(app, (WEB,))
-    assert app.service(NewsletterService).issue().tenders[0].reader_count == 2
+    assert newsletter.issue().tenders[0].reader_count == 2
+
     ended = assert_undoable(
         app,
-        lambda: app.service(NewsletterService).process_unsubscribe_reply(
-            answer("Claire <CLAIRE@abeille.example>", "Re: Ne plus recevoir les appels d'offres")
+        lambda: newsletter.process_unsubscribe_reply(
+            build_reply("Claire <CLAIRE@abeille.example>", "Re: Ne plus recevoir les appels d'offres")
         ),
     )
     assert (ended.names, ended.purpose, ended.on) == ((WOMAN,), Purpose.TENDERS, date(2027, 5, 30))
-    letters = app.service(NewsletterService).letters()
+    letters = newsletter.letters()
     assert [letters.format_variant_name(addressee) for addressee in letters.addressees] == [
         "Sans appel d’offres",
         "1 appel d’offres",
         "Sans appel d’offres",
     ]
-    app.service(NewsletterService).process_unsubscribe_reply(
-        answer("claire@abeille.example", "Ne plus recevoir la lettre")
-    )
-    issue = app.service(NewsletterService).issue()
+
+    newsletter.process_unsubscribe_reply(build_reply("claire@abeille.example", "Ne plus recevoir la lettre"))
+    issue = newsletter.issue()
     assert (issue.reader_count, issue.refusing_count) == (2, 1)
     (opt_out, _tenders) = sorted(app.members.member(reader_ids[WOMAN]).consents, key=lambda consent: consent.purpose)
     assert opt_out.withdrawn_on == date(2027, 5, 30)
 
 
-def test_an_answer_of_nobody_ends_nothing(app: Application, reader_ids: dict[str, int]) -> None:
-    with pytest.raises(UnknownReaderError, match="ami@ailleurs"):
-        app.service(NewsletterService).process_unsubscribe_reply(
-            answer("ami@ailleurs.example", "Ne plus recevoir la lettre")
-        )
-    assert (
-        app.service(NewsletterService).process_unsubscribe_reply(
-            answer("claire@abeille.example", "Merci pour la lettre")
-        )
-        is None
-    )
-    assert app.service(NewsletterService).process_unsubscribe_reply(answer("", "Ne plus recevoir la lettre")) is None
-
-
-def test_somebody_who_asks_for_it_reads_the_letter_beside_his_company(
+def test_a_reply_from_an_unknown_sender_or_with_another_subject_unsubscribes_nobody(
     app: Application, reader_ids: dict[str, int]
 ) -> None:
+    newsletter = app.service(NewsletterService)
+    with pytest.raises(UnknownReaderError, match="ami@ailleurs"):
+        newsletter.process_unsubscribe_reply(build_reply("ami@ailleurs.example", "Ne plus recevoir la lettre"))
+    assert newsletter.process_unsubscribe_reply(build_reply("claire@abeille.example", "Merci pour la lettre")) is None
+    assert newsletter.process_unsubscribe_reply(build_reply("", "Ne plus recevoir la lettre")) is None
+
+
+def test_a_contact_who_consents_gets_his_own_copy_besides_his_company(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
+    newsletter = app.service(NewsletterService)
     tender(app, (WEB,))
     (hugo,) = app.events.search_people("Hugo Odin")
     assert hugo.person_id
     app.members.add_consent(AddConsent(party_id=hugo.person_id, purpose=Purpose.NEWSLETTER, given_on=WEEK))
-    letters = app.service(NewsletterService).letters()
+    letters = newsletter.letters()
     assert [addressee.name for addressee in letters.addressees] == [WOMAN, MAN, "Hugo Odin", PAPER]
     assert letters.format_variant_name(letters.addressees[2]) == "1 appel d’offres"
-    assert app.service(NewsletterService).issue().reader_count == 4
+    assert newsletter.issue().reader_count == 4
 
 
-def test_what_is_called_off_leaves_the_letter_by_itself(app: Application, reader_ids: dict[str, int]) -> None:
-    """An event that is cancelled on Thursday is not announced on Friday."""
+def test_a_cancelled_event_is_dropped_from_the_issue(app: Application, reader_ids: dict[str, int]) -> None:
+    newsletter = app.service(NewsletterService)
     workshop = event(app, "Atelier Export", date(2027, 6, 17))
-    assert [entry.title for entry in app.service(NewsletterService).issue().dates] == ["Atelier Export"]
+    assert [entry.title for entry in newsletter.issue().dates] == ["Atelier Export"]
+
     app.events.cancel_event(workshop)
-    issue = app.service(NewsletterService).issue()
+    issue = newsletter.issue()
     assert (issue.dates, issue.dropped, issue.next_on) == ((), ("Atelier Export",), None)
+
     event(app, "La rentrée", date(2027, 9, 7))
-    assert app.service(NewsletterService).issue().next_on == date(2027, 9, 7)
+    assert newsletter.issue().next_on == date(2027, 9, 7)
 
 
-def test_what_begins_today_is_no_longer_news(app: Application, reader_ids: dict[str, int]) -> None:
-    """The letter would change by itself from one hour to the next, and be refused when it is sent."""
+def test_an_event_of_today_is_not_announced(app: Application, reader_ids: dict[str, int]) -> None:
+    """Test the rule that keeps an issue from changing hour by hour, which would have it refused when sent."""
     event(app, "Ce soir", date(2027, 6, 1), starts=time(18), ends=time(20))
     event(app, "Demain", date(2027, 6, 2))
     assert [entry.title for entry in app.service(NewsletterService).issue().dates] == ["Demain"]
 
 
-def test_a_letter_that_announces_what_was_called_off_does_not_leave(
-    app: Application, reader_ids: dict[str, int]
-) -> None:
+def test_letters_built_before_an_event_was_cancelled_are_refused(app: Application, reader_ids: dict[str, int]) -> None:
+    newsletter = app.service(NewsletterService)
     workshop = event(app, "Atelier Export", date(2027, 6, 17))
-    letters = app.service(NewsletterService).letters()
+    letters = newsletter.letters()
     app.events.cancel_event(workshop)
     with pytest.raises(IssueChangedError):
         send(app, letters)
-    assert send(app, app.service(NewsletterService).letters())
+    assert send(app, newsletter.letters())
 
 
-def test_a_call_for_tenders_is_never_told_past_its_deadline(app: Application, clock: FixedClock) -> None:
+def test_a_call_for_tenders_goes_to_readers_of_its_domain_until_its_deadline(
+    app: Application, clock: FixedClock
+) -> None:
+    newsletter = app.service(NewsletterService)
     add_newsletter_readers(app)
     tender_id = assert_undoable(app, lambda: tender(app))
-    assert [member.name for member in app.service(NewsletterService).list_tender_readers(tender_id)] == [WOMAN]
-    assert [member.name for member in app.service(NewsletterService).list_readers_without_domains()] == [PAPER]
+    assert [member.name for member in newsletter.list_tender_readers(tender_id)] == [WOMAN]
+    assert [member.name for member in newsletter.list_readers_without_domains()] == [PAPER]
+
     clock.instant += timedelta(days=15)
-    assert not app.service(NewsletterService).issue().tenders
-    assert_undoable(app, lambda: app.service(NewsletterService).remove_tender(tender_id))
+    assert not newsletter.issue().tenders
+
+    assert_undoable(app, lambda: newsletter.remove_tender(tender_id))
 
 
-def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
+def test_a_member_gets_the_tenders_of_his_domains_by_nearest_deadline(
     app: Application, reader_ids: dict[str, int]
 ) -> None:
     """Only domains and deadlines count (decision 036)."""
+    newsletter = app.service(NewsletterService)
     for title, domain, days in (("c", SAFETY, 28), ("a", WEB, 7)):
-        app.service(NewsletterService).save_tender(
+        newsletter.save_tender(
             SaveTender(
                 title=title,
                 link=f"https://marches.example/{title}",
@@ -215,7 +227,8 @@ def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
                 answer_by=app.today + timedelta(days=days),
             )
         )
-    letters = app.service(NewsletterService).letters()
+
+    letters = newsletter.letters()
     tenders_by_reader = {
         addressee.name: [call.title for call, _own in letters.find_tenders(addressee)]
         for addressee in letters.addressees
@@ -223,26 +236,32 @@ def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
     assert tenders_by_reader == {WOMAN: ["a", "c"], MAN: ["a"], PAPER: []}
 
 
-def test_a_call_for_tenders_needs_a_title_a_page_and_a_domain(app: Application, reader_ids: dict[str, int]) -> None:
+def test_a_call_for_tenders_needs_a_title_and_a_link() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveTender(title=" ", link="le site")
     assert refused.value.errors.keys() == {"title", "link"}
+
+
+def test_a_call_for_tenders_with_an_unknown_domain_is_refused(app: Application, reader_ids: dict[str, int]) -> None:
     with pytest.raises(NotFoundError, match="Plomberie"):
         tender(app, ("Plomberie",))
 
 
-def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: FixedClock) -> None:
+def test_the_next_issue_keeps_the_order_and_greeting_but_not_added_blocks_dates_or_subject(
+    app: Application, clock: FixedClock
+) -> None:
     add_newsletter_readers(app)
     event(app, "Les mots de passe", date(2027, 6, 17))
-    letter = app.service(NewsletterService)
-    (line,) = letter.issue().dates
-    assert_undoable(app, lambda: letter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour.")))
-    letter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
-    letter.move_block(WEEK, TENDERS, 0)
-    added = letter.add_block(AddBlock(week=WEEK, kind=BlockKind.TEXT, text="Le café est prêt."))
-    letter.choose_dates(WEEK, ())
-    letter.set_subject(WEEK, "Une semaine de juin")
-    issue = letter.issue()
+    newsletter = app.service(NewsletterService)
+    (line,) = newsletter.issue().dates
+    assert_undoable(app, lambda: newsletter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour.")))
+    newsletter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
+    newsletter.move_block(WEEK, TENDERS, 0)
+    added = newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.TEXT, text="Le café est prêt."))
+    newsletter.choose_dates(WEEK, ())
+    newsletter.set_subject(WEEK, "Une semaine de juin")
+
+    issue = newsletter.issue()
     assert [(block.kind, block.is_on) for block in issue.blocks] == [
         ("tenders", False),
         ("greeting", True),
@@ -250,115 +269,130 @@ def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: Fix
         ("newcomers", False),
         ("text", True),
     ]
-    assert newsletter_text(letter.letters(), MAN).startswith("Bonjour. Le café est prêt. ")
+    assert newsletter_text(newsletter.letters(), MAN).startswith("Bonjour. Le café est prêt. ")
     assert not issue.chosen_dates
-    assert letter.letters().build_letter(reader(letter.letters(), MAN), by_email=True).subject == "Une semaine de juin"
+    assert (
+        newsletter.letters().build_letter(find_reader(newsletter.letters(), MAN), by_email=True).subject
+        == "Une semaine de juin"
+    )
+
+    # A week later.
     clock.instant += timedelta(weeks=1)
     event(app, "Les cartes", date(2027, 6, 18))
-    later = letter.issue()
+    later = newsletter.issue()
     assert [block.kind for block in later.blocks] == ["tenders", "greeting", "programme", "newcomers"]
     assert [block.text for block in later.blocks if block.is_last_weeks][1] == "Bonjour."
     assert [entry.title for entry in later.chosen_dates] == ["Les cartes"]
     assert later.subject == "La lettre d’Arvenne Numérique, semaine 23"
     assert line.key in {entry.key for entry in later.dates}
-    letter.remove_block(WEEK, added)
+
+    # Only an added block can be removed, and only once.
+    newsletter.remove_block(WEEK, added)
     with pytest.raises(UserError, match="Décochez-la"):
-        letter.remove_block(WEEK, GREETING)
+        newsletter.remove_block(WEEK, GREETING)
     with pytest.raises(NotFoundError):
-        letter.remove_block(WEEK, added)
+        newsletter.remove_block(WEEK, added)
 
 
-def test_a_colleague_who_writes_is_named_for_five_minutes(app: Application, clock: FixedClock) -> None:
+def test_a_block_edited_at_another_workstation_names_its_author_for_five_minutes(
+    app: Application, clock: FixedClock
+) -> None:
+    newsletter = app.service(NewsletterService)
     add_newsletter_readers(app)
-    app.service(NewsletterService).set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
+    newsletter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
     with other_workstation(app) as other:
         other.service(NewsletterService).set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour."))
         assert {block.typed_by for block in other.service(NewsletterService).issue().blocks} == {"", "Camille Morel"}
-    at_work = {block.kind: block.typed_by for block in app.service(NewsletterService).issue().blocks if block.typed_by}
+    at_work = {block.kind: block.typed_by for block in newsletter.issue().blocks if block.typed_by}
     assert at_work == {BlockKind.GREETING: "Basile Cordier"}
     clock.instant += timedelta(minutes=6)
-    assert not any(block.typed_by for block in app.service(NewsletterService).issue().blocks)
+    assert not any(block.typed_by for block in newsletter.issue().blocks)
 
 
-def test_a_part_that_every_letter_has_is_not_added_again() -> None:
+def test_a_standard_block_cannot_be_added_again() -> None:
     with pytest.raises(ValidationError, match="Cochez-la"):
         AddBlock(week=WEEK, kind=BlockKind.PROGRAMME)
 
 
-def test_a_letter_leaves_once_unless_it_was_held_back(app: Application, clock: FixedClock) -> None:
+def test_an_issue_is_sent_once_unless_its_mailing_is_withdrawn(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
-    letter = app.service(NewsletterService)
-    mailing_id = send(app, letter.letters())
-    issue = letter.issue()
+    newsletter = app.service(NewsletterService)
+    mailing_id = send(app, newsletter.letters())
+    issue = newsletter.issue()
     assert (issue.state, issue.mailing_id) == (IssueState.SENT, mailing_id)
     assert app.outbox.mailing(mailing_id).title == "Lettre d’information, semaine 22"
+
     with pytest.raises(IssueSentError, match="semaine 22"):
-        send(app, letter.letters())
+        send(app, newsletter.letters())
     with pytest.raises(IssueSentError):
-        letter.skip(WEEK)
+        newsletter.skip(WEEK)
+
     app.outbox.withdraw(mailing_id)
-    assert letter.issue().state is IssueState.DRAFT
-    again = send(app, letter.letters())
+    assert newsletter.issue().state is IssueState.DRAFT
+    again = send(app, newsletter.letters())
+
     clock.instant += timedelta(days=3)
-    assert letter.issue().mailing_id == again
-    assert letter.prepare_next() == WEEK + timedelta(weeks=1)
-    assert letter.issue().week == WEEK + timedelta(weeks=1)
+    assert newsletter.issue().mailing_id == again
+    assert newsletter.prepare_next() == WEEK + timedelta(weeks=1)
+    assert newsletter.issue().week == WEEK + timedelta(weeks=1)
     app.undo()
-    assert letter.issue().week == WEEK
+    assert newsletter.issue().week == WEEK
 
 
-def test_the_letter_waits_to_be_read_again_from_friday_on(app: Application, clock: FixedClock) -> None:
+def test_an_unsent_issue_is_pending_from_friday_unless_skipped(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
-    letter = app.service(NewsletterService)
+    newsletter = app.service(NewsletterService)
     clock.instant += timedelta(days=3)
-    assert letter.find_unsent_issue() is None  # nobody ever sent one
-    send(app, letter.letters())
+    assert newsletter.find_unsent_issue() is None  # nobody ever sent one
+
+    send(app, newsletter.letters())
     clock.instant += timedelta(days=6)
-    assert letter.find_unsent_issue() is None
+    assert newsletter.find_unsent_issue() is None
+
     clock.instant += timedelta(days=1)
-    pending = letter.find_unsent_issue()
+    pending = newsletter.find_unsent_issue()
     assert pending is not None
     assert pending.number == 23
-    letter.skip(pending.week)
-    assert letter.find_unsent_issue() is None
-    letter.resume(pending.week)
-    assert letter.find_unsent_issue() == pending
+
+    newsletter.skip(pending.week)
+    assert newsletter.find_unsent_issue() is None
+    newsletter.resume(pending.week)
+    assert newsletter.find_unsent_issue() == pending
 
 
 def test_newcomers_are_named_if_they_agreed(app: Application, reader_ids: dict[str, int]) -> None:
-    assert [member.name for member in app.service(NewsletterService).issue().newcomers] == [PAPER]
-    app.service(NewsletterService).set_block(
-        SetBlock(week=WEEK, block_id=standard_block_id(BlockKind.NEWCOMERS), is_on=True)
-    )
-    assert "Nouveaux adhérents Orme Conseil · Clairvent" in newsletter_text(
-        app.service(NewsletterService).letters(), MAN
-    )
+    newsletter = app.service(NewsletterService)
+    assert [member.name for member in newsletter.issue().newcomers] == [PAPER]
+    newsletter.set_block(SetBlock(week=WEEK, block_id=standard_block_id(BlockKind.NEWCOMERS), is_on=True))
+    assert "Nouveaux adhérents Orme Conseil · Clairvent" in newsletter_text(newsletter.letters(), MAN)
 
 
-def test_a_poll_is_answered_by_a_message_that_is_ready(app: Application, reader_ids: dict[str, int]) -> None:
-    app.service(NewsletterService).add_block(AddBlock(week=WEEK, kind=BlockKind.POLL, text="Quel jour ?\nmardi\njeudi"))
+def test_each_answer_of_a_poll_is_a_prepared_email(app: Application, reader_ids: dict[str, int]) -> None:
+    newsletter = app.service(NewsletterService)
+    newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.POLL, text="Quel jour ?\nmardi\njeudi"))
     assert "Quel jour ? mardi (par e-mail, avec l’objet « Quel jour ? mardi ») · jeudi (" in newsletter_text(
-        app.service(NewsletterService).letters(), MAN
+        newsletter.letters(), MAN
     )
 
 
-def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(
+def test_a_picture_is_embedded_in_the_letter_and_a_document_is_attached(
     app: Application, reader_ids: dict[str, int]
 ) -> None:
+    newsletter = app.service(NewsletterService)
     picture = AddBlock(week=WEEK, kind=BlockKind.IMAGE, text="Le nouveau local", file_name="local.png", content=image())
-    app.service(NewsletterService).add_block(picture)
-    app.service(NewsletterService).add_block(
-        AddBlock(week=WEEK, kind=BlockKind.DOCUMENT, file_name="Plan.pdf", content=b"%PDF-1.7")
-    )
-    letters = app.service(NewsletterService).letters()
-    woman = reader(letters, WOMAN)
-    postal_reader = reader(letters, PAPER)
+    newsletter.add_block(picture)
+    newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.DOCUMENT, file_name="Plan.pdf", content=b"%PDF-1.7"))
+
+    letters = newsletter.letters()
+    woman = find_reader(letters, WOMAN)
+    postal_reader = find_reader(letters, PAPER)
     assert "Le nouveau local Pièce jointe : Plan.pdf" in newsletter_text(letters, WOMAN)
     names = [file.name for file in letters.attached_files]
     assert (
         [file.name for file in letters.build_attachments(woman, names)],
         letters.build_attachments(postal_reader, names),
     ) == (names, ())
+
     page = render_letter_html(letters.build_letter(woman, by_email=True))
     files = tuple(
         Attachment(name=file.name, content=file.content, kind=file.media_type) for file in letters.attached_files
@@ -369,12 +403,14 @@ def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(
     (shown,) = (part for part in sent.walk() if part["Content-ID"])
     assert f"cid:{shown['Content-ID'].strip('<>')}" in page
     assert [part.get_filename() for part in sent.walk() if part.get_content_disposition() == "attachment"] == names[1:]
+
     letters.write_pages(io.BytesIO(), [postal_reader], ())
     with pytest.raises(UserError, match="PNG"):
-        app.service(NewsletterService).add_block(replace(picture, content=b"GIF89a"))
+        newsletter.add_block(replace(picture, content=b"GIF89a"))
 
 
 def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, reader_ids: dict[str, int]) -> None:
+    newsletter = app.service(NewsletterService)
     page = """<html><head><title>Portail des marchés</title><style>h1 {}</style></head><body>
         <h1>Refonte du site du <b>Val d’Arvenne</b></h1><p>Publié le 2 mai 2027.</p>
         <p>Date limite de remise des offres&nbsp;: 29 juin 2027 à 12&nbsp;h</p><p>Développement web</p>"""
@@ -392,16 +428,15 @@ def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, 
     with HTTPServer(("127.0.0.1", 0), Page) as server:
         Thread(target=server.handle_request, daemon=True).start()
         link = f"http://127.0.0.1:{server.server_port}/avis"
-        preview = app.service(NewsletterService).suggest_tender_from_link(link)
+        preview = newsletter.suggest_tender_from_link(link)
     assert (preview.title, preview.answer_by, preview.domains) == (
         "Refonte du site du Val d’Arvenne",
         date(2027, 6, 29),
         (WEB,),
     )
+
     for nowhere in (link, "file:///etc/hostname"):
-        assert app.service(NewsletterService).suggest_tender_from_link(nowhere) == TenderRow(
-            id=0, title="", link=nowhere
-        )
+        assert newsletter.suggest_tender_from_link(nowhere) == TenderRow(id=0, title="", link=nowhere)
 
 
 def list_served_names(app: Application) -> list[str]:

@@ -1,4 +1,4 @@
-"""``secretariat mail report`` reads the replies that unsubscribe from the newsletter."""
+"""Test that ``secretariat mail report`` reads the replies that unsubscribe from the newsletter."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def file(tmp_path: Path) -> Path:
     return path
 
 
-def test_who_wants_no_more_letters_is_read_from_his_answer(run: Run, file: Path, tmp_path: Path) -> None:
+def test_an_unsubscribe_reply_removes_its_sender_from_the_readers(run: Run, file: Path, tmp_path: Path) -> None:
     answer = tmp_path / "answer.eml"
     answer.write_bytes(b"From: claire@abeille.example\nSubject: Ne plus recevoir la lettre\n\n")
     assert run("--db", file, "mail", "report", answer).out == f"{WOMAN} ne recevra plus la lettre d’information\n"
@@ -33,6 +33,6 @@ def test_who_wants_no_more_letters_is_read_from_his_answer(run: Run, file: Path,
     assert (issue.reader_count, issue.refusing_count) == (2, 1)
 
 
-def test_a_message_that_is_not_there_is_told_in_one_sentence(run: Run, file: Path, tmp_path: Path) -> None:
-    ran = run("--db", file, "mail", "report", tmp_path / "perdu.eml")
-    assert (ran.code, "perdu.eml" in ran.err) == (1, True)
+def test_a_missing_message_file_is_named_in_the_error(run: Run, file: Path, tmp_path: Path) -> None:
+    result = run("--db", file, "mail", "report", tmp_path / "perdu.eml")
+    assert (result.code, "perdu.eml" in result.err) == (1, True)

@@ -1,4 +1,4 @@
-"""A newsletter that is switched off still respects its readers."""
+"""Test that unsubscribing still works while the newsletter is switched off."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Merging, changing firm and saved lists, by the keys."""
+"""Test merging, changing employer and saving lists in the window."""
 
 # ruff: noqa: F811  (fixtures are asked for by name)
 
@@ -23,7 +23,7 @@ from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def front(user: SimulatedUser) -> Any:
+def wait_for_dialog(user: SimulatedUser) -> Any:
     """Wait, then return the only visible dialog."""
     user.wait(600)
     (dialog,) = (
@@ -32,14 +32,14 @@ def front(user: SimulatedUser) -> Any:
     return dialog
 
 
-def firms(page: MembersPage) -> list[MemberRow]:
+def list_up_to_date_firms(page: MembersPage) -> list[MemberRow]:
     return [row for row in page.view.shown_rows() if row.kind is PartyKind.ORGANISATION and row.is_up_to_date]
 
 
-def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(
+def test_duplicates_are_reviewed_with_the_keyboard_and_a_double_keypress_merges_once(
     page: MembersPage, user: SimulatedUser
 ) -> None:
-    first, second = firms(page)[:2]
+    first, second = list_up_to_date_firms(page)[:2]
     for row in (first, second):
         page.app.members.add_member(
             AddMember(
@@ -51,8 +51,10 @@ def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(
                 city=row.city,
             )
         )
+
+    # Merge the first pair.
     page.go_to(DuplicatesRoute())
-    dialog = front(user)
+    dialog = wait_for_dialog(user)
     assert_no_cut_text(dialog, allow_elided=True)
     assert [*dialog.field_chooser.value_buttons][:2] == ["name", "address"]
     user.press("Left", "Return", "Left", "Right")
@@ -60,22 +62,26 @@ def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(
     (merge,) = page.app.merge.merges()
     kept = page.app.members.member(first.id)
     assert (kept.name, kept.street) == (first.name, "1, rue Neuve")
-    dialog = front(user)
+
+    # Mark the second pair as distinct.
+    dialog = wait_for_dialog(user)
     assert dialog.comparison.kept.id == second.id
     user.click(dialog.swap)
     assert dialog.comparison.absorbed.id == second.id
     user.click(dialog.distinct_button)
     assert not page.app.members.duplicates()
+
+    # Separate the first pair again.
     page.go_to(UnmergeRoute(merge.id))
-    assert front(user).unmerge_button.isEnabled()
+    assert wait_for_dialog(user).unmerge_button.isEnabled()
     user.press("Ctrl+Return")
     user.wait(200)
     assert page.view.current_row().id == merge.absorbed_id
 
 
-def test_the_call_that_stays_follows_the_kept_record_until_one_is_chosen(page: MembersPage, qtbot: Any) -> None:
+def test_the_due_to_keep_follows_the_kept_record_until_the_user_chooses_one(page: MembersPage, qtbot: Any) -> None:
     app = page.app
-    latest = [due for row in firms(page)[:20] for due in app.overview.detail(row.id).dues[:1]]
+    latest = [due for row in list_up_to_date_firms(page)[:20] for due in app.overview.detail(row.id).dues[:1]]
     by_amount = {due.called: due for due in latest if due.year == max(other_due.year for other_due in latest)}
     calls = {due.party_id: due for due in [*by_amount.values()][:2]}
     one, other = calls
@@ -91,66 +97,72 @@ def test_the_call_that_stays_follows_the_kept_record_until_one_is_chosen(page: M
     assert [dialog.duplicate_due_boxes[0].kept_due_id, swap()] == [calls[one].id, calls[other].id]
     label = dialog.duplicate_due_boxes[0].choices[calls[other].id].accessibleName()
     assert label.startswith(f"{format_money(calls[other].called, 'EUR')} · {dialog.comparison.kept.name}")
+
     dialog.duplicate_due_boxes[0].choices[calls[one].id].click()
     assert [swap(), swap()] == [calls[one].id] * 2
     dialog.reject()
 
 
-def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, user: SimulatedUser) -> None:
-    firm = firms(page)[0]
+def test_merging_a_person_with_a_firm_offers_to_make_her_its_contact(page: MembersPage, user: SimulatedUser) -> None:
+    firm = list_up_to_date_firms(page)[0]
     notices = []
     nasri = AddMember(kind=PartyKind.PERSON, last_name="Nasri", category_id=firm.category_id)
     person = page.app.members.add_member(nasri)
     page.context.notices.posted.connect(notices.append)
     user.wait(200)
+
     open_merge_dialog(page, firm.id, person)
     user.wait()
     assert notices[-1].action == "Ajouter la personne comme contact"
+
     notices[-1].on_action()
-    user.click(front(user).record)
+    user.click(wait_for_dialog(user).record)
     assert page.app.members.member(person).represents[0].organisation_id == firm.id
 
 
-def test_a_known_person_typed_at_another_firm_changes_firm_with_what_was_typed(
+def test_typing_a_known_contact_at_another_firm_offers_a_change_of_employer_with_the_input(
     page: MembersPage, user: SimulatedUser
 ) -> None:
-    left, joined = firms(page)[:2]
-    he = page.app.members.member(left.id).contacts[0]
+    left, joined = list_up_to_date_firms(page)[:2]
+    contact = page.app.members.member(left.id).contacts[0]
     form = open_contact_dialog(page, joined.id, joined.name, None).form
-    for key, text in (("first_name", he.first_name), ("last_name", he.last_name), ("function", "DSI")):
+    for key, text in (("first_name", contact.first_name), ("last_name", contact.last_name), ("function", "DSI")):
         user.type(text, into=form.fields[key].control)
     user.wait(400)
-    assert form.fields["last_name"].message == f"{he.name} est déjà un contact chez {left.name}."
+    assert form.fields["last_name"].message == f"{contact.name} est déjà un contact chez {left.name}."
+
     user.click(form.fields["last_name"].findChild(QPushButton))
-    dialog = front(user)
+    dialog = wait_for_dialog(user)
     assert_within_reach(dialog)
+
     user.type("il@ailleurs.example")
     user.press("Return")
     assert dialog.isVisible()  # what is to be settled is read first
     user.press("Ctrl+Return")
     arrived = page.app.members.member(joined.id).contacts[-1]
-    assert (arrived.person_id, arrived.function, arrived.email) == (he.person_id, "DSI", "il@ailleurs.example")
+    assert (arrived.person_id, arrived.function, arrived.email) == (contact.person_id, "DSI", "il@ailleurs.example")
     assert not page.context.drafts.names()
 
 
-def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(page: MembersPage, user: SimulatedUser) -> None:
+def test_active_filters_are_saved_as_a_list_that_follows_later_changes(page: MembersPage, user: SimulatedUser) -> None:
     page.toolbar.chips.choose("late")
     page.filtering.set_field_filter("category", str(page.view.shown_rows()[0].category_id))
     shown = page.view.shown_rows()
-    next(
-        action
-        for action in page.toolbar.build_chip_menu("").actions()
-        if action.text().startswith("Enregistrer la liste")
-    ).trigger()
-    assert front(user).form.fields["criteria"].control.count.text().startswith(f"{len(shown)} adhérent")
+
+    actions = page.toolbar.build_chip_menu("").actions()
+    next(action for action in actions if action.text().startswith("Enregistrer la liste")).trigger()
+    assert wait_for_dialog(user).form.fields["criteria"].control.count.text().startswith(f"{len(shown)} adhérent")
+
     user.type("Petits retards")
     user.press("Return")
     user.wait(200)
     assert (page.toolbar.fields[""].text().strip(), page.view.shown_rows()) == ("Petits retards", shown)
     assert page.toolbar.build_chip_menu("").actions()[0].text() == f"Petits retards ({len(shown)})"
+
     page.app.members.archive_members([shown[0].id])
     user.wait(200)
     assert page.view.shown_rows() == shown[1:]
+
     page.app.members.remove_saved_list(page.filtering.saved.id)
     user.wait(200)
     assert page.filtering.format_active_filters() == ""
@@ -158,46 +170,51 @@ def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(page: Me
 
 
 @pytest.mark.parametrize("key", ["Return", "Tab"])
-def test_the_only_firm_that_is_offered_is_taken(page: MembersPage, user: SimulatedUser, key: str) -> None:
-    left = firms(page)[0]
-    joined = max(firms(page)[1:], key=lambda firm: len(firm.name))
+def test_return_or_tab_chooses_the_only_matching_firm(page: MembersPage, user: SimulatedUser, key: str) -> None:
+    left = list_up_to_date_firms(page)[0]
+    joined = max(list_up_to_date_firms(page)[1:], key=lambda firm: len(firm.name))
     open_employer_change_dialog(page, page.app.members.member(left.id).contacts[0].id)
     user.wait(300)
     user.type(joined.name[:-2])
     user.press(key)
-    assert front(user).form.value("organisation_id") == joined.id
-    front(user).reject()
+    assert wait_for_dialog(user).form.value("organisation_id") == joined.id
+    wait_for_dialog(user).reject()
 
 
-def test_among_several_firms_the_list_stays_and_the_chosen_one_is_told_at_once(
+def test_with_several_matching_firms_return_keeps_the_list_open_until_one_is_chosen(
     page: MembersPage, user: SimulatedUser
 ) -> None:
-    open_employer_change_dialog(page, page.app.members.member(firms(page)[0].id).contacts[0].id)
-    form = front(user).form
-    asked = form.fields["organisation_id"]
+    open_employer_change_dialog(page, page.app.members.member(list_up_to_date_firms(page)[0].id).contacts[0].id)
+    form = wait_for_dialog(user).form
+    firm_field = form.fields["organisation_id"]
     top = form.fields["since"].y()
+
     user.type("e")
     form.validate("organisation_id")
-    assert "Plusieurs" in asked.message
+    assert "Plusieurs" in firm_field.message
+
     user.press("Return")
-    assert asked.control.completer().popup().isVisible()
+    assert firm_field.control.completer().popup().isVisible()
+
     user.press("Down", "Return")
-    assert (asked.state, form.fields["since"].y()) == ("ok", top)
-    front(user).reject()
+    assert (firm_field.state, form.fields["since"].y()) == ("ok", top)
+    wait_for_dialog(user).reject()
 
 
-def test_enter_in_the_search_compares_with_the_record_that_looks_chosen(page: MembersPage, user: SimulatedUser) -> None:
-    page.actions_.merge_with(firms(page)[0])
-    picker = front(user)
+def test_return_in_the_merge_picker_compares_with_the_highlighted_record(
+    page: MembersPage, user: SimulatedUser
+) -> None:
+    page.actions_.merge_with(list_up_to_date_firms(page)[0])
+    picker = wait_for_dialog(user)
     user.type("a")
     assert picker.model.rowCount() > 1
     user.press("Return")
-    assert isinstance(front(user), MergeDialog)
-    front(user).reject()
+    assert isinstance(wait_for_dialog(user), MergeDialog)
+    wait_for_dialog(user).reject()
 
 
 def test_the_dialog_says_that_credit_notes_stay(page: MembersPage) -> None:
-    one, other = (row.id for row in firms(page)[:2])
+    one, other = (row.id for row in list_up_to_date_firms(page)[:2])
     dialog = MergeDialog(page, page.app.merge.compare(one, other, kept_id=one))
     dialog.open()
     assert any("avoirs émis resteront" in label.text() for label in dialog.findChildren(QLabel))
