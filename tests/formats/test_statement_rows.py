@@ -23,12 +23,12 @@ PLAIN = "Date;Libellé;Montant\n02/03/2026;VIR ALIZE;480,00\n13/03/2026;FRAIS;-1
 
 
 def read_section_fields(text: str, *names: str, **answers: str) -> tuple[Any, ...]:
-    (section,) = read(text, **answers)[0]["sections"]
+    (section,) = read(text, **answers).metadata["sections"]
     return tuple(section[name] for name in names)
 
 
 def amounts(text: str, **answers: str) -> list[int]:
-    return [line[2] for line in read(text, **answers)[1]]
+    return [line.amount for line in read(text, **answers).lines]
 
 
 def fingerprints(text: str) -> list[int]:
@@ -52,7 +52,8 @@ def test_row_with_an_account_number_and_no_text_is_a_balance(text: str, opening:
 @pytest.mark.parametrize("text", ["", "SOLDE", "Solde 2026"])
 def test_row_that_may_be_a_balance_or_a_payment_raises_a_question(text: str) -> None:
     text = f"{PLAIN}31/03/2026;{text};150,00\n"
-    assert (read(text)[0]["question"].about, read(text)[0]["question"].sample[:10]) == ("bare", "31/03/2026")
+    question = read(text).metadata["question"]
+    assert (question.about, question.sample[:10]) == ("bare", "31/03/2026")
     assert read_section_fields(text, "count", "closing", bare="balance") == (2, 15000)
     assert read_section_fields(text, "count", "closing", bare="movement") == (3, None)
 
@@ -80,7 +81,7 @@ def test_line_that_was_never_booked_is_counted_as_pending(state: str) -> None:
 @pytest.mark.parametrize(("state", "about"), [("Gelé", "state gele"), ("Non payé", "state non-paye")])
 def test_unknown_state_raises_a_question(state: str, about: str) -> None:
     text = STATES.format(state)
-    assert read(text)[0]["question"].about == about
+    assert read(text).metadata["question"].about == about
     assert (amounts(text, **{about: "yes"}), amounts(text, **{about: "no"})) == ([48000, -5000], [48000])
 
 
@@ -117,7 +118,7 @@ def test_payment_has_its_gross_amount_and_creation_date_and_a_separate_fee(text:
 
 def test_fees_without_a_balance_to_confirm_them_raise_a_question() -> None:
     text = "Date;Libellé;Montant;Frais\n13/03/2026;ALIZE;480,00;\n14/03/2026;LOYER;-200,00;0,20\n"
-    assert read(text)[0]["question"].about == "fees"
+    assert read(text).metadata["question"].about == "fees"
     assert (amounts(text, fees="apart"), amounts(text, fees="within")) == ([48000, -20000, -20], [48000, -20000])
 
 
@@ -141,7 +142,7 @@ def test_lines_in_another_currency_are_not_added_to_euros() -> None:
 
 @pytest.mark.parametrize("end", ["16/03/2026;VIR ORME;12", "16/03/2026;VIR ORME;1250,5", "16/03/2026;VIR OR"])
 def test_last_line_that_may_be_truncated_raises_a_question(end: str) -> None:
-    assert read(PLAIN + end)[0]["question"].about == "end"
+    assert read(PLAIN + end).metadata["question"].about == "end"
     assert read_section_fields(PLAIN + end, "count", "unread_count", end="cut") == (2, 1)
 
 
@@ -163,12 +164,12 @@ def test_helloasso_payment_has_its_payer_and_its_own_date_rather_than_that_of_th
     (line,) = read(
         "Montant total;Date du versement;Date du paiement;Versé;Nom payeur;Prénom payeur;Email payeur;Raison sociale;"
         "Campagne;Moyen de paiement\n60,00;21/03/2026;15/03/2026;Oui;Odin;Hugo;h@ecume.example;Écume;Adhésion;Carte\n"
-    )[1]
+    ).lines
     assert (line.booked_on, line.amount) == (date(2026, 3, 15), 6000)
     assert (line.text, line.payer) == ("Écume Adhésion", "Hugo Odin")
 
 
-def test_transaction_id_goes_into_the_payment_reference_and_not_the_text() -> None:
+def test_transaction_id_goes_into_the_reference_and_not_the_text() -> None:
     text = "Date,Amount,Counterparty name,Transaction ID,Reference\n2026-03-13,-9.00,Orme,qt_001,FAC 12\n"
     line = read(text).lines[0]
     assert (line.text, line.payer, line.iban, line.email, line.reference) == ("FAC 12", "Orme", "", "", "qt_001")

@@ -32,9 +32,9 @@ def fingerprints(text: str | bytes) -> list[int]:
 
 @pytest.mark.parametrize("bank", LISTS)
 def test_the_list_of_each_bank_gives_its_movements_without_a_question(bank: str) -> None:
-    about, lines = read(LISTS[bank])
+    metadata, lines = read(LISTS[bank])
     assert summarise(lines) == sorted(LINES)
-    (section,) = about["sections"]
+    (section,) = metadata["sections"]
     assert (section["total"], section["unread"]) == (165378, [])
     if section["opening"] is not None:
         assert (section["opening"], section["closing"]) == (100000, 265378)
@@ -53,29 +53,29 @@ def test_the_list_of_each_bank_gives_its_movements_without_a_question(bank: str)
     ],
 )
 def test_the_account_is_known_where_the_file_names_it(bank: str, number: str) -> None:
-    (section,) = read(LISTS[bank])[0]["sections"]
+    (section,) = read(LISTS[bank]).metadata["sections"]
     assert section["number"] == number
 
 
 @pytest.mark.parametrize("text", [OFX, camt("02"), camt("08")])
 def test_ofx_and_camt_give_the_same_lines_and_balance(text: str) -> None:
-    about, lines = read(text)
+    metadata, lines = read(text)
     assert summarise(lines) == sorted(LINES)
-    (section,) = about["sections"]
+    (section,) = metadata["sections"]
     assert (section["closing"], section["closing_on"]) == (265378, date(2026, 3, 16))
     assert section["pending"] == (1 if "camt" in text else 0)
 
 
 def test_camt_payer_is_the_counterparty_of_each_line() -> None:
-    _about, lines = read(camt())
-    assert [line[4] for line in lines] == ["Payeur", "Payé", "Payé", "Payeur"]
+    _metadata, lines = read(camt())
+    assert [line.payer for line in lines] == ["Payeur", "Payé", "Payé", "Payeur"]
 
 
 def test_cfonb_file_gives_the_balances_payers_and_references() -> None:
-    about, lines = read(CFONB)
-    (section,) = about["sections"]
+    metadata, lines = read(CFONB)
+    (section,) = metadata["sections"]
     assert (section["opening"], section["closing"], section["total"]) == (1250000, 1375472, 125472)
-    assert [str(line[1]) for line in lines] == ["2026-09-01", "2026-09-02", "2026-09-02", "2026-09-03"]
+    assert [str(line.booked_on) for line in lines] == ["2026-09-01", "2026-09-02", "2026-09-02", "2026-09-03"]
 
     first = lines[0]
     assert (first.amount, first.payer) == (48000, "ACME NUMERIQUE SAS")
@@ -107,15 +107,15 @@ def test_last_character_of_a_cfonb_amount_gives_its_last_digit_and_its_sign(
 
 
 def test_a_cfonb_file_in_francs_has_no_decimals() -> None:
-    (section,) = read(CFONB_FRANCS)[0]["sections"]
+    (section,) = read(CFONB_FRANCS).metadata["sections"]
     assert (section["currency"], section["total"], section["closing"]) == ("XPF", 5968500, 155968500)
 
 
 def test_a_cfonb_file_without_ends_of_lines_or_with_blank_ones_is_read_the_same() -> None:
-    expected = read(CFONB)[1]
-    assert read(CFONB.replace("\n", ""))[1] == expected
-    assert read(CFONB.replace("\n", "\r\n\r\n"))[1] == expected
-    assert read("\n".join(line.rstrip() for line in CFONB.split("\n")))[1] == expected
+    expected = read(CFONB).lines
+    assert read(CFONB.replace("\n", "")).lines == expected
+    assert read(CFONB.replace("\n", "\r\n\r\n")).lines == expected
+    assert read("\n".join(line.rstrip() for line in CFONB.split("\n"))).lines == expected
 
 
 @pytest.mark.parametrize(
@@ -183,31 +183,31 @@ def test_the_day_comes_first_unless_the_file_proves_otherwise() -> None:
 
 def test_each_ambiguity_raises_one_question_and_remembered_answers_are_reused() -> None:
     text = "Data,Opis,Kwota A,Kwota B\n01/02/2026,chleb,10,20\n02/02/2026,mleko,11,5\n"
-    about, _lines = read(text)
-    assert about["question"].about == "column"
-    assert [answer for answer, _meaning in about["question"].choices] == ["3", "4"]
+    metadata, _lines = read(text)
+    assert metadata["question"].about == "column"
+    assert [answer for answer, _meaning in metadata["question"].choices] == ["3", "4"]
 
-    about, _lines = read(text, column="4")
-    assert about["question"].about == "sign"
-    about, _lines = read(text, column="4", sign="out")
-    assert about["question"].about == "days"
+    metadata, _lines = read(text, column="4")
+    assert metadata["question"].about == "sign"
+    metadata, _lines = read(text, column="4", sign="out")
+    assert metadata["question"].about == "days"
 
-    about, lines = read(text, column="4", sign="out", days="mdy")
+    metadata, lines = read(text, column="4", sign="out", days="mdy")
     assert summarise(lines) == [("2026-01-02", -2000, "chleb"), ("2026-02-02", -500, "mleko")]
 
     parsed = stream_statement(
         text.encode(),
         file_name="x",
         answers={},
-        remembered={about["layout"]: {"column": "3", "sign": "in", "days": "dmy"}},
+        remembered={metadata["layout"]: {"column": "3", "sign": "in", "days": "dmy"}},
     )
     assert next(parsed)["sections"][0]["total"] == 2100
 
 
 def test_payments_of_helloasso_are_money_that_came_in() -> None:
-    about, lines = read(HELLOASSO)
-    assert (about["is_online"], about["sections"][0]["pending"]) == (True, 1)
-    assert [(line[2], line[4], line[6]) for line in lines] == [(6000, "Aubert", "claire@abeille.example")]
+    metadata, lines = read(HELLOASSO)
+    assert (metadata["is_online"], metadata["sections"][0]["pending"]) == (True, 1)
+    assert [(line.amount, line.payer, line.email) for line in lines] == [(6000, "Aubert", "claire@abeille.example")]
 
 
 def test_line_has_the_same_fingerprint_in_every_encoding_and_a_repeat_gets_a_new_one() -> None:
@@ -230,7 +230,7 @@ def test_file_that_contains_itself_twice_gives_no_new_fingerprint(text: str) -> 
 
 def test_unreadable_line_is_reported_with_its_number() -> None:
     text = LISTS["Fortuneo"].replace("47,88", "4?,88").replace("02/03", "99/03")
-    (section,) = read(text)[0]["sections"]
+    (section,) = read(text).metadata["sections"]
     assert (section["count"], section["unread"]) == (2, [(2, "99/03/2026"), (4, "-4?,88")])
 
 
@@ -287,18 +287,18 @@ def _card_statement(*operations: tuple[str, str], extra: str = "") -> str:
 
 def test_ofx_purchases_without_a_sign_are_asked_about() -> None:
     text = _card_statement(("POS", "12.50"), ("POS", "30.00"), ("CREDIT", "-5.00"))
-    assert read(text)[0]["question"].about == "direction"
-    assert [line[2] for line in read(text, direction="out")[1]] == [-1250, -3000, 500]
-    assert [line[2] for line in read(text, direction="in")[1]] == [1250, 3000, -500]
+    assert read(text).metadata["question"].about == "direction"
+    assert [line.amount for line in read(text, direction="out").lines] == [-1250, -3000, 500]
+    assert [line.amount for line in read(text, direction="in").lines] == [1250, 3000, -500]
     for plain in (_card_statement(("CREDIT", "12.50")), _card_statement(("POS", "12.50"), ("FEE", "-1.00"))):
-        assert "question" not in read(plain)[0]
+        assert "question" not in read(plain).metadata
 
 
 def test_ofx_line_in_another_currency_is_left_out_unless_it_is_converted() -> None:
     for tag, count in (("CURRENCY", 0), ("ORIGCURRENCY", 1)):
         foreign = _card_statement(("POS", "-9.00"), extra=f"<{tag}><CURRATE>1.1<CURSYM>USD</{tag}>")
         euro_line = "<STMTTRN><DTPOSTED>20260309<TRNAMT>-1.00</STMTTRN></BANKTRANLIST>"
-        (section,) = read(foreign.replace("</BANKTRANLIST>", euro_line))[0]["sections"]
+        (section,) = read(foreign.replace("</BANKTRANLIST>", euro_line)).metadata["sections"]
         assert (section["count"], section["foreign"]) == (1 + count, 1 - count)
 
 
@@ -312,14 +312,14 @@ def _camt_entries(*entries: tuple[str, str]) -> str:
 
 
 def test_camt_takes_the_currency_of_its_amounts_and_asks_for_a_missing_direction() -> None:
-    (section,) = read(_camt_entries(("CHF", "CRDT"), ("CHF", "DBIT"), ("EUR", "CRDT")))[0]["sections"]
+    (section,) = read(_camt_entries(("CHF", "CRDT"), ("CHF", "DBIT"), ("EUR", "CRDT"))).metadata["sections"]
     assert (section["currency"], section["count"], section["foreign"]) == ("CHF", 2, 1)
-    assert read(_camt_entries(("EUR", "")))[0]["question"].about == "direction"
+    assert read(_camt_entries(("EUR", ""))).metadata["question"].about == "direction"
 
 
 def test_columns_chosen_by_the_user_replace_the_detected_ones() -> None:
     text = "Saisi;Passé;Libellé;Pourquoi;A;B;Après\n01/03/2026;13/03/2026;x1;LOYER;40,00;;60,00\n"
     text += "02/03/2026;14/03/2026;x2;DON;;15,00;75,00\n"
-    about, lines = read(text, columns=",day,,text,debit,credit,balance")
-    assert [(line[1].day, line[2], line[3]) for line in lines] == [(13, -4000, "LOYER"), (14, 1500, "DON")]
-    assert (about["sections"][0]["opening"], about["sections"][0]["closing"]) == (10_000, 7500)
+    metadata, lines = read(text, columns=",day,,text,debit,credit,balance")
+    assert [(line.booked_on.day, line.amount, line.text) for line in lines] == [(13, -4000, "LOYER"), (14, 1500, "DON")]
+    assert (metadata["sections"][0]["opening"], metadata["sections"][0]["closing"]) == (10_000, 7500)

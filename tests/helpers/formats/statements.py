@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.features.bank.reading.sandboxed_statement_reader import stream_statement
+from secretariat.formats.statements.statement_types import StatementLine
 
 
-def read(text: str | bytes, **answers: str) -> tuple[dict[str, Any], list[Any]]:
+class StatementReading(NamedTuple):
+    metadata: dict[str, Any]
+    lines: list[StatementLine]
+
+
+def read(text: str | bytes, **answers: str) -> StatementReading:
     """Parse a statement in this process and return its metadata and lines."""
     data = text if isinstance(text, bytes) else text.encode()
     parsed = stream_statement(data, file_name="releve.csv", answers=answers, remembered={})
     metadata = next(parsed)
-    return metadata, [line for _position, block in parsed for line in block]
+    return StatementReading(metadata, [StatementLine(*line) for _position, block in parsed for line in block])
