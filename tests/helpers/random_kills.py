@@ -65,9 +65,9 @@ def _take_snapshot(app: Application) -> object:
 def kill_during(steps: Sequence[Step], model: Path, times: int, take_snapshot: Step = _take_snapshot) -> str:
     """Run ``steps`` (one action each) on copies of ``model`` until ``times`` kills have hit a step.
 
-    After each kill, the snapshot taken by ``take_snapshot`` (by default all rows and the history) must match that of the
-    finished steps, and the remaining steps must give the same result as an uninterrupted run. Returns a summary of the
-    stages hit.
+    After each kill, the snapshot taken by ``take_snapshot`` (by default all rows and the history) must match that of
+    the finished steps, and the remaining steps must give the same result as an uninterrupted run. Returns a summary of
+    the stages hit.
     """
     with ProcessPoolExecutor(1, PROCESSES) as pool:
         if key := read_file_key(model):

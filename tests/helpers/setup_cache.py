@@ -7,6 +7,8 @@ import os
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from datetime import datetime
 from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
@@ -23,13 +25,23 @@ R = TypeVar("R")
 RestoreSnapshot = Callable[[Engine], None]
 
 
+@dataclass(frozen=True)
+class _SetupResult:
+    """Hold what a setup leaves behind: the database, the store's plain attributes, the time and its return value."""
+
+    restore_database: RestoreSnapshot
+    store_state: dict[str, Any]
+    instant: datetime
+    returned: Any
+
+
 def cached_setup(prepare: Callable[P, R]) -> Callable[P, R]:
     """Cache the result of ``prepare(app, …)`` per kind of database and set of arguments.
 
     The cache is bypassed if the store was already written to. The return value is deep-copied, so it must not refer to
     ``app``.
     """
-    snapshots: dict[object, tuple[RestoreSnapshot, dict[str, Any], Any, R]] = {}
+    results: dict[object, _SetupResult] = {}
 
     @wraps(prepare)
     def run_or_restore(*arguments: P.args, **named: P.kwargs) -> R:
@@ -39,21 +51,21 @@ def cached_setup(prepare: Callable[P, R]) -> Callable[P, R]:
         is_own_server = store.is_server and store.engine.url.database != NAME
         if store.has_written or is_own_server or not isinstance(clock, FixedClock):
             return prepare(*arguments, **named)
+
         others = [argument for argument in arguments[1:] if argument is not clock]
         key = (store.is_server, clock.instant, store.actor, store.workstation, repr(others), repr(named))
-        if key in snapshots:
-            restore, state, clock.instant, returned = snapshots[key]
-            restore(store.engine)
-            vars(store).update(copy.deepcopy(state))
-        else:
-            returned = prepare(*arguments, **named)
-            state = {name: value for name, value in vars(store).items() if isinstance(value, bool | int | set)}
-            snapshots[key] = (
-                snapshot_database(store.engine),
-                copy.deepcopy(state),
-                clock.instant,
-                copy.deepcopy(returned),
-            )
+        if key in results:
+            result = results[key]
+            clock.instant = result.instant
+            result.restore_database(store.engine)
+            vars(store).update(copy.deepcopy(result.store_state))
+            return copy.deepcopy(result.returned)
+
+        returned = prepare(*arguments, **named)
+        state = {name: value for name, value in vars(store).items() if isinstance(value, bool | int | set)}
+        results[key] = _SetupResult(
+            snapshot_database(store.engine), copy.deepcopy(state), clock.instant, copy.deepcopy(returned)
+        )
         return copy.deepcopy(returned)
 
     return run_or_restore
@@ -69,6 +81,8 @@ def build_file_once(folders: pytest.TempPathFactory, name: str, make: Callable[[
     folder.mkdir(exist_ok=True)
     file = folder / "demo.secretariat"
     done_marker = folder / "whole"
+
+    # An exclusive SQLite transaction serves as a lock between processes.
     with closing(sqlite3.connect(folder / "lock", timeout=600)) as lock:
         lock.execute("BEGIN EXCLUSIVE")
         if not done_marker.exists():
@@ -86,9 +100,8 @@ def cache_migrated_schema() -> None:
 
     def migrate_or_restore(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:
         is_new = engine.dialect.name == "sqlite" and not inspect(engine).get_table_names()
-        if (
-            not is_new or migrate.get_migrations_folder is not real_scripts
-        ):  # tests of migrations have scripts of their own
+        has_own_scripts = migrate.get_migrations_folder is not real_scripts  # as in the tests of migrations
+        if not is_new or has_own_scripts:
             real_migrate(engine, before, name=name)
         elif snapshots:
             snapshots[0](engine)
@@ -118,6 +131,7 @@ def snapshot_database(engine: Engine) -> RestoreSnapshot:
         memory = sqlite3.connect(":memory:", check_same_thread=False)
         _copy_file(_get_driver_connection(engine), memory)
         return lambda other: _copy_file(memory, _get_driver_connection(other))
+
     database = get_reusable_database(str(engine.url.query["host"]))
     contents = database.take_snapshot()
     return lambda _other: database.restore(contents)

@@ -1,4 +1,4 @@
-"""Draw pictures for the tests of the association's logo and signatures."""
+"""Draw sample pictures."""
 
 from __future__ import annotations
 

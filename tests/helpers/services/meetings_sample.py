@@ -1,4 +1,4 @@
-"""Sample association with an assembly on 17 June 2027 and paid, unpaid and unreachable members."""
+"""Provide a sample association with an assembly on 17 June 2027 and paid, unpaid and unreachable members."""
 
 from __future__ import annotations
 
@@ -65,6 +65,7 @@ def prepare(app: Application) -> MeetingSample:
             effective_on=date(2020, 1, 1),
         )
     )
+
     with app.store.write("Categories") as unit:
         unit.add(Category(id=COMPANIES, name="Entreprises"))
         unit.add(Category(id=HONORARY, name="Honneur", is_honorary=True))
@@ -78,6 +79,7 @@ def prepare(app: Application) -> MeetingSample:
         "Bocage": add_company(app, "Bocage Logiciel", ("Monsieur", "Romain", "Sabatier"), state=State.CANDIDATE),
         "Perdue": add_company(app, "Société Perdue", ("", "Jean", "Martin"), channel=Channel.PAPER, city="", email=""),
     }
+
     scale = app.dues.save_scale(
         SaveScale(
             name="Barème",
@@ -105,6 +107,7 @@ def prepare(app: Application) -> MeetingSample:
     )
     for name in ("Abeille", "Tramontane", "Perdue"):
         pay(app, members[name], date(2027, 2, 1))
+
     return MeetingSample(members=members, meeting_id=add_assembly(app))
 
 
@@ -119,6 +122,7 @@ def add_company(
     city: str = "Clermont-Ferrand",
     email: str = "contact@example.org",
 ) -> int:
+    """Add a company whose representative is ``person``, as (civility, first name, last name); return its party id."""
     civility, first_name, last_name = person
     return app.members.add_member(
         AddMember(
@@ -209,8 +213,10 @@ def convoke(
     ``channels`` maps party ids to channels; other recipients get paper mail.
     """
     letters = app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum, with_candidates=False)
+
+    channels = channels or {}
     channels_by_party = {
-        row.id: ((channels or {}).get(row.id, Channel.PAPER),)
+        row.id: (channels.get(row.id, Channel.PAPER),)
         for row in letters.draft.recipients
         if party_ids is None or row.id in party_ids
     }

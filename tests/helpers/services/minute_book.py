@@ -1,4 +1,4 @@
-"""Provide shared test setup: minute book."""
+"""Tamper with the database, for the tests of the minute book."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: minutes generation."""
+"""Hold a board meeting to its end, for the tests that generate its minutes."""
 
 from __future__ import annotations
 

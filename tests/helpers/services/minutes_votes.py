@@ -1,4 +1,4 @@
-"""Provide shared test setup: minutes votes."""
+"""Read the part of generated minutes that a test is about."""
 
 from __future__ import annotations
 
@@ -8,5 +8,6 @@ from tests.helpers.services.minutes_generation import flat
 
 
 def written(app: Application, meeting: int, begin: str = "") -> str:
+    """Return the generated minutes on one line, from the first occurrence of ``begin``."""
     text = flat(generate_minutes(app, meeting))
     return text[text.index(begin) :]

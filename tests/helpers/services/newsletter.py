@@ -1,4 +1,4 @@
-"""Provide shared test setup: newsletter."""
+"""Add events and calls for tenders for the newsletter tests."""
 
 from __future__ import annotations
 

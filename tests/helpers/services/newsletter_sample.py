@@ -1,4 +1,4 @@
-"""Sample readers of the weekly newsletter."""
+"""Provide sample readers of the weekly newsletter."""
 
 from __future__ import annotations
 
@@ -37,6 +37,7 @@ def add_newsletter_readers(app: Application, recently: date | None = None) -> di
     )
     with app.store.write("Categories") as unit:
         unit.add(Category(id=1, name="Entreprises"))
+
     common_fields = {"category_id": 1, "street": "5 rue Haute", "postcode": "63000", "city": "Clairvent"}
     claire = NewContact(
         civility="Madame",
@@ -52,6 +53,7 @@ def add_newsletter_readers(app: Application, recently: date | None = None) -> di
         email="hugo@ecume.example",
         roles=(ContactRoleKind.CONVOCATIONS,),
     )
+
     since = date(2020, 3, 1)
     recently = recently or app.today - timedelta(days=12)
     consent = NewConsent(purpose=Purpose.PUBLICATION, given_on=recently)

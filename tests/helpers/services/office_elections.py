@@ -22,7 +22,9 @@ class Club:
         self.app = app
         self.day = app.today - timedelta(days=11)
         names = (("Alice Zola", "Mme"), ("Bruno Caron", "M."), ("Étienne Abeille", "M."), ("Denise Roy", "Mme"))
-        self.alice, self.bruno, self.etienne, self.denise = (add_person(app, n, civility=c) for n, c in names)
+        self.alice, self.bruno, self.etienne, self.denise = (
+            add_person(app, name, civility=civility) for name, civility in names
+        )
         self.camille = add_person(app, "Camille Morel")
         self.meeting_id = self.add_meeting(self.day)
 
@@ -34,10 +36,13 @@ class Club:
         self.app.committees.name_officers(NameOfficers(officers=officers))
 
     def elect(self, *officers, **fields) -> int:
+        """Type up an election of the bureau from ``(office, person)`` pairs, and return its id."""
         fields.setdefault("meeting_id", self.meeting_id)
+        offices_by_person = {}
+        for office, person in officers:
+            offices_by_person.setdefault(person, []).append(office)
         candidates = tuple(
-            StatedCandidate(person=person, offices=tuple(office for office, holder in officers if holder == person))
-            for person in dict.fromkeys(person for _office, person in officers)
+            StatedCandidate(person=person, offices=tuple(offices)) for person, offices in offices_by_person.items()
         )
         return self.app.minutes.type_up_election(
             TypeUpElection(**{"body_id": CommitteeKind.BUREAU, "candidates": candidates} | fields)
@@ -52,11 +57,12 @@ class Club:
         self.app.minutes.drop_result(self.app.voting.election(election_id).meeting_id, None, election_id=election_id)
 
     def statement(self, meeting_id=None):
-        return " ".join(self.app.minutes.election_statements(meeting_id or self.meeting_id).values()).replace(
-            "\xa0", " "
-        )
+        """Return what the minutes say about a meeting's elections, with ordinary spaces."""
+        statements = self.app.minutes.election_statements(meeting_id or self.meeting_id)
+        return " ".join(statements.values()).replace("\xa0", " ")
 
     def seats(self, kind=CommitteeKind.BOARD):
+        """Return the sorted first names of those who sit on a committee."""
         (detail,) = (detail for detail in self.app.committees.overview() if detail.body.kind is kind)
         return sorted(seat.person.split()[0] for seat in detail.seats)
 
@@ -76,6 +82,7 @@ def finish_minutes(club, meeting_id):
     present = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=club.alice)
     app.meetings.record_presences([club.alice, club.denise], present)
     app.meetings.admit_voters(meeting_id, [club.alice, club.denise])
+
     app.minutes.begin_minutes(meeting_id)
     app.minutes.correct_opening(CorrectOpening(meeting_id=meeting_id, chaired_by="Alice Zola", secretary="Denise Roy"))
     app.minute_book.finish(meeting_id)

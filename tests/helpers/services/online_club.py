@@ -64,14 +64,14 @@ class Club:
         return max(row.id for row in self.app.overview.rows())
 
     def figures(self, year: int = 2026) -> dict[str, Decimal]:
-        """Return the balances, the income and the credits that are not zero, by name."""
+        """Return by name the balances, income and credits that are not zero, in the financial year ``year``."""
         report = self.app.ledger.report(year)
         figures = {row.name: row.closing for row in report.accounts} | {"credits": report.credits}
         figures |= {row.name: row.amount for row in report.categories}
         return {name: amount for name, amount in figures.items() if amount}
 
     def dues(self, year: int = 2026) -> dict[str, tuple[Decimal, Decimal]]:
-        """Return what is asked and received, by first name."""
+        """Return what is asked and received for the season that starts in ``year``, by first name."""
         with self.app.store.read() as unit:
             dues = load_called_dues(unit.session, [year]).values()
             return {unit.get(Party, due.party_id).first_name: (due.amount, due.received) for due in dues}

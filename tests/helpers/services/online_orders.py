@@ -50,14 +50,27 @@ def _format_payer(order: SampleOrder) -> str:
     return f"{last};{first};payeur{sum(order.payer.encode())}@example.org"
 
 
+def _list_option_names(orders: Sequence[SampleOrder]) -> list[str]:
+    """List the options that somebody took, each once, in the order in which they appear."""
+    names = []
+    for order in orders:
+        for member in order.members:
+            names += [name for name in member.options if name not in names]
+    return names
+
+
 def build_members_list(*orders: SampleOrder, with_gifts: bool = True) -> bytes:
     """Build the list of members, with two columns for each option that somebody took."""
-    options = list(dict.fromkeys(name for order in orders for member in order.members for name in member.options))
+    options = _list_option_names(orders)
     header = (
         "Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Nom payeur;"
         "Prénom payeur;Email payeur;Moyen de paiement;Tarif;Montant tarif;Code Promo;Montant code promo"
     )
-    lines = [header + "".join(f";{name};Montant {name}" for name in options) + ";Don supplémentaire" * with_gifts]
+    header += "".join(f";{name};Montant {name}" for name in options)
+    if with_gifts:
+        header += ";Don supplémentaire"
+
+    lines = [header]
     for order in orders:
         for member in order.members:
             first, last = member.name.split(" ", 1)
@@ -78,6 +91,7 @@ def build_payments_list(*orders: SampleOrder) -> bytes:
         "Référence commande;Référence paiement;Montant total;Date du paiement;Statut du paiement;Nom payeur;"
         "Prénom payeur;Email payeur;Campagne;Type de campagne;Montant du tarif;Don supplémentaire;Moyen de paiement"
     )
+
     lines = [header]
     for order in orders:
         status = "Payé" if order.method == CARD else "Hors Ligne"

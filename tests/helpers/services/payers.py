@@ -1,4 +1,4 @@
-"""Provide shared test setup: payers."""
+"""Provide dates and a member's latest due, for the tests of who pays."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: press."""
+"""Add press contacts and press releases."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sample people with personal data in many tables, and helpers that search a database for that data."""
+"""Provide sample people with personal data in many tables, and search a database for that data."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 from io import BytesIO
+from itertools import chain
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 from zoneinfo import ZoneInfo
@@ -61,6 +62,9 @@ PERSONAL_VALUES = (
 )
 CONTACT = "Aurèle Vasseneix"
 GUEST = "Ombeline Dratzkow"
+_RELATION_FILES_SQL = """SELECT relname, pg_read_binary_file(pg_relation_filepath(oid)) FROM pg_class
+    WHERE pg_relation_size(oid) > 0 AND (relnamespace::regnamespace::text IN ('public', 'pg_toast')
+    OR relname = 'pg_statistic')"""
 
 
 @dataclass(frozen=True)
@@ -99,7 +103,8 @@ def resign_member(app: Application, party_id: int, on: date = date(2027, 5, 20))
 
 
 def zipped(files: dict[str, str | bytes]) -> bytes:
-    with ZipFile(buffer := BytesIO(), "w", ZIP_DEFLATED) as archive:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
         for name, content in files.items():
             archive.writestr(name, content)
     return buffer.getvalue()
@@ -114,10 +119,12 @@ def attach_file(app: Application, party_id: int, name: str, content: bytes) -> i
 def send_email_to(app: Application, *party_ids: int, body: str = "", kind: str = "letter") -> int:
     """Queue an e-mail with its letter attached, mark it as sent and return the mailing id."""
     letters = app.member_letters.build_letters(party_ids, kind)
-    letters = letters.with_body(body) if body else letters
+    if body:
+        letters = letters.with_body(body)
     keys = [enclosure.key for enclosure in letters.enclosures if enclosure.make is None]
     channels = dict.fromkeys(party_ids, (Channel.EMAIL,))
     mailing_id = queue_mailing(app, letters, channels, enclosures=keys, sender="bureau@example.org", held_s=0)
+
     while (message := app.outbox.claim_next_email("bureau@example.org")) is not None:
         app.outbox.record_outcome(message.number, MessageState.ACCEPTED, f"250 <{message.content.address}> ok")
     app.outbox.finish_delivery_run()
@@ -128,6 +135,35 @@ def prepare_former_member(app: Application) -> PrivacySample:
     """Create a member with a name change, a bank payment, a registration, notes and mail, who resigned in May."""
     firm = dues_sample.prepare(app)["Brume"]
     add_invoicing_details(app)
+    member_id = _add_renamed_member(app)
+    version = app.members.member(firm).version
+    app.members.edit_member(EditMember(party_id=firm, version=version, email="a@brume.example"))
+    app.members.add_consent(
+        AddConsent(party_id=member_id, purpose=Purpose.IMAGE, given_on=date(2027, 1, 5), wording="Oui")
+    )
+    _pay_due_by_transfer(app, member_id)
+
+    event = add_event(app, date(2027, 3, 9))
+    app.events.register(RegisterParticipant(event_id=event, person_id=member_id, note="sans gluten"))
+    app.events.register(RegisterParticipant(event_id=event, name=GUEST, email="od@ailleurs.example"))
+
+    task = SaveTask(party_id=member_id, text="Rappeler pour le divorce")
+    app.notes.add_note(AddNote(party_id=member_id, text="Parle de son divorce", tasks=(task,)))
+    app.notes.remove_note(app.notes.add_note(AddNote(party_id=member_id, text="Vend sa contrebasse")))
+    app.notes.add_note(AddNote(party_id=firm, text="Venus par Mme QUILLÉVÉRÉ (06.39.98.12.34), à remercier"))
+    attach_file(app, member_id, "attestation.txt", "Certificat de luthière".encode())
+    send_email_to(app, member_id, firm, body="{{ salutation }}\n\nBonjour {{ member }}, et bravo à Ysolde Quillévéré.")
+
+    person = NewContact(
+        first_name="Aurèle", last_name="Vasseneix", email="av@brume.example", roles=(ContactRoleKind.INVOICING,)
+    )
+    app.members.add_contact(AddContact(organisation_id=firm, contact=person))
+    resign_member(app, member_id)
+    return PrivacySample(member_id, firm, find_person(app, CONTACT).id, event)
+
+
+def _add_renamed_member(app: Application) -> int:
+    """Add Ysolde, then change her last name and her e-mail address."""
     member_id = add_person_member(
         app,
         "Ysolde",
@@ -146,35 +182,21 @@ def prepare_former_member(app: Application) -> PrivacySample:
     app.members.edit_member(
         EditMember(party_id=member_id, version=1, last_name="Quillévéré", email="yq@kermesse.example")
     )
-    version = app.members.member(firm).version
-    app.members.edit_member(EditMember(party_id=firm, version=version, email="a@brume.example"))
-    app.members.add_consent(
-        AddConsent(party_id=member_id, purpose=Purpose.IMAGE, given_on=date(2027, 1, 5), wording="Oui")
-    )
-    flat = ScaleLineRow(
+    return member_id
+
+
+def _pay_due_by_transfer(app: Application, member_id: int) -> None:
+    """Call the dues of 2027, and match the member's due with a bank line that names her."""
+    flat_line = ScaleLineRow(
         category_id=dues_sample.SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None, amount=Decimal(45)
     )
-    lines = (*dues_sample.build_brackets(), flat)
+    lines = (*dues_sample.build_brackets(), flat_line)
     scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines))
     app.dues.call_dues(dues_sample.build_dues_call(scale))
+
     reference = next(due.reference for due in app.dues.campaign_detail().rows if due.party_id == member_id)
     line_id = statement(app, (date(2027, 2, 3), "FRAIS", -3), (date(2027, 2, 4), f"VIR QUILLEVERE {reference}", 45))
     accept_first_proposals(app, next(line for line in app.service(BankService).unmatched_lines() if line.id == line_id))
-    event = add_event(app, date(2027, 3, 9))
-    app.events.register(RegisterParticipant(event_id=event, person_id=member_id, note="sans gluten"))
-    app.events.register(RegisterParticipant(event_id=event, name=GUEST, email="od@ailleurs.example"))
-    task = SaveTask(party_id=member_id, text="Rappeler pour le divorce")
-    app.notes.add_note(AddNote(party_id=member_id, text="Parle de son divorce", tasks=(task,)))
-    app.notes.remove_note(app.notes.add_note(AddNote(party_id=member_id, text="Vend sa contrebasse")))
-    app.notes.add_note(AddNote(party_id=firm, text="Venus par Mme QUILLÉVÉRÉ (06.39.98.12.34), à remercier"))
-    attach_file(app, member_id, "attestation.txt", "Certificat de luthière".encode())
-    send_email_to(app, member_id, firm, body="{{ salutation }}\n\nBonjour {{ member }}, et bravo à Ysolde Quillévéré.")
-    person = NewContact(
-        first_name="Aurèle", last_name="Vasseneix", email="av@brume.example", roles=(ContactRoleKind.INVOICING,)
-    )
-    app.members.add_contact(AddContact(organisation_id=firm, contact=person))
-    resign_member(app, member_id)
-    return PrivacySample(member_id, firm, find_person(app, CONTACT).id, event)
 
 
 def find_person(app: Application, name: str) -> DataSubjectRow:
@@ -189,9 +211,9 @@ def iter_stored_values(app: Application) -> Iterator[tuple[str, bytes]]:
     """
     with app.store.read() as unit:
         for table in Base.metadata.tables.values():
-            for value in (value for row in unit.session.execute(select(table)) for value in row):
+            for value in chain.from_iterable(unit.session.execute(select(table))):
                 yield table.name, value if isinstance(value, bytes) else str(value).encode()
-                if isinstance(value, bytes) and value[:1] == b"z":
+                if isinstance(value, bytes) and value.startswith(b"z"):  # the mark of a compressed value
                     with suppress(zlib.error):
                         yield table.name, zlib.decompress(value[1:])
         for pieces in unit.session.scalars(select(MessageFile.pieces)):
@@ -216,11 +238,6 @@ def read_database_files(app: Application) -> dict[str, bytes]:
             connection.exec_driver_sql("CHECKPOINT")
             return dict(connection.exec_driver_sql(_RELATION_FILES_SQL).all())
     return {path.name: _read_in_subprocess(path) for path in app.store.file.parent.glob(f"{app.store.file.name}*")}
-
-
-_RELATION_FILES_SQL = """SELECT relname, pg_read_binary_file(pg_relation_filepath(oid)) FROM pg_class
-    WHERE pg_relation_size(oid) > 0 AND (relnamespace::regnamespace::text IN ('public', 'pg_toast')
-    OR relname = 'pg_statistic')"""
 
 
 def _read_in_subprocess(file: Path) -> bytes:

@@ -1,4 +1,4 @@
-"""Sample labelling committee of nine with a quorum of one half.
+"""Provide a sample labelling committee of nine with a quorum of one half.
 
 It meets on Friday 4 June 2027 about a call for projects that closes on the 15th.
 """
@@ -67,12 +67,14 @@ def _create_committee(app: Application) -> tuple[int, dict[str, int], dict[str, 
     )
     record_usual_statutes(app)
     set_rule(app, "quorum", "1/2", MeetingKind.COMMISSION)
+
     category = app.members.save_category(SaveCategory(name="Entreprises"))
     firms = {}
     for firm, name in zip(FIRMS, NAMES, strict=False):
         first, last = name.split()
         person = ("Madame" if first in WOMEN else "Monsieur", first, last)
         firms[firm] = add_company(app, firm, person, category_id=category, email=f"{len(firms)}@example.org")
+
     people = {choice.organisation: choice.person_id for choice in app.committees.person_choices()}
     body = app.committees.save_committee(SaveCommittee(name="Comité de labellisation", kind=CommitteeKind.COMMITTEE))
     for firm in FIRMS[:9]:
@@ -129,6 +131,7 @@ class CommitteeSample:
         return project
 
     def open(self, count: int = 7) -> None:
+        """Check in the first ``count`` members of the committee, and open its meeting."""
         assert self.meeting is not None
         self.clock.instant = datetime.combine(HELD_ON, time(10), PARIS)
         for firm in FIRMS[:count]:

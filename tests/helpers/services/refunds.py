@@ -1,4 +1,4 @@
-"""Provide shared test setup: refunds."""
+"""Overpay a due, refund the excess and read the resulting entries."""
 
 from __future__ import annotations
 
@@ -20,17 +20,19 @@ CHEQUES = "5112"
 
 
 def overpaid(app: Application, currency: str = "EUR", **more: Any) -> dict[str, int]:
-    """Caillou owes 300 and paid 580 in March."""
+    """Create the dues sample in which Caillou owes 300 and paid 580 in March; return the party ids by name."""
     members = prepare_with_dues(app, currency=currency)
     pay(app, members["Caillou"], 580, MARCH, keep_credit=True, **more)
     return members
 
 
 def refund(app: Application, amount: object, on: date = APRIL, **more: Any) -> RefundCredit:
+    """Build the command that refunds part of the first payment in the list."""
     row = app.dues.payments()[0]
     return RefundCredit(id=row.id, version=row.version, amount=Decimal(str(amount)), refunded_on=on, **more)
 
 
 def moves(app: Application, account: str) -> list[tuple[date, Decimal]]:
+    """Return ``(date, net amount)`` for each accounting entry of 2027 that moves an account."""
     accounts = app.closing.accounts(YEAR)
     return [(entry.on, amount) for entry in accounts.entries if (amount := entry.net_amount(account))]

@@ -35,6 +35,8 @@ class ModelPayment:
 
 @dataclass
 class Bill:
+    """Hold the due of one member, or of a couple who share a rate, for the season that starts in ``year``."""
+
     year: int
     members: dict[str, Choices]  # the holder first
     payments: list[ModelPayment] = field(default_factory=list)
@@ -72,7 +74,9 @@ class SeasonModel:
         prices = self.get_prices(bill.year)
         holder = next(iter(bill.members.values()))
         hundredths = prices[holder.rate] * (100 - holder.percent)
-        hundredths += sum(prices[PIANO] * (100 - own.percent) for own in bill.members.values() if own.has_piano)
+        for choices in bill.members.values():
+            if choices.has_piano:
+                hundredths += prices[PIANO] * (100 - choices.percent)
         return hundredths // 100
 
     def find_bill(self, name: str, year: int) -> Bill | None:
@@ -90,6 +94,7 @@ class SeasonModel:
         """Enrol a member if she is not yet, with a spouse who shares her rate, and return her bill."""
         if bill := self.find_bill(name, year):
             return bill
+
         spouse = SPOUSES[name]
         names = {name}
         if name in self.living_together and self.records[name].rate == FAMILY:
@@ -99,7 +104,8 @@ class SeasonModel:
                 return shared
             if not shared and self.records[spouse].rate == FAMILY:
                 names.add(spouse)
-        self.bills.append(Bill(year, {one: record for one, record in self.records.items() if one in names}))
+
+        self.bills.append(Bill(year, {member: record for member, record in self.records.items() if member in names}))
         return self.bills[-1]
 
     def change(self, name: str, *, agrees: bool, **values: Any) -> list[bool]:
@@ -108,36 +114,48 @@ class SeasonModel:
         The model has no credit, so it never agrees to ask less than was paid.
         """
         self.records[name] = replace(self.records[name], **values)
+
         answers = []
         for year in (self.year, self.year + 1):
-            own = self.find_bill(name, year)
-            if own is None:
+            member_bill = self.find_bill(name, year)
+            if member_bill is None:
                 continue
             before = [bill for bill in self.bills if bill.year == year and {name, SPOUSES[name]} & bill.members.keys()]
             after = deepcopy(before)
-            choices = replace(own.members[name], **values)
-            after[before.index(own)].members[name] = choices
-            if not values or choices.rate != own.members[name].rate:
+            choices = replace(member_bill.members[name], **values)
+            after[before.index(member_bill)].members[name] = choices
+            if not values or choices.rate != member_bill.members[name].rate:
                 self._regroup(after, is_together=name in self.living_together)
-            pairs = list(zip(before, after, strict=False))
-            is_altered = any(
-                old.payers and (not new.members or self.price(new) != self.price(old)) for old, new in pairs
-            )
+
             # An added activity is owed for the latest open season, without a question.
             is_owed = values.get("has_piano") and year == self.find_latest_open_year()
-            if not is_owed and (is_altered or (own.payers and len(after) > len(before))):
-                answers.append(agrees and all(bill.paid <= self.price(bill) for bill in after if bill.members))
-                if not answers[-1]:
+            splits_paid_bill = member_bill.payers and len(after) > len(before)
+            if not is_owed and (self._alters_paid_bill(before, after) or splits_paid_bill):
+                answer = agrees and all(bill.paid <= self.price(bill) for bill in after if bill.members)
+                answers.append(answer)
+                if not answer:
                     continue
-            for old, new in pairs:
-                self.bills[self.bills.index(old)] = new
-            self.bills = [bill for bill in (*self.bills, *after[len(before) :]) if bill.members]
+            self._replace_bills(before, after)
         return answers
+
+    def _alters_paid_bill(self, before: list[Bill], after: list[Bill]) -> bool:
+        """Return whether a bill that has a payer is emptied or changes its price."""
+        return any(
+            old.payers and (not new.members or self.price(new) != self.price(old))
+            for old, new in zip(before, after, strict=False)
+        )
+
+    def _replace_bills(self, before: list[Bill], after: list[Bill]) -> None:
+        """Replace bills with their new versions, add the further ones of ``after``, and drop those left empty."""
+        for old, new in zip(before, after, strict=False):
+            self.bills[self.bills.index(old)] = new
+        self.bills = [bill for bill in (*self.bills, *after[len(before) :]) if bill.members]
 
     @staticmethod
     def _regroup(bills: list[Bill], *, is_together: bool) -> None:
         """Join a couple's bills, which empties one of them, or split theirs, which adds one."""
-        shares = is_together and all(own.rate == FAMILY for bill in bills for own in bill.members.values())
+        rates = [choices.rate for bill in bills for choices in bill.members.values()]
+        shares = is_together and all(rate == FAMILY for rate in rates)
         if shares and len(bills) == 2:
             kept, other = sorted(bills, key=lambda bill: not bill.payers)
             kept.members |= other.members

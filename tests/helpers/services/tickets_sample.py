@@ -1,4 +1,4 @@
-"""Sample workshop at 45 € and 90 €, company contacts, and exports of ticketing sites."""
+"""Provide a sample workshop at 45 € and 90 €, company contacts, and exports of ticketing sites."""
 
 from __future__ import annotations
 
@@ -63,32 +63,29 @@ def ticket(order: int, name: str, email: str, amount: str = "45,00", **overrides
     } | overrides
     first, last = name.split(" ", 1)
     payer_first, payer_last = values["payer"].split(" ", 1)
-    return ";".join(
-        map(
-            str,
-            (
-                order,
-                f"{values['day']} 14:25",
-                values["status"],
-                last.upper(),
-                first,
-                payer_last.upper(),
-                payer_first,
-                email,
-                values["firm"],
-                "Carte bancaire",
-                "https://billets.example/1",
-                values["number"],
-                values["tariff"],
-                amount,
-                "AMI" if values["promo"] else "",
-                values["promo"],
-                values["meal"],
-                "Oui" if values["lunch"] else "",
-                values["lunch"],
-            ),
-        )
+
+    cells = (
+        order,
+        f"{values['day']} 14:25",
+        values["status"],
+        last.upper(),
+        first,
+        payer_last.upper(),
+        payer_first,
+        email,
+        values["firm"],
+        "Carte bancaire",
+        "https://billets.example/1",
+        values["number"],
+        values["tariff"],
+        amount,
+        "AMI" if values["promo"] else "",
+        values["promo"],
+        values["meal"],
+        "Oui" if values["lunch"] else "",
+        values["lunch"],
     )
+    return ";".join(str(cell) for cell in cells)
 
 
 def build_tickets(order: SampleOrder) -> list[str]:
@@ -123,6 +120,7 @@ def prepare_workshop(app: Application, *, capacity: int | None = 24) -> int:
     """
     firms = prepare_with_dues(app) | {name: add_member(app, name) for name in ("Cobalt Sécurité", "Corail Interactive")}
     app.dues.record_payment(RecordPayment(party_id=firms["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(300)))
+
     with app.store.write("People") as unit:
         for firm, civility, first, last, email in _PEOPLE:
             name = f"{first} {last}"
@@ -138,6 +136,7 @@ def prepare_workshop(app: Application, *, capacity: int | None = 24) -> int:
                 )
             )
             unit.add(Contact(organisation_id=firms[firm], person_id=person.id, email=email, function="Direction"))
+
     prices = {"member_price": Decimal(45), "guest_price": Decimal(90), "capacity": capacity}
     return app.events.create_event(draft("Atelier Facture électronique", date(2027, 6, 15), **prices))
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: undo."""
+"""Provide a minimal action for the undo tests."""
 
 from __future__ import annotations
 

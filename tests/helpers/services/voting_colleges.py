@@ -1,4 +1,4 @@
-"""Provide shared test setup: voting colleges."""
+"""Open and count a vote by weighted colleges."""
 
 from __future__ import annotations
 
@@ -21,11 +21,12 @@ COLLEGE_BY_MEMBER = {"Abeille": "Entreprises", "Tramontane": "Entreprises", "Per
 
 @cached_setup
 def by_college(app: Application, clock: FixedClock, *, weights: tuple[str, str] = ("2/3", "1/3")) -> int:
-    """Two companies and two schools in session, a vote open: its id."""
+    """Open an assembly of two companies and two schools, and a vote by college; return the resolution's id."""
     sample = prepare(app)
     set_rule(app, "votes_by_college", True, MeetingKind.ORDINARY)
     set_rule(app, "majority", "2/3", MeetingKind.ORDINARY)
     set_rule(app, "majority_is_strict", False, MeetingKind.ORDINARY)
+
     with app.store.write("Colleges") as unit:
         ids = {
             name: unit.add(College(name=name, weight=weight)).id
@@ -35,6 +36,7 @@ def by_college(app: Application, clock: FixedClock, *, weights: tuple[str, str] 
             for name, college in COLLEGE_BY_MEMBER.items():
                 if membership.party_id == sample.members[name]:
                     membership.college_id = ids[college]
+
     resolution = add_resolution(app, sample.meeting_id)
     clock.instant += HELD_ON - clock.instant.date() + timedelta(hours=7)
     for name in COLLEGE_BY_MEMBER:
@@ -45,6 +47,7 @@ def by_college(app: Application, clock: FixedClock, *, weights: tuple[str, str] 
 
 
 def count(app: Application, resolution: int, **tallies: VoteTally) -> None:
+    """Record the tally of each college, given by its name."""
     app.voting.record_counts(
         RecordCounts(
             resolution_id=resolution,

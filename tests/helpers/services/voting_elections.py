@@ -1,4 +1,4 @@
-"""Provide shared test setup: voting elections."""
+"""Add an election and its candidates to the sample board meeting, and count its rounds."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ def add_election(board: VotingSample, body: int | None = None, **changes: object
 
 
 def stand(board: VotingSample, election: int, *names: str, **changes: object) -> tuple[int, ...]:
+    """Add candidates by first name, and return their ids."""
     return tuple(
         board.app.voting.save_candidate(
             SaveCandidate(election_id=election, person_id=board.people[name], **changes)  # type: ignore[arg-type]
@@ -30,6 +31,7 @@ def stand(board: VotingSample, election: int, *names: str, **changes: object) ->
 def count(
     board: VotingSample, round_id: int, votes: dict[int, int], ballots: int = 17, blanks: int = 0, nulls: int = 0
 ) -> None:
+    """Record a round of an election; ``votes`` maps a candidate's id to a number of votes."""
     board.app.voting.record_round(
         RecordRound(round_id=round_id, ballot_count=ballots, blank_count=blanks, null_count=nulls, votes=votes)
     )

@@ -1,4 +1,4 @@
-"""Sample open meeting of a board of seventeen, with resolutions to vote on."""
+"""Provide a sample open meeting of a board of seventeen, with resolutions to vote on."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: whole assembly."""
+"""Read the text of printed minutes."""
 
 from __future__ import annotations
 
@@ -20,7 +20,18 @@ def extract_pdf_text(pdf: bytes, folder: Path) -> str:
     except FileNotFoundError:
         document = pypdfium2.PdfDocument(pdf)
         pages = [page.get_textpage().get_text_bounded() for page in document]
-    lines = [[" ".join(line.split()) for line in page.splitlines() if line.strip()] for page in pages]
-    often = Counter(re.sub(r"\d", "", line) for page in lines for line in {*page[:3], *page[-4:]})
-    kept = (line for page in lines for line in page if often[re.sub(r"\d", "", line)] < len(pages) // 2)
-    return " ".join(kept)
+
+    # A header or a footer is a line near the edge that, digits aside, comes back on at least half the pages.
+    page_lines = [[" ".join(line.split()) for line in page.splitlines() if line.strip()] for page in pages]
+    edge_counts: Counter[str] = Counter()
+    for lines in page_lines:
+        edge_counts.update(_remove_digits(line) for line in {*lines[:3], *lines[-4:]})
+
+    body = []
+    for lines in page_lines:
+        body += [line for line in lines if edge_counts[_remove_digits(line)] < len(pages) // 2]
+    return " ".join(body)
+
+
+def _remove_digits(line: str) -> str:
+    return re.sub(r"\d", "", line)
