@@ -1,4 +1,4 @@
-"""Exports: safe in French Excel, whole or absent, and read back without loss."""
+"""Test that exported tables are safe in French Excel, written whole or not at all, and read back without loss."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ TEXTS = [
 ]
 
 
-def test_csv_is_what_french_excel_opens(tmp_path: Path) -> None:
+def test_csv_is_written_in_the_format_of_french_excel(tmp_path: Path) -> None:
     target = tmp_path / "liste.csv"
     write_table(target, HEADERS, ROWS, title="Adhérents")
     data = target.read_bytes()
@@ -53,11 +53,12 @@ def test_each_format_reads_back(tmp_path: Path, extension: str) -> None:
     target = tmp_path / f"liste{extension}"
     write_table(target, HEADERS, iter(ROWS), title="Adhérents 2026/27")
     table = read_table(target)
+
     assert table.headers == HEADERS
     assert [[row.cells[0], row.cells[1], row.cells[6]] for row in table.rows] == TEXTS
     assert [row.cells[2] for row in table.rows] == ["12", "0", "10000000000000000"]
-    assert [_amount(row.cells[3]) for row in table.rows] == [Decimal("-1234.50"), Decimal(0), None]
-    assert [_day(row.cells[4]) for row in table.rows] == [date(2026, 1, 9), date(1850, 1, 1), None]
+    assert [_parse_amount(row.cells[3]) for row in table.rows] == [Decimal("-1234.50"), Decimal(0), None]
+    assert [_parse_day(row.cells[4]) for row in table.rows] == [date(2026, 1, 9), date(1850, 1, 1), None]
     assert [row.cells[5] for row in table.rows] == ["Oui", "Non", ""]
     if extension != ".csv":
         assert table.sheet == "Adhérents 2026 27"
@@ -105,11 +106,13 @@ CELLS = st.one_of(
 
 
 @st.composite
-def lists(draw: st.DrawFn) -> tuple[list[str], list[list[Value]]]:
+def tables(draw: st.DrawFn) -> tuple[list[str], list[list[Value]]]:
     headers = draw(
         st.lists(st.sampled_from(["Nom", "CP", "Ville", "Courriel", "Adresse", "Note"]), min_size=1, max_size=5)
     )
-    row = st.lists(CELLS, min_size=len(headers), max_size=len(headers)).filter(lambda cells: bool(_shown(cells[0])))
+    row = st.lists(CELLS, min_size=len(headers), max_size=len(headers)).filter(
+        lambda cells: bool(_format_value(cells[0]))
+    )
     return headers, draw(st.lists(row, min_size=1, max_size=6))
 
 
@@ -117,39 +120,41 @@ def lists(draw: st.DrawFn) -> tuple[list[str], list[list[Value]]]:
 @settings(
     max_examples=60, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture]
 )
-@given(content=lists())
+@given(content=tables())
 @example(content=(["Nom"], [["NULL"], ["'NULL"], ["'01000"], ["''01000"]]))
 def test_what_is_written_is_read_back_without_loss(
     extension: str, content: tuple[list[str], list[list[Value]]]
 ) -> None:
     headers, rows = content
-    # What looks like accents that another program broke is mended on purpose.
-    texts = [f"Ã {_shown(cell)}" for row in rows for cell in row]
+    # Text that looks like mojibake is repaired on purpose when a CSV file is read.
+    texts = [f"Ã {_format_value(cell)}" for row in rows for cell in row]
     assume(extension != ".csv" or list(map(fix_mojibake, texts)) == texts)
+
     with tempfile.TemporaryDirectory() as folder:
         target = Path(folder) / f"liste{extension}"
         write_table(target, headers, rows)
         table = read_table(target, delimiter=";" if extension == ".csv" else None, has_header=True)
+
     assert list(table.headers) == headers
     assert len(table.rows) == len(rows)
     for written, read in zip(rows, table.rows, strict=True):
         for value, text in zip(written, read.cells, strict=True):
             if isinstance(value, Decimal):
-                assert _amount(text) == value
+                assert _parse_amount(text) == value
             elif isinstance(value, date):
-                assert _day(text) == value
+                assert _parse_day(text) == value
             else:
-                assert text == _shown(value)
+                assert text == _format_value(value)
 
 
 @given(CELL_TEXTS)
-def test_protection_is_undone_exactly(text: str) -> None:
+def test_unescaping_reverses_the_formula_escape(text: str) -> None:
     assert unescape_formula_cell(escape_csv_cell(text)) == text
     assert escape_csv_cell(text)[:1] not in tuple("=@")
 
 
 @pytest.mark.parametrize("text", ["=1+1", "@SUM(A1)", "+33-1", "-2+3", "-cmd|' /C calc'!A0", "+A1"])
-def test_formulas_are_disarmed(text: str) -> None:
+def test_formulas_are_escaped(text: str) -> None:
     assert escape_csv_cell(text) == f"'{text}"
 
 
@@ -167,7 +172,7 @@ def test_an_unknown_extension_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("extension", [".csv", ".xlsx", ".ods"])
-def test_a_cancelled_export_leaves_what_was_there(tmp_path: Path, extension: str) -> None:
+def test_cancelled_export_leaves_the_existing_file(tmp_path: Path, extension: str) -> None:
     target = tmp_path / f"liste{extension}"
     target.write_bytes(b"avant")
     progress = Progress()
@@ -183,30 +188,28 @@ def test_a_cancelled_export_leaves_what_was_there(tmp_path: Path, extension: str
     assert [path.read_bytes() for path in tmp_path.iterdir()] == [b"avant"]
 
 
-def test_a_missing_folder_and_a_full_disk_are_told_in_a_sentence(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def _fail_with_full_disk(*_arguments: object) -> None:
+    raise OSError(errno.ENOSPC, "No space left on device")
+
+
+def test_missing_folder_is_named_in_the_error(tmp_path: Path) -> None:
     with pytest.raises(InfrastructureError, match=r"rien.» n’existe pas"):
         write_table(tmp_path / "rien" / "liste.csv", ["Nom"], [["A"]])
 
-    def full(source: object, target: object) -> None:
-        raise OSError(errno.ENOSPC, "No space left on device")
 
-    monkeypatch.setattr(os, "replace", full)
+def test_full_disk_at_the_final_rename_is_reported_and_leaves_no_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(os, "replace", _fail_with_full_disk)
     with pytest.raises(InfrastructureError, match="disque est plein"):
         write_table(tmp_path / "liste.xlsx", ["Nom"], [["A"]])
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_disk_that_fills_up_while_a_workbook_is_made_is_told_and_nothing_stays(
+def test_full_disk_while_a_workbook_is_built_is_reported_and_leaves_no_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Files named « tmp… » full of members stayed behind, and the reason given was « (OSError) »."""
-
-    def full(*_given: object) -> None:
-        raise OSError(errno.ENOSPC, "No space left on device")
-
-    monkeypatch.setattr("zipfile.ZipFile.write", full)
+    monkeypatch.setattr("zipfile.ZipFile.write", _fail_with_full_disk)
     with pytest.raises(InfrastructureError, match="disque est plein"):
         write_table(tmp_path / "liste.xlsx", ["Nom"], [["A"]] * 30_000)
     assert list(tmp_path.iterdir()) == []
@@ -229,7 +232,7 @@ def test_a_list_longer_than_a_sheet_is_refused(tmp_path: Path, monkeypatch: pyte
     assert list(tmp_path.iterdir()) == []
 
 
-def _shown(value: Value) -> str:
+def _format_value(value: Value) -> str:
     if value is None:
         return ""
     if isinstance(value, bool):
@@ -237,11 +240,11 @@ def _shown(value: Value) -> str:
     return str(value)
 
 
-def _amount(text: str) -> Decimal | None:
+def _parse_amount(text: str) -> Decimal | None:
     return Decimal(text.replace(",", ".")) if text else None
 
 
-def _day(text: str) -> date | None:
+def _parse_day(text: str) -> date | None:
     if "/" in text:
         day, month, year = text.split("/")
         return date(int(year), int(month), int(day))

@@ -1,4 +1,4 @@
-"""Match the columns of a table with any list of fields."""
+"""Test the matching of a table's columns with a list of fields."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_column_about_somebody_else_has_a_subject_and_a_topic() -> None:
     assert match == ColumnMatch("", Subject.EMERGENCY, topic="phone")
 
 
-def test_address_that_is_the_same_on_every_line_is_nobodys_own() -> None:
+def test_email_column_with_one_address_on_every_row_is_not_matched() -> None:
     assert _match("Nom;Mail suivi", "A;s@x.fr", "B;s@x.fr", "C;s@x.fr")[1].key == ""
     assert _match("Nom;Mail suivi", "A;a@x.fr", "B;b@x.fr", "C;c@x.fr")[1].key == "email"
 

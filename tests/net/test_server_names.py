@@ -1,4 +1,4 @@
-"""A server name that cannot even be looked up gets an ordinary refusal."""
+"""Test that a malformed server name gives an ordinary error."""
 
 import pytest
 

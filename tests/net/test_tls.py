@@ -1,4 +1,4 @@
-"""Servers are trusted as the system trusts them, and a refused certificate is explained."""
+"""Test that servers are trusted as the system trusts them, and that a refused certificate is explained."""
 
 from __future__ import annotations
 
@@ -29,6 +29,7 @@ def install_antivirus_certificate(
     key = ec.generate_private_key(ec.SECP256R1())
     issuer = x509.Name.from_rfc4514_string("CN=Mail Shield Root,O=Antivirus")
     builder = x509.CertificateBuilder().issuer_name(issuer).not_valid_before(datetime(2000, 1, 1, tzinfo=UTC))
+
     authority = (
         builder.subject_name(issuer)
         .serial_number(1)
@@ -45,6 +46,7 @@ def install_antivirus_certificate(
         .add_extension(x509.SubjectAlternativeName([x509.DNSName(name)]), critical=False)
         .sign(authority_key, hashes.SHA256())
     )
+
     private = key.private_bytes(PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
     (folder / "server.pem").write_bytes(private + certificate.public_bytes(PEM))
     (folder / "authority.pem").write_bytes(authority.public_bytes(PEM))
@@ -70,6 +72,7 @@ def test_an_antivirus_authority_is_named_until_the_system_trusts_it(
             open_connection(server)
         assert refused.value.fault is MailConnectionFault.UNPROVEN
         assert "Mail Shield Root, Antivirus" in refused.value.reply
+
         monkeypatch.setenv("SSL_CERT_FILE", str(authority))
         open_connection(server)
 
@@ -84,10 +87,12 @@ def test_an_expired_certificate_or_one_for_another_name_is_refused_with_its_reas
         authority = install_antivirus_certificate(server, tmp_path, name=name, last_year=last_year)
         monkeypatch.setenv("SSL_CERT_FILE", str(authority))
         monkeypatch.setattr(imap_mailbox_reader, "PORT", server.port)
+
         with pytest.raises(MailConnectionError) as sending:
             open_connection(server)
         with pytest.raises(MailConnectionError) as reading:
             ImapMailbox("localhost", username=USER, password=PASSWORD).open()
+
     assert reason in sending.value.reply
     assert "Mail Shield Root" in sending.value.reply
     assert reading.value.reply == sending.value.reply

@@ -1,10 +1,11 @@
-"""Papers read aloud: everything is said once, in order, as what it is."""
+"""Test the tags that let a screen reader read a PDF: each text once, in order, with its role."""
 
 from __future__ import annotations
 
 import io
 from collections.abc import Callable
 from dataclasses import replace
+from typing import Any
 from xml.etree import ElementTree
 
 import pypdf
@@ -24,18 +25,19 @@ from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 pytestmark = pytest.mark.quick
 
 
-def _letters(count: int, **changes) -> bytes:  # type: ignore[no-untyped-def]
+def _letters(count: int, **changes: Any) -> bytes:
     file = io.BytesIO()
     write_convocations(file, convocation(**changes), [recipient(n) for n in range(1, count + 1)], invariant=True)
     return file.getvalue()
 
 
-def test_a_convocation_is_heard_as_it_is_meant() -> None:
-    """Headings, the agenda as a list, and no running head or foot between them."""
-    signed = DocumentSignatory(role="La présidente", name="Hélène Fournier", image=picture())
+def test_convocation_is_tagged_in_reading_order() -> None:
+    """Test the headings and the agenda's list, with no running header or footer between them."""
+    signatory = DocumentSignatory(role="La présidente", name="Hélène Fournier", image=picture())
     elements = [
-        (element.kind, element.text.strip()) for element in read_tagged_elements(_letters(1, signatories=(signed,)))
+        (element.kind, element.text.strip()) for element in read_tagged_elements(_letters(1, signatories=(signatory,)))
     ]
+
     assert elements[5:17] == [
         ("P", "Clairvent, le 1er juin 2027"),
         ("H1", "Convocation à l’assemblée générale ordinaire"),
@@ -50,6 +52,7 @@ def test_a_convocation_is_heard_as_it_is_meant() -> None:
         ("H2", "Ordre du jour"),
         ("Lbl", "1."),
     ]
+
     assert [text for kind, text in elements if kind in ("H2", "Figure")] == [
         "Ordre du jour",
         "Signature d’Hélène Fournier",
@@ -62,7 +65,6 @@ def test_a_convocation_is_heard_as_it_is_meant() -> None:
 
 
 def test_words_on_two_lines_are_not_joined() -> None:
-    """A line that ends between two words ends with a space."""
     text = " ".join(["mot"] * 200)
     changed = recipient(opening=(text,))
     file = io.BytesIO()
@@ -70,12 +72,12 @@ def test_words_on_two_lines_are_not_joined() -> None:
     assert text in [element.text.strip() for element in read_tagged_elements(file.getvalue())]
 
 
-def test_each_of_many_letters_is_heard_whole() -> None:
-    """The letters that are stamped say the same as the first one."""
+def test_each_of_many_letters_has_a_valid_tag_structure() -> None:
+    """Rely on ``read_tagged_elements``, which checks the structure as it reads."""
     read_tagged_elements(_letters(60))
 
 
-def _voting() -> bytes:
+def _ballots() -> bytes:
     file = io.BytesIO()
     ballot = PrintedBallot(heading="AG", title="Élection", choices=("Claire", "Thomas"), notes=("Deux noms.",))
     write_ballots_pdf(file, [ballot] * 5, title="Bulletins", author="Arvenne", invariant=True)
@@ -100,7 +102,7 @@ def _attendance() -> bytes:
     return file.getvalue()
 
 
-def _days() -> bytes:
+def _attendance_over_several_days() -> bytes:
     file = io.BytesIO()
     write_attendance_sheet(file, replace(_attendance_sheet(3), signing=("Jeudi\nmatin", "Jeudi\nsoir", "Vendredi")))
     return file.getvalue()
@@ -119,15 +121,23 @@ def _officers() -> bytes:
 
 @pytest.mark.parametrize(
     "make",
-    [_voting, _cards, lambda: _cards(250), _labels, _attendance, _days, _officers, _listing, _minutes],
+    [
+        _ballots,
+        _cards,
+        lambda: _cards(250),
+        _labels,
+        _attendance,
+        _attendance_over_several_days,
+        _officers,
+        _listing,
+        _minutes,
+    ],
 )
-def test_every_paper_can_be_read_aloud(make: Callable[[], bytes]) -> None:
-    """Nothing is left out, told twice, or told as what it is not."""
+def test_every_kind_of_document_has_a_valid_tag_structure(make: Callable[[], bytes]) -> None:
     assert read_tagged_elements(make())
 
 
-def test_minutes_are_heard_with_their_lists_and_tables() -> None:
-    """What is typed with marks is told as what it is."""
+def test_lists_and_tables_of_minutes_are_tagged() -> None:
     elements = [
         (element.around[-1], element.kind, element.text.strip()) for element in read_tagged_elements(_minutes())
     ]
@@ -145,27 +155,19 @@ def test_minutes_are_heard_with_their_lists_and_tables() -> None:
     ]
 
 
-def test_a_table_inside_a_list_is_told_beside_it() -> None:
-    """The items after it are a list again."""
+def test_text_after_a_table_inside_a_list_is_tagged_in_order() -> None:
     body = "1. un\n\n   | a | b |\n   |---|---|\n   | c | d |\n\n   suite\n2. deux\n\n- - direct\n\n#### Bas\n\nfin"
-    assert [
-        element.text.strip()
-        for element in read_tagged_elements(_minutes(body))
-        if element.text.strip() in ("suite", "deux", "direct")
-    ] == [
-        "suite",
-        "deux",
-        "direct",
-    ]
+    tagged_texts = [element.text.strip() for element in read_tagged_elements(_minutes(body))]
+    assert [text for text in tagged_texts if text in ("suite", "deux", "direct")] == ["suite", "deux", "direct"]
 
 
-def test_minutes_can_be_kept_for_good() -> None:
-    """PDF/A says what it is, what its colours mean, and needs no font from elsewhere."""
+def test_minutes_declare_pdfa_3a_with_a_colour_profile_and_embedded_fonts() -> None:
     data = _minutes()
     root = pypdf.PdfReader(io.BytesIO(data)).trailer["/Root"]
     xmp = ElementTree.fromstring(root["/Metadata"].get_data().split(b"?>", 1)[1].rsplit(b"<?", 1)[0])
-    kept = "{http://www.aiim.org/pdfa/ns/id/}"
-    assert [xmp.findtext(f".//{kept}{name}") for name in ("part", "conformance")] == ["3", "A"]
+    namespace = "{http://www.aiim.org/pdfa/ns/id/}"
+    assert [xmp.findtext(f".//{namespace}{name}") for name in ("part", "conformance")] == ["3", "A"]
+
     (intent,) = root["/OutputIntents"]
     assert intent["/DestOutputProfile"].get_data()[36:40] == b"acsp"
     assert all(is_embedded for _name, is_embedded in fonts(data))

@@ -1,4 +1,4 @@
-"""Texts are fitted into their boxes, whatever was typed."""
+"""Test that any text is fitted into its box."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def _join_text(fitted: FittedText) -> str:
 
 
 def _letters(text: str) -> list[str]:
-    return [sign for sign in text if sign.isalpha()]
+    return [character for character in text if character.isalpha()]
 
 
 @pytest.mark.parametrize("line_count", [1, 2, 3])
@@ -40,7 +40,7 @@ def test_every_text_is_fitted_into_its_lines_and_none_of_it_is_lost(text: str, l
     assert _letters(_join_text(fitted)) == _letters(text)
 
 
-def test_a_box_without_room_still_ends() -> None:
+def test_fitting_into_a_box_of_zero_width_terminates() -> None:
     assert fit_lines("Abeille Data", Face.REGULAR, 8.0, 5.0, 0.0, 1).size < 1
 
 

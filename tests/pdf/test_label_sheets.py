@@ -1,4 +1,4 @@
-"""The geometry of sheets: what is printed falls into the cut-outs."""
+"""Test the geometry of label sheets, whose printed cells must fall into the cut-outs."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _TEMPLATES = REAL_FILES / "glabels_avery-iso-templates.xml"
 
 
 @pytest.mark.parametrize(
-    ("n", "start", "page", "x", "y"),
+    ("number", "start", "page", "x", "y"),
     [
         (1, 1, 1, 7.20, 15.15),
         (3, 1, 1, 139.28, 15.15),
@@ -34,13 +34,13 @@ _TEMPLATES = REAL_FILES / "glabels_avery-iso-templates.xml"
         (18, 5, 2, 7.20, 15.15),
     ],
 )
-def test_labels_fall_into_their_cells(n: int, start: int, page: int, x: float, y: float) -> None:
-    assert locate_cell(LABEL_SHEETS["L7160"], n, start) == (page, pytest.approx(x), pytest.approx(y))
+def test_labels_fall_into_their_cells(number: int, start: int, page: int, x: float, y: float) -> None:
+    assert locate_cell(LABEL_SHEETS["L7160"], number, start) == (page, pytest.approx(x), pytest.approx(y))
 
 
 def test_ten_cards_fill_a_sheet() -> None:
     sheet = LABEL_SHEETS["C32011"]
-    corners = [locate_cell(sheet, n)[1:] for n in range(1, 11)]
+    corners = [locate_cell(sheet, number)[1:] for number in range(1, 11)]
     assert corners == [(x, y) for y in (13.5, 67.5, 121.5, 175.5, 229.5) for x in (15, 110)]
     assert (corners[-1][0] + sheet.width, corners[-1][1] + sheet.height) == (195, 283.5)
 
@@ -75,8 +75,8 @@ def test_an_offset_beyond_five_millimetres_is_refused() -> None:
 @pytest.mark.parametrize(
     "reference", ["L7160", "L7163", "L7159", "L7161", "L7162", "L7164", "L7165", "L7173", "C32011"]
 )
-def test_geometry_agrees_with_another_program(reference: str) -> None:
-    template = _template(reference)
+def test_geometry_agrees_with_the_templates_of_glabels(reference: str) -> None:
+    template = _read_template_geometry(reference)
     if template is None:
         pytest.skip("not among the templates")
     sheet = LABEL_SHEETS[reference]
@@ -85,22 +85,24 @@ def test_geometry_agrees_with_another_program(reference: str) -> None:
     assert ours == pytest.approx(template, abs=1.5)
 
 
-def _template(reference: str) -> tuple[float, ...] | None:
+def _read_template_geometry(reference: str) -> tuple[float, ...] | None:
+    """Return (x0, y0, dx, dy, width, height, columns, rows) of a gLabels template, or ``None`` if it has none."""
     templates = {template.get("part"): template for template in ElementTree.parse(_TEMPLATES).getroot()}
     template = templates.get(reference)
-    if template is not None:
-        template = templates.get(template.get("equiv"), template)
-        if template is not None:
-            for shape in template:
-                layout = next((child for child in shape if child.tag.endswith("Layout")), None)
-                if layout is not None and shape.get("width"):
-                    sizes = (shape.get("width"), shape.get("height"))
-                    offsets = (layout.get(key) for key in ("x0", "y0", "dx", "dy"))
-                    return (*map(_mm, offsets), *map(_mm, sizes), int(layout.get("nx")), int(layout.get("ny")))
+    if template is None:
+        return None
+
+    template = templates.get(template.get("equiv"), template)
+    for shape in template:
+        layout = next((child for child in shape if child.tag.endswith("Layout")), None)
+        if layout is not None and shape.get("width"):
+            offsets = [_parse_millimetres(layout.get(key)) for key in ("x0", "y0", "dx", "dy")]
+            sizes = [_parse_millimetres(shape.get(key)) for key in ("width", "height")]
+            return (*offsets, *sizes, int(layout.get("nx")), int(layout.get("ny")))
     return None
 
 
-def _mm(text: str | None) -> float:
+def _parse_millimetres(text: str | None) -> float:
     value = "".join(sign for sign in text or "0" if sign.isdigit() or sign in ".-")
     unit = (text or "").removeprefix(value)
     return float(value) * {"mm": 1.0, "in": 25.4, "pt": 25.4 / 72, "cm": 10.0}.get(unit, 25.4 / 72)

@@ -1,10 +1,11 @@
-"""Labels, printed lists, attendance sheets and minutes: nothing cut, heads repeated, everything in order."""
+"""Test that labels, lists, attendance sheets and minutes are printed whole and in order, with repeated headers."""
 
 from __future__ import annotations
 
 import io
 import re
 import zlib
+from collections.abc import Callable
 from dataclasses import replace
 from itertools import pairwise
 
@@ -25,13 +26,15 @@ def test_labels_stay_inside_their_cells() -> None:
     labels = [AddressLabel(lines=("ÉTABLISSEMENT PUBLIC DE COOPÉRATION " + "W" * 30, *("X" * 30,) * 6))] * 3
     file = io.BytesIO()
     assert write_labels(file, labels, author="A", start_cell=20, is_demonstration=True) == 2
+
     page = render_grey_page(file.getvalue())
     box = find_printed_bounds(page, 73.24, 240, 210, 297)
     assert box is not None
-    assert box[0] >= 73.24 + 2.9
-    assert box[1] >= 243.75
-    assert box[2] <= 139.28 + 63.5
-    assert box[3] <= 243.75 + 38.1
+    left, top, right, bottom = box
+    assert left >= 73.24 + 2.9
+    assert top >= 243.75
+    assert right <= 139.28 + 63.5
+    assert bottom <= 243.75 + 38.1
     assert find_printed_bounds(page, 0, 0, 210, 243) is None
     assert labels[0].lines[0] in texts(file.getvalue())[0]
 
@@ -47,15 +50,15 @@ def test_a_list_repeats_its_header_and_loses_no_row(is_landscape: bool) -> None:
     assert len(pages) > 2
     assert all("Organisation\n" in page or "Organisation Dû" in flat(page) for page in pages)
     assert f"Page 1 sur {len(pages)}" in pages[0]
-    whole = flat(" ".join(pages))
-    assert all(f"{n:04d} Organisation {n} {n},00" in whole for n in range(120))
+    full_text = flat(" ".join(pages))
+    assert all(f"{n:04d} Organisation {n} {n},00" in full_text for n in range(120))
 
 
 def test_a_cell_longer_than_a_page_is_printed_whole() -> None:
     words = [f"mot{n}" for n in range(2500)]
-    whole = flat(" ".join(texts(_listing(rows=[("1", " ".join(words), ""), ("2", "fin", "")]))))
-    assert all(f"{word} " in whole for word in words)
-    assert "fin" in whole
+    full_text = flat(" ".join(texts(_listing(rows=[("1", " ".join(words), ""), ("2", "fin", "")]))))
+    assert all(f"{word} " in full_text for word in words)
+    assert "fin" in full_text
 
 
 def test_an_empty_list_still_has_its_title() -> None:
@@ -68,25 +71,29 @@ def test_an_attendance_sheet_repeats_its_header_and_cuts_no_row() -> None:
     pages = texts(file.getvalue())
     assert count == len(pages) == 3
     assert all("Signature, ou représenté par" in page for page in pages)
+
     for n in range(30):
         (page,) = [page for page in pages if f"\n{n:04d}" in page or f" {n:04d}" in page]
         assert f"Organisation {n}" in page
+
     last = flat(pages[-1])
     order = ["Présents", "Représentés", "6", "certifiée exacte", "La présidente", "Hélène Fournier"]
     assert [last.index(word) for word in order] == sorted(last.index(word) for word in order)
 
 
-def test_rows_to_sign_are_sixteen_millimetres_high() -> None:
+def test_signature_rows_are_sixteen_millimetres_high() -> None:
     file = io.BytesIO()
     write_attendance_sheet(file, replace(_attendance_sheet(0), spare_line_count=5, facts=()))
     page = render_grey_page(file.getvalue())
+
+    # The page is rendered at 8 pixels per millimetre. Find the table's rules in a narrow vertical strip.
     zone = page.crop((150 * 8, 50 * 8, 151 * 8, 200 * 8))
-    rows = [y for y in range(zone.height) if zone.getpixel((2, y)) < 225 and zone.getpixel((2, y - 1)) >= 225]
-    steps = [after - before for before, after in pairwise(rows)]
+    rule_ys = [y for y in range(zone.height) if zone.getpixel((2, y)) < 225 and zone.getpixel((2, y - 1)) >= 225]
+    steps = [after - before for before, after in pairwise(rule_ys)]
     assert steps[-4:] == [pytest.approx(128, abs=1)] * 4
 
 
-def test_minutes_read_in_order() -> None:
+def test_parts_of_minutes_are_printed_in_order() -> None:
     text = flat(" ".join(texts(_minutes())))
     words = [
         "Procès-verbal",
@@ -113,19 +120,20 @@ def test_minutes_read_in_order() -> None:
         "Le secrétaire",
         "Empreinte",
     ]
-    at = 0
+
+    start = 0
     for word in words:
-        position = text.find(word, at)
+        position = text.find(word, start)
         assert position >= 0, word
-        at = position
+        start = position
 
 
 def test_long_minutes_lose_nothing() -> None:
     body = "\n\n".join(f"## Résolution {n}\n\n" + f"mot{n} " * 200 for n in range(40))
     pages = texts(_minutes(body))
-    whole = flat(" ".join(pages))
+    full_text = flat(" ".join(pages))
     assert len(pages) > 6
-    assert all(whole.count(f"mot{n} ") == 200 for n in range(40))
+    assert all(full_text.count(f"mot{n} ") == 200 for n in range(40))
     assert f"Page {len(pages)} sur {len(pages)}" in pages[-1]
 
 
@@ -143,7 +151,7 @@ def test_bold_and_italic_have_their_faces_embedded() -> None:
 
 
 @pytest.mark.parametrize("make", [_minutes, _listing])
-def test_the_same_paper_gives_the_same_bytes(make) -> None:  # type: ignore[no-untyped-def]
+def test_same_document_gives_the_same_bytes(make: Callable[[], bytes]) -> None:
     assert make() == make()
 
 
@@ -155,16 +163,17 @@ def test_a_list_breaks_no_word_beside_an_empty_column() -> None:
     assert all(row[-1] in text for row in rows)
 
 
-def test_a_list_of_more_than_nine_thousand_cells_has_its_objects_where_it_says() -> None:
-    """The journal of a year: its numbers went from two digits to three, and strict readers lost their place."""
+def test_object_streams_of_a_very_long_list_have_correct_offsets() -> None:
+    """Test a list long enough for its object numbers to gain a digit, such as the journal of a year."""
     columns = tuple(PdfColumn(title="A") for _column in range(9))
     file = io.BytesIO()
     write_listing(file, PrintedList(letterhead=HEAD, title="A", columns=columns, rows=[["1"] * 9] * 950))
-    packets = list(re.finditer(rb"/First (\d+)/Filter/FlateDecode/Length \d+>>stream\n", file.getvalue()))
-    assert len(packets) > 9
-    for packet in packets:
-        text = zlib.decompressobj().decompress(file.getvalue()[packet.end() :])
-        first = int(packet[1])
+    object_streams = list(re.finditer(rb"/First (\d+)/Filter/FlateDecode/Length \d+>>stream\n", file.getvalue()))
+    assert len(object_streams) > 9
+
+    for stream in object_streams:
+        text = zlib.decompressobj().decompress(file.getvalue()[stream.end() :])
+        first = int(stream[1])
         assert {text[first + int(offset) - 1] for offset in text[:first].split()[1::2]} == {ord("\n")}
 
 
@@ -180,11 +189,11 @@ def test_a_short_table_is_never_cut_between_two_pages() -> None:
         assert [page.count("Alpha") for page in pages] == [page.count("Charlie") for page in pages]
 
 
-def test_the_tenth_item_of_a_list_stands_apart_from_its_number() -> None:
+def test_tenth_item_of_a_list_has_a_space_after_its_number() -> None:
     assert "10. Pouvoirs" in flat(" ".join(texts(_minutes(body="9. Budget\n10. Pouvoirs"))))
 
 
-def test_headings_of_one_rank_are_read_aloud_at_one_level() -> None:
+def test_headings_of_the_same_level_get_the_same_tag() -> None:
     (block,) = lay_out_markdown("## Un\n\n### Vote\n\n## Deux")
     marks = [text.mark.begins for strip in block.strips for text in strip.texts if text.mark]
     assert marks == [("H2",), ("H3",), ("H2",)]

@@ -1,4 +1,4 @@
-"""Where pages are cut."""
+"""Test where page breaks fall."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Formatted text keeps its lists, tables, links and pictures in a PDF and in a Word document."""
+"""Test that formatted text keeps its lists, tables, links and pictures in a PDF and in a Word document."""
 
 from __future__ import annotations
 
@@ -52,11 +52,13 @@ def test_a_pdf_prints_addresses_and_tags_its_links_and_nested_lists() -> None:
         title = Block(tuple(build_heading_strips("Essai", wide=170.0)))
         blocks = [title, *lay_out_markdown(TEXT, pdf, {"photo": build_photo()})]
         write_block_pages(pdf, Letterhead(name="Club"), "Essai", blocks)
+
     read_tagged_elements(file.getvalue())  # checks the structure
     page: Any = pypdf.PdfReader(file).pages[0]
     text = " ".join(page.extract_text().split())
     assert "la notification (https://ville.example/a), 5*3. 1. Devis • piano 2. Signer 1. Relancer" in text
     assert "Ville (a@ville.example) 100 Le concert" in text
+
     links = [annotation.get_object() for annotation in page["/Annots"]]
     assert [link["/A"]["/URI"] for link in links] == ["https://ville.example/a", "mailto:a@ville.example"]
     assert links[0]["/Rect"][0] > 140  # not the same words earlier in the line
@@ -67,6 +69,7 @@ def test_a_word_document_uses_real_styles_lists_links_and_page_numbers() -> None
     file = io.BytesIO()
     head = Letterhead(name="Club\x0b", logo=build_photo("CMYK"))
     write_docx(file, WordDocument(letterhead=head, title="Essai\x00", body=TEXT, images={"photo": build_photo()}))
+
     document: Any = docx.Document(file)
     paragraphs = [paragraph for paragraph in document.paragraphs if paragraph.text]
     assert [(paragraph.style.name, paragraph.text) for paragraph in paragraphs] == [
@@ -79,12 +82,15 @@ def test_a_word_document_uses_real_styles_lists_links_and_page_numbers() -> None
         ("List Number", "Relancer"),
         ("Caption", "Le concert"),
     ]
+
     first, nested, second, restarted = (paragraph._p.pPr.numPr for paragraph in paragraphs[3:7])
     assert (nested.ilvl.val, first.numId.val) == (1, second.numId.val)
     assert restarted.numId.val != first.numId.val
+
     assert paragraphs[2].hyperlinks[0].url == "https://ville.example/a"
     assert [cell.text for cell in document.tables[0].rows[1].cells] == ["Ville (a@ville.example)", "100"]
     assert len(document.inline_shapes) == 1
+
     section = document.sections[0]
     assert (round(section.page_width.mm), round(section.page_height.mm)) == (210, 297)
     assert "NUMPAGES" in section.footer._element.xml

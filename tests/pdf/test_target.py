@@ -1,4 +1,4 @@
-"""Writing a document: whole or not at all, and a clear sentence when the disk refuses."""
+"""Test that a PDF is written whole or not at all, with a clear error when the disk refuses."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from secretariat.pdf.atomic_file_output import PdfWriteError, open_pdf_output
 pytestmark = pytest.mark.quick
 
 
-def test_a_missing_folder_is_said(tmp_path: Path) -> None:
+def test_missing_folder_is_reported(tmp_path: Path) -> None:
     with pytest.raises(PdfWriteError, match="n’existe pas"), open_pdf_output(tmp_path / "nowhere" / "a.pdf"):
         pass
 
@@ -26,7 +26,7 @@ def test_a_missing_folder_is_said(tmp_path: Path) -> None:
         (errno.EIO, "pas pu être enregistré"),
     ],
 )
-def test_a_refusing_disk_leaves_what_stood_there(tmp_path: Path, number: int, message: str) -> None:
+def test_disk_error_is_explained_and_leaves_the_existing_file(tmp_path: Path, number: int, message: str) -> None:
     target = tmp_path / "a.pdf"
     target.write_bytes(b"before")
 
@@ -41,7 +41,7 @@ def test_a_refusing_disk_leaves_what_stood_there(tmp_path: Path, number: int, me
     assert list(tmp_path.iterdir()) == [target]
 
 
-def test_a_file_open_elsewhere_is_said(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_file_open_in_another_program_is_reported_and_kept(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def failing_replace(source: Path, target: Path) -> None:
         raise PermissionError(errno.EACCES, "sharing violation")
 
@@ -53,13 +53,13 @@ def test_a_file_open_elsewhere_is_said(tmp_path: Path, monkeypatch: pytest.Monke
     assert [file.read_bytes() for file in tmp_path.iterdir()] == [b"before"]
 
 
-def test_a_folder_in_the_way_is_said(tmp_path: Path) -> None:
+def test_folder_with_the_name_of_the_file_is_refused(tmp_path: Path) -> None:
     (tmp_path / "a.pdf").mkdir()
     with pytest.raises(PdfWriteError), open_pdf_output(tmp_path / "a.pdf") as file:
         file.write(b"x")
 
 
-def test_an_error_of_ours_is_not_disguised(tmp_path: Path) -> None:
+def test_programming_error_is_not_turned_into_a_write_error(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="ours"), open_pdf_output(tmp_path / "a.pdf"):
         raise ValueError("ours")
     assert list(tmp_path.iterdir()) == []

@@ -51,17 +51,20 @@ def test_unknown_value_is_asked_once_without_a_default_and_keeps_its_answer(qtbo
     review.set_questions(questions[:1])
     assert (review.answers(), review.is_complete) == ({}, False)
     assert "« Bof » dans la colonne « Vient » (2 lignes)" in review.questions.focus_problem().replace("\xa0", " ")
+
     with qtbot.waitSignal(review.answers_changed):
         review.questions.choosers[1, "bof"].choose("no")
     assert review.is_complete
+
     review.set_questions(questions)
     assert (review.answers(), review.is_complete) == ({(1, "bof"): "no"}, False)
 
 
-def test_list_of_meanings_shows_its_last_choice_whole(review: ColumnReview) -> None:
+def test_popup_of_choices_shows_its_last_choice_whole(review: ColumnReview) -> None:
     choices = tuple(ValueChoice(key, "Do not send the newsletter") for key in "abc")
     review.set_questions(list_value_questions(0, "Newsletter", ["à redemander"], choices))
     (chooser,) = review.questions.choosers.values()
+
     chooser.showPopup()
     view = chooser.view()
     last = view.visualRect(view.model().index(chooser.count() - 1, 0))
