@@ -1,4 +1,4 @@
-"""The pure rules of the press: embargoes, links and retention."""
+"""Test the pure rules of the press: embargoes, links and retention."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ pytestmark = pytest.mark.quick
 DAY = date(2027, 6, 1)
 
 
-def plain(text: str) -> str:
+def collapse_spaces(text: str) -> str:
     return " ".join(text.split())
 
 
 def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
-    at = datetime(2027, 3, 9, 6, tzinfo=ZoneInfo("Europe/Paris"))
-    assert plain(format_time_in_zone(at, "Pacific/Noumea")) == "16 h à Nouméa"
-    assert plain(format_embargo(at)) == "mardi 9 mars 2027 à 6 h, heure de Paris"
-    there = at.astimezone(ZoneInfo("Pacific/Noumea"))
-    assert plain(format_embargo(there)) == "mardi 9 mars 2027 à 16 h, heure de Nouméa (6 h à Paris)"
-    assert plain(format_embargo(there.replace(hour=6))).endswith("(lundi 8 mars 2027 à 20 h à Paris)")
+    in_paris = datetime(2027, 3, 9, 6, tzinfo=ZoneInfo("Europe/Paris"))
+    assert collapse_spaces(format_time_in_zone(in_paris, "Pacific/Noumea")) == "16 h à Nouméa"
+    assert collapse_spaces(format_embargo(in_paris)) == "mardi 9 mars 2027 à 6 h, heure de Paris"
+    in_noumea = in_paris.astimezone(ZoneInfo("Pacific/Noumea"))
+    assert collapse_spaces(format_embargo(in_noumea)) == "mardi 9 mars 2027 à 16 h, heure de Nouméa (6 h à Paris)"
+    assert collapse_spaces(format_embargo(in_noumea.replace(hour=6))).endswith("(lundi 8 mars 2027 à 20 h à Paris)")
 
 
 @pytest.mark.parametrize(
@@ -39,17 +39,17 @@ def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
         ("eco.example/b?id=3", False),
     ],
 )
-def test_a_link_is_one_article_with_or_without_what_follows_its_readers(typed: str, is_same: bool) -> None:
+def test_links_that_differ_only_by_tracking_or_form_are_the_same_article(typed: str, is_same: bool) -> None:
     one, other = (article_key(clean_web_address(link), "", "", DAY) for link in ("https://eco.example/a?id=3", typed))
     assert (one == other) is is_same
 
 
 @pytest.mark.parametrize("typed", ["javascript:alert(1)", "file:///c:/a.exe", "un article", "https://[", "a@b.example"])
-def test_what_is_no_web_address_is_refused(typed: str) -> None:
+def test_a_link_that_is_no_web_address_is_refused(typed: str) -> None:
     with pytest.raises(UserError, match="navigateur"):
         clean_web_address(typed)
 
 
 def test_a_contact_is_kept_for_three_years() -> None:
-    """NET-71"""
+    """Test rule NET-71."""
     assert [is_stale(date(2024, 6, 1) - timedelta(days=back), DAY) for back in (0, 1)] == [False, True]

@@ -1,4 +1,4 @@
-"""What somebody lent to others, a name or an address, goes with her; and half a name where it can mean only her."""
+"""Test erasing guests and contacts whose name or address also appears in the rows of other people."""
 
 from __future__ import annotations
 
@@ -26,27 +26,33 @@ from tests.helpers.services.tickets_sample import (
     ticket,
 )
 
-HERS = ("Ombeline", "Dratzkow", "od@ailleurs")
+GUEST_VALUES = ("Ombeline", "Dratzkow", "od@ailleurs")
 ADDRESS = "od@ailleurs.example"
 AFTERWARDS = date(2027, 7, 1)
 
 
-def test_the_places_of_her_companions_no_longer_bear_her_name(app: Application, clock: FixedClock) -> None:
-    """One stays unnamed, one is named later, and one is in a list that was undone."""
+def test_erasing_a_guest_removes_her_name_from_the_registrations_of_her_companions(
+    app: Application, clock: FixedClock
+) -> None:
+    """Cover an unnamed companion, one who is named later, and one from an import that was undone."""
     event_id = prepare_workshop(app)
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text=f"{GUEST} + 3"))
     app.undo()
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text=f"{GUEST} + 2"))
+
     second = next(
         row for name, row in registrations_by_name(app, event_id).items() if name.startswith("Accompagnant 2")
     )
     named = EditRegistration(registration_id=second.id, version=second.version, name="Pim Zwolle")
     app.tickets.edit_registration(named)
+
     set_clock_date(clock, AFTERWARDS)
     counts = app.events.detail(event_id).row.counts
     assert [person.name for person in app.privacy.people() if "Dratzkow" in person.name] == [GUEST]
+
     app.anonymise([find_person(app, GUEST).id])
-    assert not find_values_in_tables(app, HERS)
+
+    assert not find_values_in_tables(app, GUEST_VALUES)
     assert (app.events.detail(event_id).row.counts, "Pim Zwolle" in registrations_by_name(app, event_id)) == (
         counts,
         True,
@@ -54,34 +60,42 @@ def test_the_places_of_her_companions_no_longer_bear_her_name(app: Application, 
 
 
 @pytest.mark.parametrize(("address", "step"), [(ADDRESS, 1), ("dratzkow@ailleurs.example", -1)])
-def test_the_address_of_who_ordered_is_hers_alone(app: Application, clock: FixedClock, address: str, step: int) -> None:
+def test_the_email_of_an_order_is_erased_with_its_payer_and_not_with_a_companion(
+    app: Application, clock: FixedClock, address: str, step: int
+) -> None:
     event_id = prepare_workshop(app)
     names = (GUEST, "Pim Zwolle", "Luc Roy")[::step]
-    order = (ticket(1, name, address, payer=GUEST, number=at) for at, name in enumerate(names, 1))
+    order = (ticket(1, name, address, payer=GUEST, number=number) for number, name in enumerate(names, 1))
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *order))
     set_clock_date(clock, AFTERWARDS)
+
     app.anonymise([find_person(app, "Luc Roy").id])
     assert registrations_by_name(app, event_id)[GUEST].email == address
+
     app.anonymise([find_person(app, GUEST).id])
-    assert not find_values_in_tables(app, HERS)
+    assert not find_values_in_tables(app, GUEST_VALUES)
     assert registrations_by_name(app, event_id)["Pim Zwolle"].paid == 45
 
 
-def test_half_a_name_goes_from_what_was_noted_of_his_firm_unless_another_bears_it(app: Application) -> None:
+def test_a_first_or_last_name_alone_is_erased_from_the_notes_of_the_firm_unless_a_colleague_shares_it(
+    app: Application,
+) -> None:
     firms = dues_sample.prepare(app)
     firm = firms["Brume"]
     other = firms["Caillou"]
-    he = NewContact(first_name="Aurèle", last_name="Vasseneix")
-    contact = app.members.add_contact(AddContact(organisation_id=firm, contact=he))
-    app.members.add_contact(AddContact(organisation_id=firm, contact=replace(he, last_name="Roy")))
+    new_contact = NewContact(first_name="Aurèle", last_name="Vasseneix")
+    contact = app.members.add_contact(AddContact(organisation_id=firm, contact=new_contact))
+    app.members.add_contact(AddContact(organisation_id=firm, contact=replace(new_contact, last_name="Roy")))
+
     app.notes.add_note(AddNote(party_id=firm, text="Vasseneix est en arrêt, voir Aurèle"))
     app.notes.remove_note(app.notes.add_note(AddNote(party_id=firm, text="VASSENEIX revient")))
     app.notes.remove_task(app.notes.save_task(SaveTask(party_id=firm, text="Relancer Vasseneix")))
     app.notes.add_note(AddNote(party_id=other, text="Livrer à Aurèle-sur-Loire"))
+
     app.members.remove_contact(contact)
-    (called,) = app.anonymise([find_person(app, CONTACT).id]).names
+    (placeholder,) = app.anonymise([find_person(app, CONTACT).id]).names
     assert not find_values_in_tables(app, ("Vasseneix",))
-    assert [note.text for note in app.notes.notes_of(firm)] == [f"{called} est en arrêt, voir Aurèle"]
+    assert [note.text for note in app.notes.notes_of(firm)] == [f"{placeholder} est en arrêt, voir Aurèle"]
     assert app.notes.notes_of(other)[0].text == "Livrer à Aurèle-sur-Loire"
 
 

@@ -1,4 +1,4 @@
-"""Erasure keeps the vouchers of the book for ten years, and leaves no name in the journal of dropped tables."""
+"""Test that erasure keeps the receipts of the ledger ten years, and cleans the journal of dropped tables."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ RECEIPT = ReceiptFile(name="note.txt", content=b"Note de frais de Ombeline Dratz
 
 
 @pytest.fixture
-def her(app: Application) -> int:
+def former_member(app: Application) -> int:
     prepare(app)
     party_id = add_person_member(app, "Ombeline", "Dratzkow")
     resign_member(app, party_id)
@@ -32,39 +32,42 @@ def her(app: Application) -> int:
 
 
 @pytest.mark.parametrize("is_own", [True, False])
-def test_a_receipt_is_kept_for_ten_years(app: Application, her: int, is_own: bool) -> None:
-    transaction_id = add_gift(app, 20, party_id=her if is_own else None, receipt=RECEIPT)
-    plan = app.privacy.plan_erasure([her])
+def test_a_receipt_is_kept_for_ten_years(app: Application, former_member: int, is_own: bool) -> None:
+    transaction_id = add_gift(app, 20, party_id=former_member if is_own else None, receipt=RECEIPT)
+    plan = app.privacy.plan_erasure([former_member])
     assert any(line.startswith("Justificatifs des opérations comptables (1)") for line in plan.by_law)
     assert not plan.documents
-    app.privacy.anonymise([her], with_documents=True)
+    app.privacy.anonymise([former_member], with_documents=True)
     assert app.ledger.receipt(transaction_id) == RECEIPT
 
 
-def test_an_older_receipt_goes_with_its_person(app: Application, her: int, clock: FixedClock) -> None:
-    transaction_id = add_gift(app, 20, party_id=her, receipt=RECEIPT)
+def test_a_receipt_older_than_ten_years_is_erased_with_the_person(
+    app: Application, former_member: int, clock: FixedClock
+) -> None:
+    transaction_id = add_gift(app, 20, party_id=former_member, receipt=RECEIPT)
     set_clock_date(clock, date(2038, 1, 1))
-    app.privacy.anonymise([her])
+    app.privacy.anonymise([former_member])
     with pytest.raises(NotFoundError):
         app.ledger.receipt(transaction_id)
     assert not find_values_in_tables(app, ("Dratzkow",))
 
 
-def test_an_unsettled_claim_stands_in_the_way(app: Application, her: int) -> None:
-    add_claim(app, her)
-    assert "DEP-2027-0001" in app.privacy.plan_erasure([her]).obstacles[0]
+def test_an_unsettled_expense_claim_blocks_the_erasure(app: Application, former_member: int) -> None:
+    add_claim(app, former_member)
+    assert "DEP-2027-0001" in app.privacy.plan_erasure([former_member]).obstacles[0]
 
 
-def test_journal_rows_from_before_the_upgrade_keep_no_name(app: Application, her: int) -> None:
+def test_journal_rows_from_before_the_upgrade_keep_no_name(app: Application, former_member: int) -> None:
     former_rows = {
         "refund": {"payer_email": "autre@adresse.example"},
         "expense": {"label": "Frais de Ombeline Dratzkow"},
-        "payment": {"party_id": her, "payer": "Ombeline Dratzkow", "paid_on": "2027-01-05"},
+        "payment": {"party_id": former_member, "payer": "Ombeline Dratzkow", "paid_on": "2027-01-05"},
     }
     with app.store.write("Upgraded") as unit:
         for table, values in former_rows.items():
             change = {"table_name": table, "first_id": 900, "last_id": 900, "before": pack_row_values(values)}
             unit.session.execute(insert(journal_change).values(entry_id=1, operation="delete", **change))
         unit.mark_table_changed(Transaction)
-    app.privacy.anonymise([her])
+
+    app.privacy.anonymise([former_member])
     assert not find_values_in_tables(app, ("Dratzkow", "autre@adresse.example"))

@@ -1,6 +1,7 @@
 """Test merging, deleting, exporting and erasing the members of households, children and guardians."""
 
 from datetime import timedelta
+from typing import NamedTuple
 
 import pytest
 from sqlalchemy import func, select
@@ -25,7 +26,14 @@ def families(app: Application) -> Families:
     return add_families(app)
 
 
-def load_links(app: Application) -> tuple[dict[int, int], dict[int, int]]:
+class FamilyLinks(NamedTuple):
+    """Hold the household and the guardian of each person who has one, by id."""
+
+    households: dict[int, int]
+    guardians: dict[int, int]
+
+
+def load_links(app: Application) -> FamilyLinks:
     """Return the households and guardians, after checking the file and that no household has one person."""
     with app.store.read() as unit:
         households = load_household_ids(unit.session)
@@ -33,7 +41,7 @@ def load_links(app: Application) -> tuple[dict[int, int], dict[int, int]]:
         assert all([*households.values()].count(id_) > 1 for id_ in households.values())
         guardians = load_guardian_ids(unit.session)
     assert app.store.check_integrity() == "ok"
-    return households, guardians
+    return FamilyLinks(households, guardians)
 
 
 def merge(app: Application, kept_id: int, absorbed_id: int) -> int:
@@ -54,9 +62,11 @@ def test_merge_joins_two_households_and_unmerge_restores_them(app: Application, 
     son = add_person(app, "Paul Barbier")
     app.members.group_into_household([twin, son])
     before = load_links(app)
+
     merge_id = merge(app, families.monique, twin)
     assert {row.party_id for row in app.members.member(son).household} == {families.jean_pierre, families.monique}
-    load_links(app)
+    load_links(app)  # checks the households
+
     app.merge.unmerge(merge_id)
     assert load_links(app) == before
 
@@ -72,16 +82,18 @@ def test_merge_leaves_no_household_of_one_and_no_own_guardian(app: Application, 
 
 def test_merged_children_have_one_guardian(app: Application, families: Families) -> None:
     merge(app, families.hugo, families.lea)
-    assert load_links(app)[1] == {families.hugo: families.mother}
+    assert load_links(app).guardians == {families.hugo: families.mother}
 
 
 def test_deleting_the_last_child_deletes_the_guardian_and_undo_restores(app: Application, families: Families) -> None:
     app.members.delete_members([families.hugo])
     before = load_links(app)
+
     app.members.delete_members([families.lea, families.monique])
     assert load_links(app) == ({}, {})
     with pytest.raises(NotFoundError):
         app.members.member(families.mother)
+
     app.undo()
     assert load_links(app) == before
 
@@ -95,11 +107,11 @@ def test_child_loses_a_guardian_who_is_gone(app: Application, families: Families
         app.members.toggle_member_kind(families.monique)
     else:
         app.members.change_state(ChangeState(party_id=families.monique, state=State.DECEASED, since=app.today))
-    assert load_links(app)[1] == {families.lea: families.mother}
+    assert load_links(app).guardians == {families.lea: families.mother}
     assert app.members.member(families.jean_pierre).household == ()
 
 
-def test_archived_spouse_lends_no_address(app: Application, families: Families) -> None:
+def test_the_email_of_an_archived_spouse_is_not_used(app: Application, families: Families) -> None:
     app.members.archive_members([families.jean_pierre])
     assert app.members.addressees([families.monique])[families.monique].email == ""
 
@@ -119,11 +131,12 @@ def test_erasing_a_spouse_leaves_no_trace_in_the_mail_of_the_other(app: Applicat
     add_person(app, "Jean-Pierre Autre")
     write_to(app, [families.jean_pierre, families.monique])
     send_emails(app)
+
     resign(app, families.jean_pierre)
     app.privacy.anonymise([families.jean_pierre])
     stored = read_stored_mail(app, families.monique)
     assert ("Jean-Pierre" in stored, "barbier@" in stored, "Monique Barbier" in stored) == (False, False, True)
-    assert load_links(app)[0] == {}
+    assert load_links(app).households == {}
 
 
 def test_erasing_a_child_leaves_no_trace_in_the_mail_of_the_sister(app: Application, families: Families) -> None:
@@ -132,7 +145,7 @@ def test_erasing_a_child_leaves_no_trace_in_the_mail_of_the_sister(app: Applicat
     resign(app, families.hugo)
     app.privacy.anonymise([families.hugo])
     assert "Hugo" not in read_stored_mail(app, families.lea)
-    assert load_links(app)[1] == {families.lea: families.mother}
+    assert load_links(app).guardians == {families.lea: families.mother}
 
 
 def test_guardian_is_proposed_for_erasure_after_the_last_child(
@@ -140,13 +153,16 @@ def test_guardian_is_proposed_for_erasure_after_the_last_child(
 ) -> None:
     write_to(app, [families.hugo])
     send_emails(app)
+
     clock.instant += timedelta(days=800)
     assert app.privacy.expired_people() == ()
     with pytest.raises(UserError, match="Hugo Chevalier"):
         app.privacy.anonymise([families.mother])
+
     resign(app, families.hugo)
     clock.instant += timedelta(days=370)
     assert [person.id for person in app.privacy.expired_people()] == [families.mother]
+
     app.privacy.anonymise([families.mother])
     assert "sophie" not in read_stored_mail(app, families.hugo).lower()
-    assert load_links(app)[1] == {}
+    assert load_links(app).guardians == {}

@@ -1,4 +1,4 @@
-"""Export and erasure of people who are known only to a feature that is switched off."""
+"""Test the export and erasure of people who are known only to a feature that is switched off."""
 
 from __future__ import annotations
 
@@ -37,9 +37,11 @@ def test_a_person_known_to_a_feature_that_is_off_is_exported_and_erased(
     add_person(app)
     app.association.set_feature_enabled(feature, False)
     person_id = find_person(app, NAME).id
+
     (section,) = (part for part in app.privacy.dossier(person_id).parts if part.key == table)
     assert [row["email"] for row in section.data] == [EMAIL]
     app.privacy.write_dossier(person_id, tmp_path / "export.json")
     assert EMAIL in (tmp_path / "export.json").read_text(encoding="utf-8")
+
     app.anonymise([person_id])
     assert not find_values_in_tables(app, ("Quervel", EMAIL))

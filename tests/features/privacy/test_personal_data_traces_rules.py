@@ -1,4 +1,4 @@
-"""What tells a person in a text, and what only looks like it."""
+"""Test which texts identify a person, and which only look like it."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from secretariat.features.privacy.rules.personal_traces import (
 pytestmark = pytest.mark.quick
 
 
-def anne() -> TraceMatcher:
+def build_matcher() -> TraceMatcher:
     person_traces = TraceMatcher()
     for traces in (
         iter_name_traces("Anne-Lise Le Marc"),
@@ -31,7 +31,7 @@ def anne() -> TraceMatcher:
 
 
 @pytest.mark.parametrize(
-    ("text", "left"),
+    ("text", "expected"),
     [
         ("Vu ANNE LISE LEMARC hier", "Vu X hier"),
         ("LE MARC, Anne-Lise ; anne-lise le marc", "X ; X"),
@@ -43,8 +43,8 @@ def anne() -> TraceMatcher:
         ("al@brume.example", ""),
     ],
 )
-def test_a_person_is_found_however_she_is_spelt(text: str, left: str) -> None:
-    assert anne().redact(text, {1: "X"}) == left
+def test_name_phone_email_and_address_are_redacted_in_any_spelling(text: str, expected: str) -> None:
+    assert build_matcher().redact(text, {1: "X"}) == expected
 
 
 @pytest.mark.parametrize(
@@ -59,17 +59,19 @@ def test_a_person_is_found_however_she_is_spelt(text: str, left: str) -> None:
         "106399812345",
     ],
 )
-def test_what_only_looks_like_her_stays(text: str) -> None:
-    assert anne().redact(text, {1: "X"}) == text
+def test_a_text_that_only_resembles_her_details_is_kept(text: str) -> None:
+    assert build_matcher().redact(text, {1: "X"}) == text
 
 
-def test_half_a_name_counts_in_her_own_rows_only() -> None:
-    assert anne().redact({"a": ["Anne-Lise a payé", 3]}, {1: "X"}, owner_id=1) == {"a": ["X a payé", 3]}
+def test_a_first_name_alone_is_redacted_in_her_own_rows() -> None:
+    assert build_matcher().redact({"a": ["Anne-Lise a payé", 3]}, {1: "X"}, owner_id=1) == {"a": ["X a payé", 3]}
 
 
 @given(st.text(), st.text())
-def test_her_name_is_found_between_any_two_texts_and_nothing_of_them_is_lost(before: str, after: str) -> None:
-    assert anne().redact(f"{before}     Anne-Lise Le Marc     {after}", {1: "X"}) == f"{before}     X     {after}"
+def test_redacting_a_name_keeps_any_surrounding_text(before: str, after: str) -> None:
+    assert (
+        build_matcher().redact(f"{before}     Anne-Lise Le Marc     {after}", {1: "X"}) == f"{before}     X     {after}"
+    )
 
 
 def test_a_sole_trader_is_a_person() -> None:

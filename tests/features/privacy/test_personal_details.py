@@ -1,4 +1,4 @@
-"""A contact's own phone and e-mail on an imported line, and the two orders of a double family name."""
+"""Test a contact's own phone and e-mail on an imported line, and both orders of a double family name."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def import_firm(app: Application, folder: Path, phones: str) -> MemberDetail:
     return app.members.member(app.overview.rows()[0].id)
 
 
-def test_the_mobile_and_personal_email_of_a_line_are_the_contacts(app: Application, tmp_path: Path) -> None:
+def test_the_imported_mobile_and_personal_email_belong_to_the_contact(app: Application, tmp_path: Path) -> None:
     firm = import_firm(app, tmp_path, "04 65 71 13 23;06 39 98 13 53")
     assert (firm.phone, firm.mobile) == ("+33465711323", "")
     assert [(contact.mobile, contact.email) for contact in firm.contacts] == [(MOBILE, "jd@example.org")]
@@ -36,6 +36,7 @@ def test_an_erasure_asks_about_the_details_left_on_the_firm(app: Application, tm
     with answering(lambda _question: True):  # the firm keeps the address
         app.members.remove_contact(contact.id)
     assert len(app.privacy.plan_erasure([contact.person_id]).firm_details) == 2
+
     app.anonymise([contact.person_id], with_firm_details=is_erased)
     firm = app.members.member(firm.id)
     assert (firm.phone, firm.email) == (("", "") if is_erased else (MOBILE, "jd@example.org"))

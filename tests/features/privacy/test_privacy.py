@@ -1,4 +1,4 @@
-"""What is held on one person, for how long, and the register of requests (GDPR-1, GDPR-3, GDPR-4)."""
+"""Test the copy of a person's data, retention periods and the register of requests (GDPR-1, GDPR-3, GDPR-4)."""
 
 from __future__ import annotations
 
@@ -41,8 +41,8 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
 
-on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-_ADD = "declare it through the PERSONAL_DATA hook of its feature"
+sqlite_only = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+HINT = "declare it through the PERSONAL_DATA hook of its feature"
 
 
 @pytest.fixture
@@ -50,10 +50,10 @@ def sample(app: Application) -> PrivacySample:
     return prepare_former_member(app)
 
 
-def test_every_table_is_declared_once() -> None:
-    """Those without a version are the store's own: the journal and the attachments have their own erasers."""
+def test_every_table_is_declared_once_for_personal_data() -> None:
+    """Leave out the store's own tables, which have no version: the journal and attachments have their own erasers."""
     records = {name for name, table in Base.metadata.tables.items() if "version" in table.c}
-    assert sorted(spec.name for spec in PERSONAL_DATA_SPECS) == sorted(records), _ADD
+    assert sorted(spec.name for spec in PERSONAL_DATA_SPECS) == sorted(records), HINT
     assert Base.metadata.tables.keys() - records == {
         "journal_entry",
         "journal_change",
@@ -63,7 +63,7 @@ def test_every_table_is_declared_once() -> None:
     }
 
 
-def test_every_link_to_a_party_and_every_text_of_somebodys_row_is_accounted_for() -> None:
+def test_every_link_to_a_party_and_every_text_column_of_an_owned_table_is_declared() -> None:
     forgotten = []
     for spec in PERSONAL_DATA_SPECS:
         links = {get_mapped_column(link) for link in (*spec.whose, *spec.beside)}
@@ -71,10 +71,10 @@ def test_every_link_to_a_party_and_every_text_of_somebodys_row_is_accounted_for(
         forgotten += [str(column) for column in keys if column not in links]
         texts = spec.text_columns if spec.has_owners else ()
         forgotten += [f"{spec.name}.{name}" for name in texts if name not in spec.column_specs]
-    assert not forgotten, _ADD
+    assert not forgotten, HINT
 
 
-def test_a_table_is_declared_behind_those_that_it_takes_its_owners_from() -> None:
+def test_a_table_is_declared_after_the_tables_that_give_its_owners() -> None:
     order = list(SPECS_BY_TABLE)
     for spec in PERSONAL_DATA_SPECS:
         for column in map(get_mapped_column, spec.whose):
@@ -83,11 +83,12 @@ def test_a_table_is_declared_behind_those_that_it_takes_its_owners_from() -> Non
             assert all(order.index(source_table.name) < order.index(spec.name) for source_table in source), column
 
 
-def test_everything_held_on_a_former_member_is_on_the_paper_and_in_the_data(
+def test_the_pdf_and_json_copies_hold_all_the_data_of_a_former_member(
     app: Application, sample: PrivacySample, tmp_path: Path
 ) -> None:
     app.privacy.write_dossier(sample.member, tmp_path / "elle.pdf")
     app.privacy.write_dossier(sample.member, tmp_path / "elle.json")
+
     pages = " ".join(extract_pdf_text((tmp_path / "elle.pdf").read_bytes()).split())
     for phrase in (
         "luthière",
@@ -107,25 +108,33 @@ def test_everything_held_on_a_former_member_is_on_the_paper_and_in_the_data(
     ):
         assert phrase in pages
     assert GUEST not in pages
+
     data = json.loads((tmp_path / "elle.json").read_bytes())["data"]
     assert data["party"]["rows"][0]["born_on"] == "1971-04-23"
     assert data["payment"]["rows"][0]["amount"] == "45.00"
+
+
+@pytest.mark.usefixtures("sample")
+def test_the_copy_of_an_unknown_person_is_not_found(app: Application) -> None:
     with pytest.raises(NotFoundError):
         app.privacy.dossier(999_999)
 
 
-@on_a_file
+@sqlite_only
 @pytest.mark.parametrize(("name", "address"), [(GUEST, "od@ailleurs.example"), (CONTACT, "av@brume.example")])
-def test_a_guest_and_a_contact_are_answered_by_the_desk_and_the_request_is_closed_when_it_has_left(
+def test_an_access_request_of_a_guest_or_contact_is_closed_once_the_answer_is_sent(
     app: Application, sample: PrivacySample, name: str, address: str
 ) -> None:
     person = find_person(app, name)
     app.privacy.save_request(
         SaveDataRequest(person_id=person.id, name=name, kind=DataSubjectRight.ACCESS, received_on=app.today)
     )
+
+    # An answer that is withdrawn before it is sent leaves the request open.
     text = app.member_letters.build_letters([person.id], "data_answer")
     app.outbox.withdraw(queue_mailing(app, text, {person.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"))
     assert len(app.privacy.reminders().requests) == 1
+
     (row,) = app.outbox.messages(send_email_to(app, person.id, kind="data_answer"))
     sent = app.outbox.message_content(row.id)
     assert (sent.address, "adhérent," in sent.text) == (address, False)
@@ -134,15 +143,18 @@ def test_a_guest_and_a_contact_are_answered_by_the_desk_and_the_request_is_close
     assert [request.answered_on for request in app.privacy.requests()] == [app.today]
 
 
-def test_the_clock_runs_from_the_last_dealings_by_what_somebody_was(app: Application, clock: FixedClock) -> None:
+def test_retention_runs_from_the_last_activity_and_follows_extensions_and_settings(
+    app: Application, clock: FixedClock
+) -> None:
     dues_sample.prepare(app)
-    gone, back, reader = (add_person_member(app, "Anne", name) for name in ("Ribot", "Sorel", "Tissot"))
-    for party_id in (gone, back, reader):
+    inactive, attendee, reader = (add_person_member(app, "Anne", name) for name in ("Ribot", "Sorel", "Tissot"))
+    for party_id in (inactive, attendee, reader):
         resign_member(app, party_id, date(2023, 2, 1))
     add_person_member(app, "Anne", "Urvoy", state=State.PROSPECT)
-    app.events.register(RegisterParticipant(event_id=add_event(app, date(2025, 3, 4)), person_id=back))
+    app.events.register(RegisterParticipant(event_id=add_event(app, date(2025, 3, 4)), person_id=attendee))
     app.events.register(RegisterParticipant(event_id=add_event(app, date(2024, 2, 29)), name=GUEST))
     app.members.add_consent(AddConsent(party_id=reader, purpose=Purpose.NEWSLETTER, given_on=date(2023, 2, 1)))
+
     until = {person.name: person.until for person in app.privacy.people()}
     assert until.pop("Anne Urvoy") is not None
     assert until == {
@@ -151,26 +163,36 @@ def test_the_clock_runs_from_the_last_dealings_by_what_somebody_was(app: Applica
         "Anne Tissot": None,
         GUEST: date(2027, 2, 28),
     }
+
     lapsed = [person for person in app.privacy.expired_people() if person.tie is not RetentionCategory.PROSPECT]
     assert [person.name for person in lapsed] == ["Anne Ribot", GUEST]
     assert app.privacy.reminders().lapsed_count == len(app.privacy.expired_people())
+
+    # An extension takes them off the list, until it expires too.
     assert_undoable(
         app, lambda: app.privacy.extend_retention([person.id for person in app.privacy.expired_people()], "Litige")
     )
     assert not app.privacy.expired_people()
     set_clock_date(clock, date(2028, 6, 2))
     assert {"Anne Ribot", "Anne Sorel", GUEST} <= {person.name for person in app.privacy.expired_people()}
-    app.notes.add_note(AddNote(party_id=gone, text="A rappelé"))
+
+    # A new note counts as activity, and a longer period for guests applies at once.
+    app.notes.add_note(AddNote(party_id=inactive, text="A rappelé"))
     assert_undoable(
         app, lambda: app.privacy.save_retention_years(SaveRetentionYears(years={RetentionCategory.GUEST: 10}))
     )
     assert {"Anne Ribot", GUEST}.isdisjoint(person.name for person in app.privacy.expired_people())
+
+
+def test_a_retention_period_above_ten_years_is_rejected() -> None:
     with pytest.raises(ValidationError):
         SaveRetentionYears(years={RetentionCategory.GUEST: 11})
 
 
-@on_a_file
-def test_the_first_page_tells_the_list_once_a_year_and_not_at_each_one(app: Application, clock: FixedClock) -> None:
+@sqlite_only
+def test_the_home_page_counts_expired_people_only_from_the_next_yearly_review(
+    app: Application, clock: FixedClock
+) -> None:
     dues_sample.prepare(app)
     resign_member(app, add_person_member(app, "Anne", "Ribot"), date(2024, 2, 1))
     assert (len(app.privacy.expired_people()), app.privacy.reminders().lapsed_count) == (1, 0)
@@ -178,12 +200,13 @@ def test_the_first_page_tells_the_list_once_a_year_and_not_at_each_one(app: Appl
     assert app.privacy.reminders().lapsed_count == 1
 
 
-@on_a_file
-def test_guests_of_one_name_are_two_when_their_addresses_are(app: Application) -> None:
+@sqlite_only
+def test_guests_are_told_apart_by_email_and_grouped_across_spellings(app: Application) -> None:
     dues_sample.prepare(app)
     for day, email in enumerate(("a@example.org", "b@example.org", "A@example.org"), start=1):
         app.events.register(RegisterParticipant(event_id=add_event(app, date(2027, 3, day)), name=GUEST, email=email))
     assert sorted(len(person.registration_ids) for person in app.privacy.people()) == [1, 2]
+
     for day, name in enumerate(("Maëlle Le Bihan", "Maelle Lebihan", "LEBIHAN, Maëlle"), start=4):
         app.events.register(
             RegisterParticipant(event_id=add_event(app, date(2027, 3, day)), name=name, email="m@example.org")
@@ -191,7 +214,7 @@ def test_guests_of_one_name_are_two_when_their_addresses_are(app: Application) -
     assert sorted(len(person.registration_ids) for person in app.privacy.people()) == [1, 2, 3]
 
 
-@on_a_file
+@sqlite_only
 @pytest.mark.parametrize(
     ("names", "email", "count"),
     [
@@ -200,7 +223,7 @@ def test_guests_of_one_name_are_two_when_their_addresses_are(app: Application) -
         (("Anne-Marie Roy", "Marie-Anne Roy"), "", 2),
     ],
 )
-def test_the_same_words_in_another_order_are_one_guest_where_the_address_bears_it_out(
+def test_reordered_names_are_one_guest_only_when_the_email_is_the_same(
     app: Application, names: tuple[str, str], email: str, count: int
 ) -> None:
     dues_sample.prepare(app)
@@ -211,27 +234,33 @@ def test_the_same_words_in_another_order_are_one_guest_where_the_address_bears_i
 
 def test_a_request_is_due_in_one_month_or_in_three(app: Application) -> None:
     dues_sample.prepare(app)
-    asked = SaveDataRequest(name="Inconnu", kind=DataSubjectRight.OBJECTION, received_on=date(2027, 1, 31))
-    request_id = assert_undoable(app, lambda: app.privacy.save_request(asked))
+    request = SaveDataRequest(name="Inconnu", kind=DataSubjectRight.OBJECTION, received_on=date(2027, 1, 31))
+    request_id = assert_undoable(app, lambda: app.privacy.save_request(request))
     assert app.privacy.reminders().requests[0].due_on == date(2027, 2, 28)
-    app.privacy.save_request(replace(asked, id=request_id, is_extended=True))
+
+    app.privacy.save_request(replace(request, id=request_id, is_extended=True))
     assert app.privacy.requests()[0].due_on == date(2027, 4, 30)
+
     for wrong in ({"name": " "}, {"answered_on": date(2027, 1, 30)}, {"answered_on": date(2027, 6, 2)}, {"email": "x"}):
         with pytest.raises(ValidationError) as raised:
-            app.privacy.save_request(replace(asked, **wrong))  # type: ignore[arg-type]
+            app.privacy.save_request(replace(request, **wrong))  # type: ignore[arg-type]
         assert raised.value.errors.keys() == wrong.keys()
+
     assert_undoable(app, lambda: app.privacy.remove_request(request_id))
 
 
-@on_a_file
-def test_a_refusal_ends_a_consent_or_is_kept_for_who_was_never_asked(app: Application) -> None:
+@sqlite_only
+def test_a_refusal_ends_an_earlier_consent_or_is_recorded_on_its_own(app: Application) -> None:
     firm = dues_sample.prepare(app)["Brume"]
     agreed = AddConsent(party_id=firm, purpose=Purpose.IMAGE, given_on=date(2027, 1, 5), wording="Sur le site")
     app.members.add_consent(agreed)
     for purpose in (Purpose.IMAGE, Purpose.NEWSLETTER):
         app.members.add_consent(AddConsent(party_id=firm, purpose=purpose, given_on=date(2027, 3, 1), is_refused=True))
-    kept = app.members.member(firm).consents
-    assert {(consent.purpose, consent.given_on.month, consent.withdrawn_on, consent.wording) for consent in kept} == {
+
+    consents = app.members.member(firm).consents
+    assert {
+        (consent.purpose, consent.given_on.month, consent.withdrawn_on, consent.wording) for consent in consents
+    } == {
         ("image", 1, date(2027, 3, 1), "Sur le site"),
         ("newsletter", 3, date(2027, 3, 1), ""),
     }

@@ -1,4 +1,4 @@
-"""The yearly reminder of the home page does not slow down as registrations pile up."""
+"""Test that the yearly reminder of the home page does not slow down as registrations pile up."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from tests.helpers.services.tickets_sample import prepare_workshop
 
 
 def test_the_count_of_expired_people_does_not_fetch_each_registration(app: Application) -> None:
-    """It walked through 57 877 registrations after every change."""
     prepare_workshop(app)
     person = next(person for person in app.privacy.people() if person.active_role)
     registration = BulkRegistration(

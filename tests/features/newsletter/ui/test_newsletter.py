@@ -1,4 +1,4 @@
-"""The page of the weekly letter in the hands of a person: what it holds, how each reader gets it, how it leaves."""
+"""Test the newsletter page: editing blocks, previewing each reader's letter, and sending."""
 
 from __future__ import annotations
 
@@ -73,48 +73,50 @@ def page(context: UiContext, user: SimulatedUser) -> Iterator[NewsletterPage]:
     widget.deleteLater()
 
 
-def part(page: NewsletterPage, kind: BlockKind) -> BlockFrame:
+def find_block_frame(page: NewsletterPage, kind: BlockKind) -> BlockFrame:
     return next(frame for frame in page.parts.view.frames if frame.block.kind is kind)
 
 
-def order(page: NewsletterPage) -> list[str]:
+def list_block_kinds(page: NewsletterPage) -> list[str]:
     return [block.kind.value for block in page.issue.blocks]
 
 
-def read(page: NewsletterPage) -> str:
+def read_preview(page: NewsletterPage) -> str:
     """Return the text of the newsletter preview."""
     return page.message.mail.text.toPlainText()
 
 
-def test_who_opens_the_letter_types_over_the_last_sentence_and_sees_it_in_the_letter(
+def test_a_typed_greeting_is_previewed_at_once_and_saved_when_it_loses_the_focus(
     page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     before = len(app.history())
     user.type("Bel été à tous")
     user.wait(600)
-    assert "Bonjour Claire,\nBel été à tous\n" in read(page)
+    assert "Bonjour Claire,\nBel été à tous\n" in read_preview(page)
     assert len(app.history()) == before  # it is a draft until the cursor leaves it
+
     user.click(page.parts.tenders.link)
     assert "Bel été à tous" in app.service(NewsletterService).issue().blocks[0].text
     assert len(app.history()) == before + 1
-    assert "Bel été à tous" in read(page)
+    assert "Bel été à tous" in read_preview(page)
 
 
-def test_what_was_typed_is_still_there_after_the_program_was_closed(
+def test_an_unsaved_greeting_is_restored_when_the_page_opens_again(
     page: NewsletterPage, context: UiContext, user: SimulatedUser
 ) -> None:
     user.type("Bel été")
     page.keep_draft()
-    again = NewsletterPage(context)
-    again.resize(1366, 680)
-    again.show()
+
+    reopened = NewsletterPage(context)
+    reopened.resize(1366, 680)
+    reopened.show()
     user.wait(300)
-    assert "Bel été" in again.parts.texts[again.issue.blocks[0].id].text()
-    again.close()
-    again.deleteLater()
+    assert "Bel été" in reopened.parts.texts[reopened.issue.blocks[0].id].text()
+    reopened.close()
+    reopened.deleteLater()
 
 
-def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
+def test_pasting_a_link_starts_a_call_for_tenders(
     page: NewsletterPage, app: Application, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tender_row = TenderRow(id=0, title="Audit de la mairie", link=LINK, answer_by=date(2027, 6, 20), domains=(SAFETY,))
@@ -124,16 +126,18 @@ def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
         lambda _self, _link: tender_row,
         raising=False,
     )
+
     QApplication.clipboard().setText(LINK)
     user.press("Ctrl+V")
     assert LINK not in page.parts.texts[page.issue.blocks[0].id].text()
-    user.press("Return")  # all of it was found: one key keeps it
+
+    user.press("Return")  # every field was suggested, so one key saves the form
     user.wait(300)
     assert [tender.title for tender in page.issue.tenders] == ["Audit du CHU", "Audit de la mairie"]
-    assert "Deux appels d’offres pour vous" in read(page)
+    assert "Deux appels d’offres pour vous" in read_preview(page)
 
 
-def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
+def test_a_typed_tender_title_is_not_replaced_by_the_suggested_one(
     page: NewsletterPage, app: Application, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tender_row = TenderRow(id=0, title="Accueil - marches.example", domains=(SAFETY,))
@@ -146,9 +150,11 @@ def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
     page.parts.start_tender_from_link(LINK)
     form = page.parts.tenders.form
     assert form is not None
+
     form.form.fields["title"].control.setText("Audit")  # type: ignore[attr-defined]
     user.wait()
     assert (form.form.value("title"), form.form.value("domains")) == ("Audit", (SAFETY,))
+
     form.form.focus("domains")
     user.type(WEB)
     user.press("Ctrl+Return")  # a word that is still being typed counts
@@ -156,73 +162,81 @@ def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
     assert page.issue.tenders[-1].domains == (SAFETY, WEB)
 
 
-def test_a_part_is_moved_by_its_keys_or_its_grip_and_that_is_one_action(
+def test_a_block_is_moved_in_one_action_with_the_keyboard_or_the_mouse(
     page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     before = len(app.history())
     user.press("Alt+Down", "Alt+Down")
     user.wait(400)
-    assert order(page) == ["programme", "tenders", "greeting", "newcomers"]
+    assert list_block_kinds(page) == ["programme", "tenders", "greeting", "newcomers"]
     assert len(app.history()) == before + 1
-    frame = part(page, BlockKind.GREETING)
-    first = part(page, BlockKind.PROGRAMME)
+
+    frame = find_block_frame(page, BlockKind.GREETING)
+    first = find_block_frame(page, BlockKind.PROGRAMME)
     QTest.mousePress(frame.grip, Qt.MouseButton.LeftButton)
     QTest.mouseMove(frame.grip, frame.grip.mapFromGlobal(first.mapToGlobal(QPoint(4, 4))))
     QTest.mouseRelease(frame.grip, Qt.MouseButton.LeftButton)
     user.wait(400)
-    assert order(page) == ["greeting", "programme", "tenders", "newcomers"]
+    assert list_block_kinds(page) == ["greeting", "programme", "tenders", "newcomers"]
 
 
-def test_a_date_that_is_unticked_leaves_every_letter(page: NewsletterPage, user: SimulatedUser) -> None:
-    user.click(part(page, BlockKind.PROGRAMME).link)
+def test_an_unticked_date_is_removed_from_the_preview(page: NewsletterPage, user: SimulatedUser) -> None:
+    user.click(find_block_frame(page, BlockKind.PROGRAMME).link)
     user.press("Space")
     user.wait(300)
-    assert "Les mots de passe" not in read(page)
-    assert "La facture électronique" in read(page)
-    page.on_escape()  # Échap
+    assert "Les mots de passe" not in read_preview(page)
+    assert "La facture électronique" in read_preview(page)
+
+    page.on_escape()
     assert not page.parts.programme.boxes
 
 
-def test_a_part_that_is_unticked_is_left_out_at_once(page: NewsletterPage, user: SimulatedUser) -> None:
-    user.click(part(page, BlockKind.TENDERS).box)
+def test_an_unticked_block_is_removed_from_the_preview_and_the_recipients_follow(
+    page: NewsletterPage, user: SimulatedUser
+) -> None:
+    user.click(find_block_frame(page, BlockKind.TENDERS).box)
     user.wait(300)
-    assert "Audit" not in read(page)
-    assert "Bonjour Claire" in read(page)
-    user.click(part(page, BlockKind.PROGRAMME).box)
+    assert "Audit" not in read_preview(page)
+    assert "Bonjour Claire" in read_preview(page)
+
+    user.click(find_block_frame(page, BlockKind.PROGRAMME).box)
     user.wait(300)
     assert page.recipients.selected() == [], "the usual greeting alone is not worth sending"
     assert not page.foot.send.isEnabled()
-    user.click(part(page, BlockKind.TENDERS).box)
+
+    user.click(find_block_frame(page, BlockKind.TENDERS).box)
     user.wait(300)
-    assert "Audit" in read(page)
-    assert "Programme" not in read(page)
+    assert "Audit" in read_preview(page)
+    assert "Programme" not in read_preview(page)
     assert [recipient.addressee.name for recipient in page.recipients.selected()] == [WOMAN]
 
 
-def test_the_readers_of_a_call_are_listed_and_one_of_them_is_read(page: NewsletterPage, user: SimulatedUser) -> None:
+def test_choosing_a_reader_of_a_tender_previews_her_letter(page: NewsletterPage, user: SimulatedUser) -> None:
     user.press("Alt+Right")
     assert page.message.name.whole_text() == MAN
     page.parts.tenders.readers_requested.emit(page.issue.tenders[0])
     user.wait(200)
     dialog = next(child for child in page.findChildren(NewsletterReadersDialog))
     assert [recipient.addressee.name for recipient in dialog.table.shown_rows()] == [WOMAN]
+
     user.press("Down", "Return")
     user.wait(200)
     assert page.message.name.whole_text() == WOMAN
 
 
-def test_a_text_is_added_and_taken_out(page: NewsletterPage, user: SimulatedUser) -> None:
+def test_a_text_block_is_added_and_removed(page: NewsletterPage, user: SimulatedUser) -> None:
     page.parts._add_block(BlockKind.TEXT)
     user.wait(300)
     user.type("Nos bureaux ferment le 14 juillet.")
     user.wait(600)
-    assert "14 juillet" in read(page)
-    user.click(part(page, BlockKind.TEXT).remove)
+    assert "14 juillet" in read_preview(page)
+
+    user.click(find_block_frame(page, BlockKind.TEXT).remove)
     user.wait(300)
-    assert "14 juillet" not in read(page)
+    assert "14 juillet" not in read_preview(page)
 
 
-def test_a_document_goes_with_every_letter(
+def test_an_added_document_is_attached_in_the_preview(
     page: NewsletterPage, context: UiContext, user: SimulatedUser, tmp_path: Path
 ) -> None:
     file = tmp_path / "Plan d’accès.txt"
@@ -234,7 +248,7 @@ def test_a_document_goes_with_every_letter(
     assert "Plan d’accès" in tile.accessibleName()
 
 
-def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
+def test_sending_includes_the_last_edits_and_can_be_undone_from_the_notice(
     page: NewsletterPage,
     context: UiContext,
     app: Application,
@@ -246,14 +260,16 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     context.notices.posted.connect(notices.append)
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
     assert page.foot.send.text() == "Préparer 2\u00a0brouillons et imprimer 1\u00a0lettre"
+
     user.type("Bel été")
     with user.slow_computer():
-        user.click(part(page, BlockKind.PROGRAMME).box)
+        user.click(find_block_frame(page, BlockKind.PROGRAMME).box)
         user.press("Ctrl+Return")
     user.wait(600)
     for preview in page.findChildren(PrintPreview):
         preview.reject()
     user.wait(300)
+
     assert page.issue.state is IssueState.SENT
     (mailing,) = app.outbox.mailings()
     sent = app.outbox.message_content(app.outbox.messages(mailing.id)[0].id).text
@@ -263,15 +279,16 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     assert page.head.status.text == "Envoi à terminer"
     assert not page.foot.isVisible()
     assert not page.parts.texts[page.issue.blocks[0].id].isEnabled()
-    held = next(notice for notice in notices if notice.text_at is not None)
-    assert held.on_action is not None
-    held.on_action()
+
+    undo_notice = next(notice for notice in notices if notice.text_at is not None)
+    assert undo_notice.on_action is not None
+    undo_notice.on_action()
     user.wait(300)
     assert page.issue.state is IssueState.DRAFT
     assert page.foot.isVisible()
 
 
-def test_without_anything_to_say_the_page_says_until_when(
+def test_an_empty_issue_gives_the_next_date_and_can_be_skipped_or_written_anyway(
     page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     app.service(NewsletterService).remove_tender(page.issue.tenders[0].id)
@@ -280,9 +297,11 @@ def test_without_anything_to_say_the_page_says_until_when(
     user.wait(300)
     assert page.empty.isVisible()
     assert page.empty.title.text() == "Aucun rendez-vous avant le 7 septembre"
+
     page._skip()
     user.wait(300)
     assert page.issue.state is IssueState.SKIPPED
+
     page._write_anyway()
     user.wait(300)
     assert not page.empty.isVisible()
@@ -290,7 +309,7 @@ def test_without_anything_to_say_the_page_says_until_when(
 
 
 @pytest.mark.parametrize("size", [(1366, 600), (911, 424)])
-def test_everything_is_named_whole_and_within_reach(
+def test_the_page_is_accessible_uncut_and_within_reach(
     page: NewsletterPage, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
     page.resize(*size)
@@ -304,7 +323,7 @@ def test_everything_is_named_whole_and_within_reach(
     assert page.message.isVisible()
 
 
-def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
+def test_a_concurrent_edit_of_a_block_keeps_both_texts(
     page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     user.type("Bel été")
@@ -312,20 +331,21 @@ def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
     block_id = page.issue.blocks[0].id
     app.service(NewsletterService).set_block(SetBlock(week=page.issue.week, block_id=block_id, text="Bonnes vacances"))
     user.wait(300)
+
     page.typed.save()
     user.wait(300)
     for text in (app.service(NewsletterService).issue().blocks[0].text, page.parts.texts[block_id].text()):
         assert ("Bonnes vacances" in text, "Bel été" in text) == (True, True)
 
 
-def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterPage, user: SimulatedUser) -> None:
+def test_a_link_pasted_in_a_sentence_is_inserted_as_text(page: NewsletterPage, user: SimulatedUser) -> None:
     QApplication.clipboard().setText(LINK)
     user.type("Ici ")
     user.press("Ctrl+V")
     assert f"Ici {LINK}" in page.parts.texts[page.issue.blocks[0].id].text()
 
 
-def test_a_part_that_is_removed_while_it_is_typed_in_holds_nothing_up(
+def test_the_draft_of_a_block_is_dropped_when_the_block_is_removed(
     page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     block_id = app.service(NewsletterService).add_block(AddBlock(week=page.issue.week, kind=BlockKind.TEXT))
@@ -341,7 +361,7 @@ def test_a_letter_that_nobody_would_get_is_not_called_ready(
 ) -> None:
     assert page.head.status.text == "Prête"
     service = app.service(NewsletterService)
-    for frame in (part(page, BlockKind.PROGRAMME), part(page, BlockKind.TENDERS)):
+    for frame in (find_block_frame(page, BlockKind.PROGRAMME), find_block_frame(page, BlockKind.TENDERS)):
         service.set_block(SetBlock(week=page.issue.week, block_id=frame.block.id, is_on=False))
     user.wait(300)
     assert page.head.status.text == "Pas prête"

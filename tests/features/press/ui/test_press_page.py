@@ -1,4 +1,4 @@
-"""« Presse » in the window, by the keyboard."""
+"""Test the « Presse » page with the keyboard."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.helpers.ui.windows import settle
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 
 
-def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
+def test_a_release_is_written_with_todays_figures_and_opens_in_the_composer(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.go_to(NewPressReleaseRoute())
@@ -22,26 +22,27 @@ def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
     form = find_open_form(demo_window)
     form.window().activateWindow()
     assert "40 adhérents" in " ".join(form.value("text").split())
+
     user.type("Un titre")
     user.press("Return")
     user.type("Un chapeau")
     user.press("Ctrl+Return")
     release_view = demo_window.current_page().current_list.inspector  # type: ignore[attr-defined]
     assert release_view.title.text() == "Un titre"
+
     release_view.buttons[0].click()
     settle(demo_window)
-    text = demo_window.current_page().correspondence  # type: ignore[attr-defined]
-    assert (text.subtitle, [recipient.exclusion_reason is None for recipient in text.addressees].count(True)) == (
-        "Un titre",
-        5,
-    )
+    letters = demo_window.current_page().correspondence  # type: ignore[attr-defined]
+    included = [recipient for recipient in letters.addressees if recipient.exclusion_reason is None]
+    assert (letters.subtitle, len(included)) == ("Un titre", 5)
 
 
-def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
+def test_a_new_contact_takes_the_area_of_its_medium_and_the_delete_key_removes_it(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     page = open_press_page(demo_window, "contacts")
     existing = page.current_list.list.model.rows[0]
+
     user.press("Ctrl+N")
     set_control_value(find_open_form(demo_window).fields["medium"].control, existing.medium[:-1])
     user.press("End")
@@ -52,5 +53,6 @@ def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
     user.press("Ctrl+Return")
     added = page.current_list.list.table.current_row()
     assert (added.name, added.area) == ("Zoe Brun", existing.area)
+
     user.press("Del")
     assert "Zoe Brun" not in [line.name for line in page.current_list.list.model.rows]

@@ -1,4 +1,4 @@
-"""« Données personnelles », by keys: from the line of the first page to the desk, and to the erasure."""
+"""Test the « Données personnelles » dialog, from a request to its answer and to the erasure."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.helpers.ui.windows import settle
 pytestmark = pytest.mark.leaves_home
 
 
-def front(window: MainWindow) -> Any:
+def activate_modal(window: MainWindow) -> Any:
     settle(window)
     modal = QApplication.activeModalWidget()
     assert modal is not None
@@ -35,51 +35,57 @@ def visible_text(dialog: Any) -> str:
     return "\n".join(label.text() for label in dialog.findChildren(QLabel) if label.isVisible())
 
 
-def test_a_request_is_noted_stands_on_the_first_page_and_leads_to_the_desk(
+def test_a_new_request_appears_on_the_home_page_and_leads_to_the_composer(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     person = next(row for row in demo_window.context.opened.privacy.people() if row.tie is RetentionCategory.CONTACT)
+
     demo_window.go_to(DataRequestsRoute())
-    front(demo_window).section("requests").add.click()
-    form = front(demo_window).form
+    activate_modal(demo_window).section("requests").add.click()
+    form = activate_modal(demo_window).form
     form.fields["name"].control.setText(f"{person.name} — {person.email}")
     user.press("Ctrl+Return")
-    front(demo_window).reject()
+    activate_modal(demo_window).reject()
+
     demo_window.go_to(HomeRoute())
     settle(demo_window)
     page: Any = demo_window.current_page()
     line = next(row for row in page.today.visible_items() if person.name in row.title)
+
     demo_window.go_to(line.route)
-    dialog = front(demo_window)
+    dialog = activate_modal(demo_window)
     user.press("Return")
     settle(demo_window)
     assert person.email in visible_text(dialog)
+
     dialog.section("people").write.click()
     settle(demo_window)
     assert demo_window.current_page() is demo_window.page("writing")
 
 
-def test_echap_goes_back_to_the_list_and_a_contact_who_is_still_one_is_not_erased(
+def test_a_current_contact_cannot_be_erased_and_escape_goes_back_one_level_at_a_time(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     person = next(row for row in demo_window.context.opened.privacy.people() if row.obstacles)
     demo_window.go_to(PersonalDataRoute())
-    dialog = front(demo_window)
+    dialog = activate_modal(demo_window)
     user.type(person.email)
     user.press("Return", "Return")
     settle(demo_window)
+
     dialog.section("people").erase.click()
-    asking = front(demo_window)
-    assert ("d’abord" in visible_text(asking), asking.erase.isVisible()) == (True, False)
+    erasure_dialog = activate_modal(demo_window)
+    assert ("d’abord" in visible_text(erasure_dialog), erasure_dialog.erase.isVisible()) == (True, False)
     user.press("Return")
-    assert front(demo_window) is dialog
+    assert activate_modal(demo_window) is dialog
+
     user.press("Esc")
     assert dialog.section("people").view.isVisible()
     user.press("Esc", "Esc")  # the first one empties the search
     assert QApplication.activeModalWidget() is None
 
 
-def test_the_list_of_the_year_erases_who_is_ticked_once_and_never_by_entree(
+def test_the_yearly_review_erases_the_ticked_people_on_a_click_but_not_on_return(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.opened
@@ -87,29 +93,35 @@ def test_the_list_of_the_year_erases_who_is_ticked_once_and_never_by_entree(
     demo_window.resize(911, 500)
     spared, *others = app.privacy.expired_people()
     demo_window.context.drafts.save("note:1", {"text": f"Écrire à {others[0].email}"})
+
     demo_window.go_to(PeopleToEraseRoute())
-    dialog = front(demo_window)
-    user.press("Space")
+    dialog = activate_modal(demo_window)
+    user.press("Space")  # unticks the first person
     for key in ("people", "requests", "years", "lapsed"):
         dialog.choose(key)
         settle(demo_window)
         assert_no_cut_text(dialog, allow_elided=True)
-    for is_meant in (False, True):
+
+    for is_confirmed in (False, True):
         dialog.section("lapsed").erase.click()
-        asking = front(demo_window)
-        assert isinstance(asking, ErasureDialog)
-        assert_within_reach(asking)
-        user.double_click(asking.erase) if is_meant else user.press("Return")
+        erasure_dialog = activate_modal(demo_window)
+        assert isinstance(erasure_dialog, ErasureDialog)
+        assert_within_reach(erasure_dialog)
+        if is_confirmed:
+            user.double_click(erasure_dialog.erase)
+        else:
+            user.press("Return")
         settle(demo_window)
-        assert len(app.privacy.expired_people()) == (1 if is_meant else 1 + len(others))
+        assert len(app.privacy.expired_people()) == (1 if is_confirmed else 1 + len(others))
+
     assert [row.id for row in dialog.section("lapsed").model.rows] == [spared.id]
     assert not demo_window.context.drafts.names()
     dialog.reject()
 
 
-def test_each_section_takes_the_keys_when_it_is_clicked(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_clicking_a_section_shows_it_and_gives_it_the_focus(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.go_to(PersonalDataRoute())
-    dialog = front(demo_window)
+    dialog = activate_modal(demo_window)
     for key, entry in dialog._buttons.items():
         user.click(entry)
         assert dialog.stack.currentWidget() is dialog.section(key)
@@ -121,25 +133,27 @@ def test_each_section_takes_the_keys_when_it_is_clicked(demo_window: MainWindow,
 def test_outside_contacts_always_have_a_retention_period_since_a_payer_may_be_one(demo_window: MainWindow) -> None:
     for feature in ("press", "charters", "gifts"):
         dialog = demo_window.show_settings("years")
-        assert RetentionCategory.OUTSIDER in front(demo_window).section("years").form.fields
+        assert RetentionCategory.OUTSIDER in activate_modal(demo_window).section("years").form.fields
         dialog.reject()
         demo_window.context.opened.association.set_feature_enabled(feature, False)
         settle(demo_window)
     dialog = demo_window.show_settings("years")
-    assert front(demo_window).section("years").form.fields.keys() == set(RetentionCategory)
+    assert activate_modal(demo_window).section("years").form.fields.keys() == set(RetentionCategory)
     dialog.reject()
 
 
-def test_a_contact_is_removed_from_the_dialog_that_anonymises(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_erasure_dialog_can_first_remove_a_current_contact(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.opened
     firm = next(payer for payer in app.dues.payers() if payer.people)
     person = NewContact(first_name="Zoé", last_name="Wyx", since=app.today - timedelta(days=30))
     app.members.add_contact(AddContact(organisation_id=firm.party_id, contact=person))
     contact = find_person(app, "Zoé Wyx")
+
     dialog = ErasureDialog(demo_window, demo_window.context, [contact], lambda: None)
     dialog.open()
     settle(demo_window)
     assert not dialog.erase.isVisible()
+
     user.click(dialog.remove_contacts)
     settle(demo_window)
     assert (dialog.erase.isVisible(), dialog.erase.isEnabled()) == (True, True)
