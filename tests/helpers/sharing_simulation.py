@@ -25,7 +25,7 @@ from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, NoReturn
 
 from sqlalchemy.dialects import sqlite
 from sqlalchemy.schema import CreateTable
@@ -133,19 +133,30 @@ class Computer:
         except InfrastructureError:
             assert self.local_file is None, "only a computer that has no file yet may fail to open"
             return
+
         self.shared = shared
         self.local_file = shared.local_file
         with raw_connection(self.local_file, mode="rw") as connection:
             connection.execute("PRAGMA journal_mode=WAL")
+        self._recover_mail(shared)
+
+    def _recover_mail(self, shared: SharedFolder) -> None:
+        """Reconcile the outbox with diverged or kept versions, as ``bootstrap.open_association`` does."""
         versions = set(list_version_files(self.local_file))
-        if shared.is_writer and (shared.link.has_diverged or versions != self.recovered):
-            with self.use_outbox() as outbox:  # as ``bootstrap.open_association`` does
-                if shared.link.has_diverged:
-                    outbox.mark_queued_uncertain()
-                for version in sorted(versions):
-                    outbox.recover_sent_mail(version)
-            shared.update_link(has_diverged=False)
-            self.recovered = versions
+        if not shared.is_writer or (not shared.link.has_diverged and versions == self.recovered):
+            return
+
+        with self.use_outbox() as outbox:
+            if shared.link.has_diverged:
+                outbox.mark_queued_uncertain()
+            for version in sorted(versions):
+                outbox.recover_sent_mail(version)
+        shared.update_link(has_diverged=False)
+        self.recovered = versions
+
+    def reopen(self, *, takes_over: bool) -> None:
+        self.close()
+        self.open(takes_over=takes_over)
 
     @contextmanager
     def use_outbox(self) -> Iterator[OutboxService]:
@@ -201,7 +212,7 @@ class Computer:
 
 
 class History:
-    """Play one history, then let everything settle and check that no work vanished without a word."""
+    """Play one history, then let everything settle and check that no work was lost without a report."""
 
     def __init__(self, seed: int, root: Path) -> None:
         self.random = random.Random(seed)
@@ -218,6 +229,7 @@ class History:
     def play(self) -> Counter[str]:
         """Return what happened, by kind. Raises ``AssertionError`` if something was lost or damaged."""
         self._start()
+
         computer = self.computers[0]
         for step in range(STEPS):
             is_working = computer.shared is not None and computer.shared.is_writer
@@ -225,15 +237,19 @@ class History:
                 computer = self.random.choice(self.computers)
             computer.activate()
             computer.now += timedelta(microseconds=self.random.randrange(10**9))
+
             with answering(self._answer), _checking_protection(computer):
                 self._act(computer, f"{computer.name} {step}")
+
             if computer.is_online and self.random.random() < 0.08:
                 self._replay_copy(computer)
             for other in self.computers:
                 if other.is_online and self.random.random() < 0.6:
                     self._synchronise(other, share=self.random.choice((0.5, 1)))
+
             if self.is_network and not self.counts["takeovers"]:
                 assert sum(bool(other.shared and other.shared.is_writer) for other in self.computers) <= 1
+
         self._settle()
         self._check()
         return self.counts
@@ -243,18 +259,24 @@ class History:
         self.received.touch()
         (self.root / "share").mkdir()
         for computer in self.computers:
-            computer.folder.symlink_to(self.root / "share") if self.is_network else computer.folder.mkdir()
+            if self.is_network:
+                computer.folder.symlink_to(self.root / "share")
+            else:
+                computer.folder.mkdir()
+
         first = self.computers[0]
         first.activate()
         first.local_file = first.home / NAME
         create_database_file(first.local_file)
         with raw_connection(first.local_file, mode="rw") as connection:
             connection.executescript(";".join(["BEGIN", *_SCHEMA, "CREATE TABLE item (name TEXT)", "COMMIT"]))
+
         first.write("creation")
         start_sharing(first.local_file, first.folder)
         first.open()
         self._queue_mail(first)
         first.close()
+
         self.old_copies.append((first.folder / NAME).read_bytes())
         for computer in self.computers:
             self._synchronise(computer, share=1)
@@ -262,6 +284,7 @@ class History:
     def _act(self, computer: Computer, item: str) -> None:
         draw = self.random.random()
         shared = computer.shared
+
         if draw < 0.08:
             self._set_online(computer, not computer.is_online)
         elif draw < 0.12:
@@ -271,8 +294,9 @@ class History:
             self._run(computer, computer.open)
         elif not shared.is_writer:
             takes_over = self.random.random() < self.takeover_rate
-            self.counts["takeovers"] += takes_over
-            self._run(computer, lambda: (computer.close(), computer.open(takes_over=takes_over)))
+            if takes_over:
+                self.counts["takeovers"] += 1
+            self._run(computer, partial(computer.reopen, takes_over=takes_over))
         elif draw < 0.38:
             self._write(computer, item)
         elif draw < 0.45:
@@ -338,6 +362,7 @@ class History:
         self.old_copies.append(shared_file.read_bytes())
         if not any(other.is_protected for other in self.computers):
             return
+
         home = Path(tempfile.mkdtemp(dir=self.root))
         os.environ["SECRETARIAT_HOME"] = str(home)
         copy = home / NAME
@@ -349,6 +374,7 @@ class History:
         self.counts["replayed copies"] += 1
 
     def _run(self, computer: Computer, step: Callable[[], object], *, operations: int = 60) -> None:
+        """Run a step, and sometimes kill it within its first ``operations`` file operations."""
         if self.random.random() < 0.12:
             self._kill(computer, step, after=self.random.randrange(operations))
         else:
@@ -356,63 +382,71 @@ class History:
 
     def _kill(self, computer: Computer, step: Callable[[], object], *, after: int) -> None:
         """Run a step in a child process that is killed before its ``after``-th file operation, or at its end."""
-        if (pid := os.fork()) == 0:
-            remaining = iter(range(after))
-            sys.addaudithook(lambda event, _args: event in _FILE_EVENTS and next(remaining, -1) < 0 and _kill_self())
-            try:
-                step()
-                _kill_self()
-            except BaseException:
-                remaining = iter(range(sys.maxsize))
-                traceback.print_exc()
-            os._exit(1)
-        assert os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) == -signal.SIGKILL
+        pid = os.fork()
+        if pid == 0:
+            _run_until_killed(step, after)
+
+        _pid, status = os.waitpid(pid, 0)
+        assert os.waitstatus_to_exitcode(status) == -signal.SIGKILL
         computer.shared = None
         self.counts["kills"] += 1
 
     def _set_online(self, computer: Computer, is_online: bool) -> None:
-        self.counts["offline periods"] += computer.is_online and not is_online
+        if computer.is_online and not is_online:
+            self.counts["offline periods"] += 1
         if self.is_network and is_online != computer.is_online:
-            computer.folder.symlink_to(self.root / "share") if is_online else computer.folder.unlink()
+            if is_online:
+                computer.folder.symlink_to(self.root / "share")
+            else:
+                computer.folder.unlink()
         computer.is_online = is_online
 
     def _synchronise(self, computer: Computer, *, share: float, is_reliable: bool = False) -> None:
         """Exchange a random share of the files with the cloud, as OneDrive or Dropbox would."""
         if self.is_network:
             return
+
         files = computer.read_folder()
         for name in sorted(files.keys() | self.cloud.keys() | computer.synchronised.keys()):
             if self.random.random() >= share:
                 continue
-            mine = files.get(name)
-            base = computer.synchronised.get(name)
-            theirs = self.cloud.get(name)
-            if name in computer.incomplete and base is not None and mine == base[: len(base) // 2]:
-                mine = base
-            computer.incomplete.discard(name)
-            if mine == base:
-                winner = theirs
-            elif theirs == base:
-                winner = mine
-            else:
-                winner = self._resolve(name, mine, theirs)
-            for known in (self.cloud, computer.synchronised):
-                if winner is None:
-                    known.pop(name, None)
-                else:
-                    known[name] = winner
-            file = computer.folder / name
+            winner = self._choose_content(computer, name, files.get(name))
             if winner is None:
-                file.unlink(missing_ok=True)
-            elif winner != files.get(name):
-                if not is_reliable and self.random.random() < 0.08:
-                    computer.incomplete.add(name)
-                    winner = winner[: len(winner) // 2]
-                    self.counts["incomplete files"] += 1
-                file.parent.mkdir(exist_ok=True)
-                file.write_bytes(winner)
-                instant = self.random.randrange(10**18, 2 * 10**18)  # dates say nothing
-                os.utime(file, ns=(instant, instant))
+                self.cloud.pop(name, None)
+                computer.synchronised.pop(name, None)
+                (computer.folder / name).unlink(missing_ok=True)
+                continue
+
+            self.cloud[name] = winner
+            computer.synchronised[name] = winner
+            if winner != files.get(name):
+                self._download(computer, name, winner, is_reliable=is_reliable)
+
+    def _choose_content(self, computer: Computer, name: str, mine: bytes | None) -> bytes | None:
+        """Return what a file holds after a three-way comparison with the cloud, or ``None`` if it is deleted."""
+        base = computer.synchronised.get(name)
+        theirs = self.cloud.get(name)
+        if name in computer.incomplete and base is not None and mine == base[: len(base) // 2]:
+            mine = base  # an interrupted download is no local change
+        computer.incomplete.discard(name)
+
+        if mine == base:
+            return theirs
+        if theirs == base:
+            return mine
+        return self._resolve(name, mine, theirs)
+
+    def _download(self, computer: Computer, name: str, content: bytes, *, is_reliable: bool) -> None:
+        if not is_reliable and self.random.random() < 0.08:
+            computer.incomplete.add(name)
+            content = content[: len(content) // 2]
+            self.counts["incomplete files"] += 1
+
+        file = computer.folder / name
+        file.parent.mkdir(exist_ok=True)
+        file.write_bytes(content)
+        instant = self.random.randrange(10**18, 2 * 10**18)  # the program must not rely on dates of files
+        os.utime(file, ns=(instant, instant))
 
     def _resolve(self, name: str, mine: bytes | None, theirs: bytes | None) -> bytes | None:
         if mine is None or theirs is None or mine == theirs:
@@ -431,6 +465,7 @@ class History:
             computer.activate()
             with _checking_protection(computer):
                 computer.close()
+
         for turn in range(3):
             for computer in self.computers:
                 for other in self.computers * 2:
@@ -449,8 +484,10 @@ class History:
         for address, count in Counter(self.received.read_text(encoding="utf-8").split()).items():
             assert count <= 1 + self.taken_over[address], f"{address} received {count} e-mails"
             self.counts["e-mails sent"] += count
+
         if any(computer.is_protected for computer in self.computers):
             assert read_file_key(self.computers[0].folder / NAME), "the shared copy stays in clear"
+
         current = _read_items(self.computers[0].folder / NAME)
         for computer in self.computers:
             computer.activate()
@@ -461,6 +498,7 @@ class History:
                 *list_version_files(computer.local_file),
             ):
                 assert is_intact(file), f"{file} is damaged"
+
             assert _read_items(computer.local_file) == current, f"{computer.name} has another version"
             lost = computer.acknowledged - current
             assert lost <= computer.reported, f"{computer.name} was not told of {lost - computer.reported}"
@@ -475,12 +513,34 @@ def _checking_protection(computer: Computer) -> Iterator[None]:
     was_reachable = computer.folder.exists()
     before = computer.read_folder() if computer.is_protected else {}
     yield
+
     is_encrypted = computer.local_file is not None and read_file_key(computer.local_file) is not None
     if computer.is_protected:
-        for name, content in computer.read_folder().items() if was_reachable else ():
+        after = computer.read_folder() if was_reachable else {}
+        for name, content in after.items():
             assert content == before.get(name) or is_encrypted_header(content), f"{name} was published in clear"
         assert is_encrypted, f"{computer.name} has lost the protection"
     computer.is_protected = is_encrypted
+
+
+def _run_until_killed(step: Callable[[], object], operations: int) -> NoReturn:
+    """Run a step, and kill this process after that many file operations or at the end. An error exits with 1."""
+
+    def count_operation(event: str, _arguments: object) -> None:
+        nonlocal operations
+        if event in _FILE_EVENTS:
+            if operations == 0:
+                _kill_self()
+            operations -= 1
+
+    sys.addaudithook(count_operation)
+    try:
+        step()
+        _kill_self()
+    except BaseException:
+        operations = sys.maxsize  # printing the traceback opens files
+        traceback.print_exc()
+    os._exit(1)
 
 
 def _kill_self() -> None:

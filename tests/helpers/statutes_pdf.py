@@ -38,9 +38,10 @@ def statutes_pdf(pages: tuple[str, ...] = PAGES, *, is_scan: bool = False) -> by
     buffer = BytesIO()
     canvas = Canvas(buffer)
     for page in pages:
-        lines = [line for paragraph in page.splitlines() for line in wrap(paragraph, 80)]
-        for index, line in enumerate(() if is_scan else lines):
-            canvas.drawString(60, 780 - 16 * index, line)
+        if not is_scan:
+            lines = [line for paragraph in page.splitlines() for line in wrap(paragraph, 80)]
+            for index, line in enumerate(lines):
+                canvas.drawString(60, 780 - 16 * index, line)
         canvas.rect(20, 20, 550, 800)
         canvas.showPage()
     canvas.save()

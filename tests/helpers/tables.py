@@ -15,6 +15,7 @@ def dump_tables(store: Store) -> dict[str, list[tuple[Any, ...]]]:
     names = sorted(kind.__tablename__ for kind in Record.__subclasses__())
     content: dict[str, list[tuple[Any, ...]]] = {name: [] for name in names}
     exists_clauses = ", ".join(f'EXISTS (SELECT 1 FROM "{name}")' for name in names)
+
     with store.read() as unit:
         for name, is_filled in zip(names, unit.session.execute(text(f"SELECT {exists_clauses}")).one(), strict=True):
             if not is_filled:  # most tables are empty; one query finds them all
@@ -31,6 +32,7 @@ def assert_undoable(app: Any, action: Any) -> Any:
     result = action()
     after = dump_tables(app.store)
     assert after != before, "the action changed nothing"
+
     app.undo()
     assert dump_tables(app.store) == before
     app.redo()

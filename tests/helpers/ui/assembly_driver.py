@@ -46,15 +46,15 @@ from tests.helpers.ui.voting_steps import count_keys
 from tests.helpers.ui.windows import show_first_page
 
 PARIS = ZoneInfo("Europe/Paris")
-# in points; headers and footers lie outside and could split a sentence
-_FOOT = 56
-_HEAD = 785
+# In points. Headers and footers lie outside these limits, and could split a sentence.
+_BODY_BOTTOM = 56
+_BODY_TOP = 785
 
 
 def read_pdf_body(pdf: bytes) -> str:
     """Return a PDF's text without headers and footers, with whitespace collapsed."""
     document = pypdfium2.PdfDocument(pdf)
-    text = " ".join(page.get_textpage().get_text_bounded(bottom=_FOOT, top=_HEAD) for page in document)
+    text = " ".join(page.get_textpage().get_text_bounded(bottom=_BODY_BOTTOM, top=_BODY_TOP) for page in document)
     document.close()
     return " ".join(text.split())
 
@@ -120,13 +120,15 @@ class AssemblyDriver:
         control.setFocus()
         if isinstance(control, QComboBox):
             lines = [" ".join(control.itemText(index).split()) for index in range(control.count())]
-            if (index := lines.index(" ".join(value.split()))) != control.currentIndex():
+            index = lines.index(" ".join(value.split()))
+            if index != control.currentIndex():
                 self.user.press("Space")
                 control.view().setCurrentIndex(control.model().index(index, 0))
                 self.user.press("Return")
                 assert control.currentIndex() == index
         elif isinstance(control, QCheckBox):
-            self.user.press(*["Space"] * (control.isChecked() != value))
+            keys = ["Space"] if control.isChecked() != value else []
+            self.user.press(*keys)
         else:
             self.user.press("Ctrl+A")
             self.user.type(value)
@@ -172,6 +174,7 @@ class AssemblyDriver:
                 )
             )
         self.app.members.add_members_in_bulk(new_members)
+
         first = members[0].partition(", ")[0].removeprefix("Madame ")
         self.app.association.save_signatory(SaveSignatory(name=first, title="La présidente"))
         self.user.wait()
@@ -182,23 +185,30 @@ class AssemblyDriver:
         by_question = {command.question: command for command in parse_answers(text)}
         self.user.wait()
         assert not interview.since.isVisible(), "first statutes hold since always"
+
         while (card := interview.card) is not None:
             answer = by_question.pop(card.question.key)
             self.user.wait(1000)  # time to read the question
             for key, filled in answer.lines.items():
-                line = card.question.line(key)
-                if key not in card.sentences:
-                    self.click(card.more)
-                    self.pick(" ".join(_(line.add_label).split()))
-                for name, value in filled.items():
-                    if (field := card.sentences[key].blanks[name]).isVisible():
-                        self.enter_value(
-                            field, line.blanks[name].format_value(value) if isinstance(field, BlankField) else value[0]
-                        )
+                self._fill_sentence(card, key, filled)
                 self.enter_value(card.articles[key], answer.articles[key])
             self.user.press("Return" if card.question.main.key in answer.lines else "Alt+N")
+
         self.click(interview.close_button)
         assert QApplication.activeModalWidget() is None
+
+    def _fill_sentence(self, card: Any, key: str, filled: dict[str, Any]) -> None:
+        """Fill the visible blanks of a sentence, after adding it to the question's card if needed."""
+        line = card.question.line(key)
+        if key not in card.sentences:
+            self.click(card.more)
+            self.pick(" ".join(_(line.add_label).split()))
+
+        for name, value in filled.items():
+            field = card.sentences[key].blanks[name]
+            if field.isVisible():
+                text = line.blanks[name].format_value(value) if isinstance(field, BlankField) else value[0]
+                self.enter_value(field, text)
 
     def make_meeting(self, *, is_usual: bool, **values: str) -> None:
         """Create a meeting with Ctrl+N in the meetings tab."""
@@ -250,16 +260,20 @@ class AssemblyDriver:
         if is_sender_asked:
             buttons = self.window.findChildren(QPushButton)
             self.click(next(button for button in buttons if button.text() == "Envoyer sans compléter"))
+
         self.click(self.page.view.main)
         outbox_page = self.window.current_page()
         assert isinstance(outbox_page, MailPage)
         for control in (outbox_page.panel.sent_all, outbox_page.panel.posted_all):
             if control.isVisible():
                 self.click(control.all)
+
         self.go(MeetingStep.PREPARE)
         assert self.app.meetings.detail(self.meeting).state is MeetingState.CONVENED
+
         outbox = self.app.outbox
-        sent = outbox.message_content(outbox.messages(max(mailing.id for mailing in outbox.mailings()))[0].id)
+        latest_mailing_id = max(mailing.id for mailing in outbox.mailings())
+        sent = outbox.message_content(outbox.messages(latest_mailing_id)[0].id)
         return " ".join(read_pdf_body(file.content) for file in sent.files if file.content.startswith(b"%PDF"))
 
     def go(self, step: MeetingStep) -> None:
@@ -352,6 +366,7 @@ def open_assembly_driver(
     app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
     app.association.create_association(association)
     app.store.close()
+
     window = make_window(
         Settings(actor="Camille Morel", theme="light"),
         open_association=lambda target, settings, **more: bootstrap.open_association(
@@ -363,6 +378,7 @@ def open_assembly_driver(
     window.show()
     window.open_target(str(file))
     user.wait()
+
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(composer_sending, "ask_folder", lambda *_args: home)
         yield AssemblyDriver(window, clock, user)

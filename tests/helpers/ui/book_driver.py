@@ -71,6 +71,7 @@ class BookDriver:
         app.store.clock = FixedClock(morning(TODAY))
         self.rates = create_club(app)
         app.store.close()
+
         open_on_blank_page(window, str(file))
         self.app = window.context.opened
         self.app.store.clock = FixedClock(morning(TODAY))
@@ -132,7 +133,8 @@ class BookDriver:
     def run_action(self, text: str, action: str) -> None:
         """Run an action from the menu of the first line that contains a text."""
         actions = self.page.current_list.list_actions(self.select(text))
-        next(call for title, call, is_possible in actions if is_possible and title.startswith(action))()
+        callback = next(call for title, call, is_possible in actions if is_possible and title.startswith(action))
+        callback()
         settle(self.window)
 
     def footer(self) -> str:

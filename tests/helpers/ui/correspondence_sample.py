@@ -93,10 +93,12 @@ def build_blank_pdf(pages: int) -> bytes:
 def load_sample_correspondence(app: Application, _route: object, _added: object) -> SampleCorrespondence:
     """Build a correspondence to all members, some by post and two excluded."""
     rows = app.overview.rows()
-    aside: dict[int, tuple[Reason, bool]] = {
-        rows[3].id: (("E-mail refusé le 4 déc., adresse incomplète", {}), False),
-        rows[7].id: (("Remise en main propre le 16 déc.", {}), True),
+    exclusions: dict[int, Reason] = {
+        rows[3].id: ("E-mail refusé le 4 déc., adresse incomplète", {}),
+        rows[7].id: ("Remise en main propre le 16 déc.", {}),
     }
+    unreachable_id = rows[3].id
+
     recipients = tuple(
         Addressee(
             party_id=row.id,
@@ -107,11 +109,12 @@ def load_sample_correspondence(app: Application, _route: object, _added: object)
             email=row.email,
             address_lines=(row.name, "1 RUE DES TILLEULS", "79000 NIORT"),
             channel=Channel.PAPER if index % 6 == 1 else Channel.EMAIL,
-            exclusion_reason=aside[row.id][0] if row.id in aside else None,
-            may_be_included=row.id not in aside or aside[row.id][1],
+            exclusion_reason=exclusions.get(row.id),
+            may_be_included=row.id != unreachable_id,
         )
         for index, row in enumerate(rows)
     )
+
     return SampleCorrespondence(
         template=LETTER,
         subject="Convocation à l’assemblée générale ordinaire, jeudi 7 janvier 2027",

@@ -1,4 +1,4 @@
-"""Provide shared test setup: dues page."""
+"""Provide fixtures that show the dues page alone, on the dues sample."""
 
 from __future__ import annotations
 
@@ -35,16 +35,17 @@ def app(tmp_path: Path) -> Iterator[Application]:
 
 
 class Screen:
-    """The page, shown, with what a test needs around it."""
+    """Show the dues page, and record its notices and the routes that it goes to (``went``)."""
 
-    def __init__(self, qtbot: QtBot, look: Theme, app: Application, width: int = 1366) -> None:
+    def __init__(self, qtbot: QtBot, theme: Theme, app: Application, width: int = 1366) -> None:
         self.page: DuesPage
         self.notices: list[str] = []
         self.went: list[Route] = []
-        self.context: UiContext = make_context(QApplication.instance(), look, app)  # type: ignore[arg-type]
+        self.context: UiContext = make_context(QApplication.instance(), theme, app)  # type: ignore[arg-type]
         self.context.go_to = self.went.append
         self.context.notices.posted.connect(lambda notice: self.notices.append(notice.text))
         app.changes.subscribe(self.context.feed.post)
+
         self.page = DuesPage(self.context)
         qtbot.addWidget(self.page)
         self.page.resize(width, 719)
@@ -61,6 +62,7 @@ class Screen:
         self.qtbot.waitUntil(lambda: not self.context.runner.pending())
 
     def shown(self) -> list[str]:
+        """Return the names in the season's list."""
         return [row.name for row in self.page.season.list.model.shown_rows()]
 
     def select(self, name: str) -> None:
@@ -83,7 +85,7 @@ class Screen:
 
 @pytest.fixture
 def members(app: Application) -> dict[str, int]:
-    """Three dues of 2027, all late; party ids by name."""
+    """Call three dues of 2027, all late, and return the party ids by name."""
     return prepare_with_dues(app)
 
 

@@ -1,4 +1,4 @@
-"""Provide shared test setup: events page."""
+"""Provide fixtures and sample events that show the events page alone."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
 
 
 class Screen:
-    """The page with what a test needs around it."""
+    """Hold the events page with its context, and record its notices."""
 
     def __init__(self, page: EventsPage, context: UiContext) -> None:
         self.page = page
@@ -86,10 +86,12 @@ def show(qtbot: QtBot, look: Theme, app: Application, size: tuple[int, int] = (1
     context = make_context(look, look, app)
     context.member_kind = app.member_kind
     app.changes.subscribe(context.feed.post)
+
     page = EventsPage(context)
     qtbot.addWidget(page)
     page.resize(*size)
     page.show()
+
     screen = Screen(page, context)
     page.activate()
     screen.settle()
@@ -98,9 +100,7 @@ def show(qtbot: QtBot, look: Theme, app: Application, size: tuple[int, int] = (1
 
 def collect_menu_actions(menu: QMenu) -> dict[str, QAction]:
     """Return the entries of a menu and of its submenus, by text."""
-    return {
-        action.text(): action
-        for part in (menu, *menu.findChildren(QMenu))
-        for action in part.actions()
-        if action.text()
-    }
+    actions = {}
+    for part in (menu, *menu.findChildren(QMenu)):
+        actions |= {action.text(): action for action in part.actions() if action.text()}
+    return actions
