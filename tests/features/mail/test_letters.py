@@ -9,8 +9,6 @@ from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
-from secretariat.features.mail.letters.member_templates import TEMPLATES as TO_MEMBERS
-from secretariat.features.mail.letters.template_engine import EmptyFieldError, TemplateType
 
 from secretariat.application import Application
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory
@@ -21,6 +19,8 @@ from secretariat.features.events.letter_templates import TEMPLATES as ABOUT_EVEN
 from secretariat.features.events.rules.events import EventMode
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.member_templates import TEMPLATES as TO_MEMBERS
+from secretariat.features.mail.text.template_engine import EmptyFieldError, TemplateType
 from secretariat.features.members.commands import AddMember, EditMember, NewContact
 from secretariat.features.members.models import Category
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind

@@ -11,7 +11,6 @@ from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
-from secretariat.build_pdf.writer import PdfWriter
 from sqlalchemy import update
 
 from secretariat.application import Application
@@ -28,6 +27,7 @@ from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules.members import Channel
 from secretariat.net.smtp_replies import BounceReason
+from secretariat.pdf.writer import PdfWriter
 from tests.helpers.mail_server import USER
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
 
