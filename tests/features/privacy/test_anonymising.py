@@ -127,9 +127,7 @@ def test_erasure_leaves_no_personal_value_in_tables_database_files_or_new_backup
     assert not find_values_in_tables(app)
     for name, content in read_database_files(app).items():
         assert not find_values_in(content), name
-    backup = app.backup_now()
-    if backup is not None:
-        assert not find_values_in(backup.path.read_bytes())
+    assert not find_values_in(app.backup_now().path.read_bytes())
 
 
 def test_erasure_changes_neither_locked_accounts_nor_attendance_counts(

@@ -1,4 +1,4 @@
-"""The file of a project: its carriers, its rapporteurs, its grid, its news and its end."""
+"""Test a project: its lead, rapporteurs, scoring grid, follow-ups and end."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def committee(app: Application, clock: FixedClock) -> CommitteeSample:
     return CommitteeSample.create(app, clock)
 
 
-def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
+def test_a_project_is_admitted_assigned_and_scored_in_undoable_steps(
     app: Application, committee: CommitteeSample
 ) -> None:
     service = app.service(ProjectsService)
@@ -69,81 +69,95 @@ def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
         ("Cierzo", "un laboratoire"),
         date(2027, 5, 14),
     )
+
     named = NameRapporteurs(project_id=project, first_id=people["Alizé"], second_id=people["Borée"])
     for early in (lambda: service.name_rapporteurs(named), lambda: committee.schedule(project)):
         with pytest.raises(ProjectStageError, match="recevable"):
             early()
+
     assert_undoable(app, lambda: service.admit(project))
     with pytest.raises(ProjectStageError, match="déjà"):
         service.admit(project)
+
     assert_undoable(app, lambda: service.name_rapporteurs(named))
+
     first, second = service.project(project).reviews
     assert_undoable(app, lambda: service.give_marks(SaveReviewScores(review_id=first.id, marks=GOOD_MARKS[0])))
     assert (service.project(project).stage, service.project(project).note) == (ProjectStage.REVIEW, None)
     with pytest.raises(ProjectStageError, match="6 critères"):
         service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 2)))
     service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 3, 5, 4, 4, 3), comment="Déjà vu."))
+
     pages = io.BytesIO()
     service.print_grid(project, pages)
     assert all(
         phrase in extract_pdf_text(pages.getvalue()) for phrase in ("3,55", "3,15", "3,35", "À discuter", "Déjà vu.")
     )
+
+    # Replacing one rapporteur keeps the marks of the other.
     service.name_rapporteurs(replace(named, first_id=people["Duna"]))
     assert [review.marks for review in service.project(project).reviews] == [(1, 3, 5, 4, 4, 3), ()]
+
     assert_undoable(app, lambda: service.remove(project))
 
 
-def test_nobody_reads_a_project_that_his_firm_is_in(app: Application, committee: CommitteeSample) -> None:
+def test_a_rapporteur_cannot_belong_to_the_lead_or_a_partner_of_the_project(
+    app: Application, committee: CommitteeSample
+) -> None:
+    service = app.service(ProjectsService)
     project = committee.add_reviewed_project(partners=("Cierzo",))
     people = committee.people
     with pytest.raises(ValidationError) as refused:
-        app.service(ProjectsService).name_rapporteurs(
+        service.name_rapporteurs(
             NameRapporteurs(project_id=project, first_id=people["Joran"], second_id=people["Cierzo"])
         )
     assert set(refused.value.errors) == {"first_id", "second_id"}
+
     with pytest.raises(ValidationError, match="Alix Renard est rapporteur"):
-        app.service(ProjectsService).save_project(committee.build_command(partners=("Alizé",), project_id=project))
-    assert app.service(ProjectsService).project(project).partners == ("Cierzo",)
+        service.save_project(committee.build_command(partners=("Alizé",), project_id=project))
+    assert service.project(project).partners == ("Cierzo",)
+
     for outsider in ("Belle Rive", "Belle-Rive"):
-        app.service(ProjectsService).save_project(
-            committee.build_command(partners=("Du-Na", outsider), project_id=project)
-        )
-        assert set(app.service(ProjectsService).project(project).partners) == {"Duna", outsider}
+        service.save_project(committee.build_command(partners=("Du-Na", outsider), project_id=project))
+        assert set(service.project(project).partners) == {"Duna", outsider}
 
 
-def test_other_rules_hold_for_the_projects_without_marks(app: Application, committee: CommitteeSample) -> None:
+def test_new_rules_apply_only_to_projects_without_marks(app: Application, committee: CommitteeSample) -> None:
+    service = app.service(ProjectsService)
     marked = committee.add_reviewed_project()
     candidate = add_company(app, "Zéphyr", ("Madame", "Zoé", "Roy"), state=State.CANDIDATE)
-    project = app.service(ProjectsService).save_project(committee.build_command("Ibis", carrier_id=candidate))
+    project = service.save_project(committee.build_command("Ibis", carrier_id=candidate))
+
     with pytest.raises(ProjectLeadNotMemberError):
-        app.service(ProjectsService).admit(project)
-    assert_undoable(app, lambda: app.service(ProjectsService).save_rules(RULES))
-    app.service(ProjectsService).admit(project)
-    row = app.service(ProjectsService).project(project)
+        service.admit(project)
+
+    assert_undoable(app, lambda: service.save_rules(RULES))
+    service.admit(project)
+    row = service.project(project)
     assert (row.grid.criteria, row.grid.floors) == ((("Idée", 3), ("Équipe", 1)), (400, 325, 100))
     assert row.days.committee_on == date(2027, 6, 1)
-    assert app.service(ProjectsService).project(marked).proposal is Opinion.LABELLED
+    assert service.project(marked).proposal is Opinion.LABELLED
 
 
-def test_a_notification_does_not_leave_once_its_label_is_withdrawn(
+def test_a_queued_notification_is_stale_once_its_label_is_withdrawn(
     app: Application, committee: CommitteeSample
 ) -> None:
-    one, other = (
-        committee.write_opinion(committee.schedule(committee.add_reviewed_project(*args)))
-        for args in (("Hydra", "Joran"), ("Lyra", "Khamsin"))
-    )
+    service = app.service(ProjectsService)
+    withdrawn = committee.write_opinion(committee.schedule(committee.add_reviewed_project("Hydra", "Joran")))
+    other = committee.write_opinion(committee.schedule(committee.add_reviewed_project("Lyra", "Khamsin")))
+
     committee.open()
-    committee.vote(one)
+    committee.vote(withdrawn)
     committee.vote(other)
     assert committee.meeting is not None
-    app.service(ProjectsService).issue_attestations(committee.meeting)
-    letters = app.service(ProjectsService).build_notifications(committee.meeting)
+    service.issue_attestations(committee.meeting)
+
+    letters = service.build_notifications(committee.meeting)
     mailing = queue_mailing(
         app, letters, {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}, enclosures=()
     )
-    app.service(ProjectsService).stop(
-        StopProject(project_id=one, stop=ProjectStopReason.WITHDRAWN, reason="Porteur en liquidation")
-    )
+
+    service.stop(StopProject(project_id=withdrawn, stop=ProjectStopReason.WITHDRAWN, reason="Porteur en liquidation"))
     with app.store.read() as unit:
         written = unit.get(Mailing, mailing)
         stale_reasons = [
@@ -153,72 +167,92 @@ def test_a_notification_does_not_leave_once_its_label_is_withdrawn(
     assert stale_reasons == [StaleReason.PROJECT, None]
 
 
-def test_an_aid_is_no_more_than_the_project_costs(app: Application, committee: CommitteeSample) -> None:
+def test_aid_cannot_exceed_the_cost_of_the_project(app: Application, committee: CommitteeSample) -> None:
+    service = app.service(ProjectsService)
     committee.add_labelled_project(budget=Decimal(120_000))
     news = replace(NEWS, noted_on=app.today, aid=Decimal(540_000), aid_on=app.today)
     with pytest.raises(ValidationError, match="dépasse le coût"):
-        app.service(ProjectsService).save_follow_up(news)
-    app.service(ProjectsService).save_follow_up(replace(news, aid=Decimal(120_000)))
+        service.save_follow_up(news)
+    service.save_follow_up(replace(news, aid=Decimal(120_000)))
 
 
-def test_news_are_asked_each_year_until_the_project_is_over(app: Application, committee: CommitteeSample) -> None:
+def test_a_follow_up_is_requested_each_year_until_the_project_is_finished(
+    app: Application, committee: CommitteeSample
+) -> None:
+    service = app.service(ProjectsService)
     project = committee.add_labelled_project()
-    assert app.service(ProjectsService).project(project).follow_up_on == date(2028, 6, 4)
-    assert app.service(ProjectsService).build_news_requests().addressees == ()
+    assert service.project(project).follow_up_on == date(2028, 6, 4)
+    assert service.build_news_requests().addressees == ()
+
     committee.clock.instant += timedelta(days=363)
-    letters = app.service(ProjectsService).build_news_requests()
+    letters = service.build_news_requests()
     assert "Hydra" in proofread_letter(letters, letters.addressees[0])[0]
     committee.send(letters)
-    assert app.service(ProjectsService).build_news_requests().addressees[0].exclusion_reason is not None
+    assert service.build_news_requests().addressees[0].exclusion_reason is not None
+
     with pytest.raises(ValidationError, match="entre l’avis"):
-        app.service(ProjectsService).save_follow_up(replace(NEWS, noted_on=date(2027, 6, 3)))
+        service.save_follow_up(replace(NEWS, noted_on=date(2027, 6, 3)))
+
     news = replace(NEWS, aid=Decimal(90_000), aid_on=date(2027, 11, 3))
-    assert_undoable(app, lambda: app.service(ProjectsService).save_follow_up(news))
-    row = app.service(ProjectsService).project(project)
+    assert_undoable(app, lambda: service.save_follow_up(news))
+    row = service.project(project)
     assert (row.follow_up_on, row.has_news_request) == (date(2029, 6, 1), False)
-    last = app.service(ProjectsService).save_follow_up(replace(news, advance=ProjectProgress.FINISHED))
-    assert app.service(ProjectsService).project(project).stage is ProjectStage.CLOSED
+
+    last = service.save_follow_up(replace(news, advance=ProjectProgress.FINISHED))
+    assert service.project(project).stage is ProjectStage.CLOSED
+
     with app.store.read() as unit:
         years = [load_aids_between(unit.session, date(year, 1, 1), date(year, 12, 31)) for year in (2027, 2028)]
     assert [[row.aid for row in rows] for rows in years] == [[90_000], []]
-    assert_undoable(app, lambda: app.service(ProjectsService).remove_follow_up(last))
+
+    assert_undoable(app, lambda: service.remove_follow_up(last))
 
 
-def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
+def test_a_labelled_project_keeps_its_attested_facts_and_can_only_have_its_label_withdrawn(
     app: Application, committee: CommitteeSample
 ) -> None:
     project = committee.add_labelled_project()
     service = app.service(ProjectsService)
+
     with pytest.raises(ValidationError, match="LAB-2027-001") as refused:
         service.save_project(
             committee.build_command(call_title="Un autre appel", partners=("Duna",), project_id=project)
         )
     assert set(refused.value.errors) == {"call_title", "partners"}
+
     with pytest.raises(ProjectStageError, match="a déjà rendu son avis"):
         service.give_marks(SaveReviewScores(review_id=service.project(project).reviews[0].id, marks=GOOD_MARKS[1]))
     with pytest.raises(ProjectStageError, match="ne peut pas être supprimé"):
         service.remove(project)
+
     with pytest.raises(ValidationError, match="Label retiré"):
         service.stop(StopProject(project_id=project, stop=ProjectStopReason.INADMISSIBLE, reason="Non"))
+
     assert_undoable(
         app, lambda: service.stop(StopProject(project_id=project, stop=ProjectStopReason.WITHDRAWN, reason="Fraude"))
     )
     with pytest.raises(ProjectStageError, match="pas d’attestation"):
         service.print_attestation(project, io.BytesIO())
+
     assert_undoable(app, lambda: service.resume(project))
     with pytest.raises(ProjectStageError, match="pas été arrêté"):
         service.resume(project)
 
 
-def test_a_project_that_was_ended_takes_no_step(app: Application, committee: CommitteeSample) -> None:
+def test_a_project_must_leave_the_agenda_to_be_stopped_and_then_cannot_be_scheduled(
+    app: Application, committee: CommitteeSample
+) -> None:
+    service = app.service(ProjectsService)
     project = committee.schedule(committee.add_reviewed_project())
     ending = StopProject(project_id=project, stop=ProjectStopReason.GIVEN_UP, reason="Partenaire parti")
+
     with pytest.raises(ProjectStageError, match="pas labellisé"):
-        app.service(ProjectsService).save_follow_up(NEWS)
+        service.save_follow_up(NEWS)
     with pytest.raises(ProjectStageError, match="Retirez-le"):
-        app.service(ProjectsService).stop(ending)
-    app.service(ProjectsService).unschedule(project)
-    app.service(ProjectsService).stop(ending)
+        service.stop(ending)
+
+    service.unschedule(project)
+    service.stop(ending)
     with pytest.raises(ProjectStageError, match="Reprenez-le"):
         committee.schedule(project)
 
@@ -232,7 +266,7 @@ def test_a_project_that_was_ended_takes_no_step(app: Application, committee: Com
         ("asked", {"budget": Decimal(10), "asked": Decimal(11)}),
     ],
 )
-def test_a_file_is_refused_where_it_is_wrong(field: str, changes: dict[str, Any]) -> None:
+def test_an_invalid_project_is_rejected_on_the_right_field(field: str, changes: dict[str, Any]) -> None:
     with pytest.raises(ValidationError) as refused:
         CommitteeSample(None, None, 0, {"Joran": 1}, {}).build_command(**changes)  # type: ignore[arg-type]
     assert set(refused.value.errors) == {field}
@@ -256,7 +290,7 @@ def test_a_file_is_refused_where_it_is_wrong(field: str, changes: dict[str, Any]
         ("reserves_from", lambda: replace(RULES, reserves_from=Decimal("4.5"))),
     ],
 )
-def test_a_request_is_refused_where_it_is_wrong(field: str, make: Any) -> None:
+def test_an_invalid_command_is_rejected_on_the_right_field(field: str, make: Any) -> None:
     with pytest.raises(ValidationError) as refused:
         make()
     assert set(refused.value.errors) == {field}

@@ -1,4 +1,4 @@
-"""The projects of the demonstration."""
+"""Test the projects of the demonstration."""
 
 from __future__ import annotations
 
@@ -30,6 +30,7 @@ def test_projects_have_their_opinions_and_attestation(service: ProjectsService, 
     assert port.note is not None
     assert (str(truncate_score(port.note)), str(port.stage)) == ("3.60", "followed")
     assert len(rows["Traçabilité des circuits courts"].opinions[0].recused) == 1
+
     target = tmp_path / "a.pdf"
     service.print_attestation(port.id, target)
     assert port.label is not None

@@ -1,4 +1,4 @@
-"""The grid of a labelling committee, and the days counted back from a closing."""
+"""Test the scoring grid of a labelling committee, and the deadlines counted back from the closing of a call."""
 
 from __future__ import annotations
 
@@ -25,22 +25,19 @@ from secretariat.features.projects.text import format_score
 
 pytestmark = pytest.mark.quick
 
-USUAL = ScoringGrid.from_json(None)
+DEFAULT_GRID = ScoringGrid.from_json(None)
 _SCORES = st.tuples(*[st.integers(0, 5)] * 6)
 
 
 def test_two_rapporteurs_at_3_55_and_3_65_propose_the_label() -> None:
     scorecards = ((4, 3, 4, 3, 5, 2), (3, 3, 5, 4, 4, 3))
-    assert [weight for _name, weight in USUAL.criteria] == [25, 20, 20, 15, 10, 10]
-    assert [USUAL.compute_score(scores) for scores in scorecards] == [Fraction("3.55"), Fraction("3.65")]
-    assert (format_score(USUAL.compute_mean_score(scorecards)), USUAL.compute_mean_score(scorecards) * 20) == (
-        "3,60",
-        72,
-    )
-    assert (USUAL.suggest_opinion(USUAL.compute_mean_score(scorecards)), find_disputed_criteria(scorecards)) == (
-        Opinion.LABELLED,
-        (),
-    )
+    assert [weight for _name, weight in DEFAULT_GRID.criteria] == [25, 20, 20, 15, 10, 10]
+    assert [DEFAULT_GRID.compute_score(scores) for scores in scorecards] == [Fraction("3.55"), Fraction("3.65")]
+
+    mean = DEFAULT_GRID.compute_mean_score(scorecards)
+    assert (format_score(mean), mean * 20) == ("3,60", 72)
+    assert DEFAULT_GRID.suggest_opinion(mean) is Opinion.LABELLED
+    assert find_disputed_criteria(scorecards) == ()
 
 
 @pytest.mark.parametrize(
@@ -50,7 +47,7 @@ def test_two_rapporteurs_at_3_55_and_3_65_propose_the_label() -> None:
         (date(2027, 3, 19), (date(2027, 3, 9), date(2027, 3, 2), date(2027, 2, 16))),
     ],
 )
-def test_the_committee_the_marks_and_the_file_are_counted_back(closes_on: date, days: tuple[date, ...]) -> None:
+def test_the_deadlines_are_counted_back_from_the_closing_date(closes_on: date, days: tuple[date, ...]) -> None:
     assert compute_project_deadlines(closes_on, ProjectLeadTimes()) == ProjectDeadlines(
         committee_on=days[0], review_on=days[1], file_on=days[2]
     )
@@ -63,7 +60,7 @@ def test_new_caledonia_has_no_committee_on_its_own_holiday() -> None:
 
 
 @given(st.dates(date(2020, 1, 1), date(2040, 1, 1)))
-def test_no_day_is_later_than_its_delay_nor_on_a_day_off(closes_on: date) -> None:
+def test_each_deadline_respects_its_lead_time_and_is_a_working_day(closes_on: date) -> None:
     days = compute_project_deadlines(closes_on, ProjectLeadTimes())
     assert all(map(is_working_day, (days.committee_on, days.review_on, days.file_on)))
     assert 10 <= (closes_on - days.committee_on).days <= 14
@@ -82,17 +79,21 @@ def test_no_day_is_later_than_its_delay_nor_on_a_day_off(closes_on: date) -> Non
         ("1.999", Opinion.REFUSED),
     ],
 )
-def test_a_floor_is_reached_exactly_and_the_note_that_is_shown_proposes_the_same(note: str, opinion: Opinion) -> None:
+def test_each_threshold_is_inclusive_and_the_displayed_score_gives_the_same_opinion(
+    note: str, opinion: Opinion
+) -> None:
     assert (
-        USUAL.suggest_opinion(Fraction(note))
-        is USUAL.suggest_opinion(Fraction(truncate_score(Fraction(note))))
+        DEFAULT_GRID.suggest_opinion(Fraction(note))
+        is DEFAULT_GRID.suggest_opinion(Fraction(truncate_score(Fraction(note))))
         is opinion
     )
 
 
 @given(_SCORES, _SCORES)
-def test_a_mean_lies_between_the_marks_and_flags_what_is_two_apart(one: tuple[int, ...], two: tuple[int, ...]) -> None:
-    mean = USUAL.compute_mean_score((one, two))
+def test_the_mean_lies_between_the_marks_and_marks_two_points_apart_are_disputed(
+    one: tuple[int, ...], two: tuple[int, ...]
+) -> None:
+    mean = DEFAULT_GRID.compute_mean_score((one, two))
     assert min(*one, *two) <= mean <= max(*one, *two)
     assert 0 <= mean - Fraction(truncate_score(mean)) < Fraction(Decimal("0.01"))
     assert find_disputed_criteria((one, two)) == tuple(rank for rank in range(6) if abs(one[rank] - two[rank]) >= 2)

@@ -1,4 +1,4 @@
-"""Ties between the voters of an assembly: facts with their sources, and no judgement."""
+"""Test the report on links between the voters of an assembly, which gives facts and sources but no judgement."""
 
 from __future__ import annotations
 
@@ -45,8 +45,8 @@ pytestmark = pytest.mark.both_databases
 HELD = datetime(2027, 6, 17, 18, 30, tzinfo=ZoneInfo("Europe/Paris"))
 
 
-def network(app: Application, facts: list[dict[str, Any]], **rules: Any) -> tuple[list[int], int]:
-    """One member for each set of facts, and their assembly."""
+def create_members_and_assembly(app: Application, facts: list[dict[str, Any]], **rules: Any) -> tuple[list[int], int]:
+    """Create one member for each set of field values, and an assembly; return their ids."""
     app.association.create_association(CreateAssociation(name="Arvenne", city="Niort", email="a@arvenne.example"))
     for name, value in {"max_proxies": 2, **rules}.items():
         app.association.set_statute(
@@ -58,6 +58,7 @@ def network(app: Application, facts: list[dict[str, Any]], **rules: Any) -> tupl
                 effective_on=date(2020, 1, 1),
             )
         )
+
     usual = {"category_id": app.members.save_category(SaveCategory(name="Entreprises")), "joined_on": date(2020, 3, 1)}
     ids = app.members.add_members_in_bulk(
         [NewMemberData(name=f"Firme {rank:03}", **usual | overrides) for rank, overrides in enumerate(facts)]
@@ -67,12 +68,12 @@ def network(app: Application, facts: list[dict[str, Any]], **rules: Any) -> tupl
     )
 
 
-def give(app: Application, meeting: int, givers: list[int], holders: list[int]) -> None:
+def give_proxies(app: Application, meeting: int, givers: list[int], holders: list[int]) -> None:
     for giver, holder in zip(givers, holders, strict=False):
         app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=giver, holder_id=holder, dated_on=app.today))
 
 
-def sit(app: Application, clock: FixedClock, meeting: int, present: list[int]) -> None:
+def open_assembly(app: Application, clock: FixedClock, meeting: int, present: list[int]) -> None:
     clock.instant = HELD
     with app.store.write("Came") as unit:
         for party_id in present:
@@ -89,18 +90,18 @@ def report_text(app: Application, meeting: int) -> str:
     return flat(text)
 
 
-def test_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_group_is_not(
+def test_a_group_with_an_eighth_of_the_votes_and_a_surge_of_newcomers_are_reported_but_not_a_smaller_group(
     app: Application, clock: FixedClock
 ) -> None:
+    service = app.service(RelatedMembersService)
     facts: list[dict[str, Any]] = [{"email": "x@a.example"}] * 5 + [{"email": "x@b.example"}] * 3 + [{}] * 161
     late = [{"joined_on": date(2027, 3, 18)}, *[{"joined_on": date(2027, 3, 19)}] * 14]
-    ids, meeting = network(app, facts + late)
-    give(app, meeting, ids[100:108], [*ids[:5], *ids[:2], ids[5]])
-    assert [(group.proxies, group.votes) for group in app.service(RelatedMembersService).findings(meeting).groups] == [
-        (7, 12),
-        (1, 4),
-    ]
-    sit(app, clock, meeting, ids[:88])
+    ids, meeting = create_members_and_assembly(app, facts + late)
+    give_proxies(app, meeting, ids[100:108], [*ids[:5], *ids[:2], ids[5]])
+
+    assert [(group.proxies, group.votes) for group in service.findings(meeting).groups] == [(7, 12), (1, 4)]
+
+    open_assembly(app, clock, meeting, ids[:88])
     text = report_text(app, meeting)
     for phrase in (
         "Cette page est réservée au bureau.",
@@ -111,14 +112,17 @@ def test_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_group_is_not(
         "Les statuts (art. 9) limitent à 2 le nombre de pouvoirs par personne",
     ):
         assert phrase in text
-    findings = app.service(RelatedMembersService).findings(meeting)
+
+    findings = service.findings(meeting)
     assert (findings.groups[0].is_over_limit, findings.is_surge, findings.smaller_groups) == (True, True, 1)
     assert not any(word in text for word in ("Groupe B", "b.example", "soupçon", "suspect"))
 
 
-def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(app: Application) -> None:
-    there = {"postcode": "79000", "city": "Niort"}
-    ids, meeting = network(
+def test_a_shared_company_iban_or_parent_makes_a_group_but_an_address_or_mail_provider_does_not(
+    app: Application,
+) -> None:
+    same_town = {"postcode": "79000", "city": "Niort"}
+    ids, meeting = create_members_and_assembly(
         app,
         [
             {"siret": "91234567500017"},
@@ -127,8 +131,8 @@ def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(
             {},
             {},
             {},
-            {"street": "2, rue Haute", "email": "a@gmail.com", **there},
-            {"street": "2 rue haute", "email": "b@gmail.com", **there},
+            {"street": "2, rue Haute", "email": "a@gmail.com", **same_town},
+            {"street": "2 rue haute", "email": "b@gmail.com", **same_town},
             {"email": "a@arvenne.example"},
             {"email": "b@arvenne.example"},
         ],
@@ -136,6 +140,7 @@ def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(
     with app.store.write("Group") as unit:
         unit.get(Party, ids[4]).parent_id = ids[3]
         unit.get(Party, ids[5]).parent_id = ids[4]
+
     findings = app.service(RelatedMembersService).findings(meeting)
     assert [(set(row.group.party_ids), [link.kind for link in row.group.links]) for row in findings.groups] == [
         (set(ids[:3]), [MemberRelationKind.COMPANY, MemberRelationKind.PAYER]),
@@ -147,7 +152,7 @@ def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(
     assert "1234567809" not in report_text(app, meeting).replace(" ", "")
 
 
-def test_one_representative_and_one_payer_tie_members(app: Application) -> None:
+def test_a_shared_representative_or_payer_links_members(app: Application) -> None:
     sample = prepare(app)
     abeille, tramontane, perdue = (sample.members[name] for name in ("Abeille", "Tramontane", "Perdue"))
     with app.store.write("Ties") as unit:
@@ -157,6 +162,7 @@ def test_one_representative_and_one_payer_tie_members(app: Application) -> None:
         contacts[tramontane].person_id = contacts[abeille].person_id
         payment = unit.session.query(Payment).filter_by(party_id=perdue, amount=Decimal(300)).one()
         payment.party_id = abeille
+
     (row,) = app.service(RelatedMembersService).findings(sample.meeting_id).groups
     assert [(link.kind, link.display_text, link.party_ids) for link in row.group.links] == [
         (MemberRelationKind.REPRESENTATIVE, "Claire Aubert", {abeille, tramontane}),
@@ -164,9 +170,12 @@ def test_one_representative_and_one_payer_tie_members(app: Application) -> None:
     ]
 
 
-def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(app: Application) -> None:
-    ids, meeting = network(app, [{"joined_on": date(2027, 5, 2), "extra": {"sponsor": "Paul Roy"}}] * 5 + [{}] * 3)
-    give(app, meeting, ids[:3], [ids[7]] * 3)
+def test_a_sponsor_of_many_newcomers_and_a_holder_of_many_proxies_are_reported(app: Application) -> None:
+    service = app.service(RelatedMembersService)
+    ids, meeting = create_members_and_assembly(
+        app, [{"joined_on": date(2027, 5, 2), "extra": {"sponsor": "Paul Roy"}}] * 5 + [{}] * 3
+    )
+    give_proxies(app, meeting, ids[:3], [ids[7]] * 3)
     text = report_text(app, meeting)
     for phrase in (
         "Paul Roy parraine 5 de ces nouveaux votants.",
@@ -174,39 +183,44 @@ def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(ap
         "1 de ces pouvoirs dépasse la limite",
     ):
         assert phrase in text
-    assert app.service(RelatedMembersService).findings(meeting).groups == ()
+    assert service.findings(meeting).groups == ()
+
     assert_undoable(
-        app,
-        lambda: app.service(RelatedMembersService).set_limits(
-            SetRelatedMembersLimits(**asdict(RelatedMembersLimits(sponsored=6)))
-        ),
+        app, lambda: service.set_limits(SetRelatedMembersLimits(**asdict(RelatedMembersLimits(sponsored=6))))
     )
     assert "parraine" not in report_text(app, meeting)
 
 
 @pytest.mark.parametrize(("present", "is_reported"), [(11, True), (12, False)])
-def test_a_small_group_is_told_when_the_quorum_rests_on_it(
+def test_a_small_group_is_reported_when_the_quorum_depends_on_it(
     app: Application, clock: FixedClock, present: int, is_reported: bool
 ) -> None:
-    ids, meeting = network(app, [{"email": "x@a.example"}] * 2 + [{}] * 18, quorum="1/2")
+    ids, meeting = create_members_and_assembly(app, [{"email": "x@a.example"}] * 2 + [{}] * 18, quorum="1/2")
     app.service(RelatedMembersService).set_limits(
         SetRelatedMembersLimits(**asdict(RelatedMembersLimits(group_percent=50)))
     )
-    sit(app, clock, meeting, ids[:present])
+    open_assembly(app, clock, meeting, ids[:present])
     assert ("Sans les voix de ce groupe, le quorum ne serait pas atteint." in report_text(app, meeting)) is is_reported
 
 
-def test_looking_records_nothing_and_what_makes_no_sense_is_refused(app: Application) -> None:
-    _ids, meeting = network(app, [{}])
+def test_printing_the_report_writes_nothing(app: Application) -> None:
+    _ids, meeting = create_members_and_assembly(app, [{}])
+    before = app.history()
+    assert "Aucun lien trouvé entre les votants" in report_text(app, meeting)
+    assert app.history() == before
+
+
+def test_findings_are_refused_for_a_board_meeting(app: Application) -> None:
+    create_members_and_assembly(app, [{}])
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     board = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD.date(), starts=time(9), body_id=body)
     )
-    before = app.history()
-    assert "Aucun lien trouvé entre les votants" in report_text(app, meeting)
-    assert app.history() == before
     with pytest.raises(AssemblyRequiredError):
         app.service(RelatedMembersService).findings(board)
+
+
+def test_limits_out_of_range_are_rejected() -> None:
     with pytest.raises(ValidationError) as refused:
         SetRelatedMembersLimits(group_percent=0, newcomers_percent=101, days=None, sponsored=5, proxies=3)
     assert set(refused.value.errors) == {"group_percent", "newcomers_percent", "days"}

@@ -1,4 +1,4 @@
-"""The report of a year: what is counted, what is said of it, what freezing keeps."""
+"""Test the annual report: its figures, its sentences, freezing and approval."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ from tests.helpers.statutes import record_usual_statutes
 pytestmark = [pytest.mark.release, pytest.mark.both_databases]  # scenarios across features
 
 LONG_AGO = date(2020, 3, 1)
-THEN = datetime(2025, 1, 1, tzinfo=UTC)
+START_OF_2025 = datetime(2025, 1, 1, tzinfo=UTC)
 TODAY = date(2027, 6, 1)
 PRESENT = RegistrationState.PRESENT
 
@@ -84,11 +84,13 @@ def create_with_members(
         )
 
 
-def person(name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any) -> BulkRegistration:
-    return BulkRegistration(name=name, organisation_id=firm, state=state, registered_at=THEN, **more)
+def build_attendee(
+    name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any
+) -> BulkRegistration:
+    return BulkRegistration(name=name, organisation_id=firm, state=state, registered_at=START_OF_2025, **more)
 
 
-def hold(
+def add_event(
     app: Application,
     on: date,
     people: Sequence[BulkRegistration],
@@ -105,13 +107,16 @@ def figure_text(report: AnnualReport, key: str) -> str:
     return collapse_spaces(reports_text.format_figure_value(report, figure))
 
 
-def sentence(report: AnnualReport, card: ReportCard) -> str:
+def sentence_text(report: AnnualReport, card: ReportCard) -> str:
     return collapse_spaces(report.sentences[card].text)
 
 
 @pytest.fixture
 def firms(app: Application) -> list[int]:
-    """Abeille came to a webinar and a club in 2026; in 2025 to two clubs, with Brume. Mona Roy is a sole trader."""
+    """Return three firms: Abeille, Brume and the sole trader Mona Roy.
+
+    Abeille came to a webinar and a club in 2026. In 2025 it came to a webinar, and to two clubs with Brume.
+    """
     party_ids = create_with_members(
         app,
         {"name": "Abeille", "headcount": 12, "headcount_on": LONG_AGO},
@@ -119,54 +124,73 @@ def firms(app: Application) -> list[int]:
         {"name": "Mona Roy", "legal_form": "EI"},
     )
     abeille, brume, mona = party_ids
-    hold(app, date(2026, 3, 5), [person("Ana", abeille), person("Bob", abeille), person("Mona", mona), person("Gil")])
-    hold(app, date(2026, 9, 5), [person("Ana", abeille)], EventKind.CLUB)
-    hold(app, date(2025, 3, 5), [person("Ana", abeille), person("Gil")])
+    add_event(
+        app,
+        date(2026, 3, 5),
+        [
+            build_attendee("Ana", abeille),
+            build_attendee("Bob", abeille),
+            build_attendee("Mona", mona),
+            build_attendee("Gil"),
+        ],
+    )
+    add_event(app, date(2026, 9, 5), [build_attendee("Ana", abeille)], EventKind.CLUB)
+    add_event(app, date(2025, 3, 5), [build_attendee("Ana", abeille), build_attendee("Gil")])
     for month in (4, 10):
-        hold(app, date(2025, month, 5), [person("Ana", abeille), person("Cy", brume)], EventKind.CLUB)
+        add_event(
+            app, date(2025, month, 5), [build_attendee("Ana", abeille), build_attendee("Cy", brume)], EventKind.CLUB
+        )
     return party_ids
 
 
-def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
+def test_the_report_counts_arrivals_departures_loyalty_and_attendance(app: Application) -> None:
     postcodes = ["79000"] * 71 + ["86000"] * 52 + ["17000"] * 34 + ["16000"] * 27
-    stay = [
+    staying = [
         {"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO}
         for rank, code in enumerate(postcodes)
     ]
-    gone = {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
-    create_with_members(app, *stay, *[gone] * 15, entered_on=TODAY)
-    hold(
+    leaver = {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
+    create_with_members(app, *staying, *[leaver] * 15, entered_on=TODAY)
+    add_event(
         app,
         date(2026, 3, 5),
-        [person(f"P{rank}", state=PRESENT if rank < 2619 else RegistrationState.ABSENT) for rank in range(3274)],
+        [
+            build_attendee(f"P{rank}", state=PRESENT if rank < 2619 else RegistrationState.ABSENT)
+            for rank in range(3274)
+        ],
     )
+
     report = app.reports.report(2026)
     keys = ("first_members", "left", "joined", "members", "balance", "loyalty", "presence")
     assert [figure_text(report, key) for key in keys] == ["176", "15", "23", "184", "+ 8", "91,5 %", "80 %"]
     parts = reports_text.format_secondary_values(ReportCard.PLACES, report.get_card_figures(ReportCard.PLACES))
     assert [*map(collapse_spaces, parts)] == ["38,6 %", "28,2 %", "18,5 %", "14,7 %"]
-    assert sentence(report, ReportCard.MEMBERS) == "En 2026, le réseau a réuni 184 adhérents, 8 de plus qu’en 2025."
+    assert (
+        sentence_text(report, ReportCard.MEMBERS) == "En 2026, le réseau a réuni 184 adhérents, 8 de plus qu’en 2025."
+    )
 
 
-def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
+def test_jobs_are_totalled_by_area_with_the_number_of_known_headcounts(app: Application) -> None:
     firms = (("79000", 12), ("86000", 0), ("16000", None), ("79000", 250), ("75011", 5))
     create_with_members(app, *({"postcode": code, "headcount": jobs, "headcount_on": LONG_AGO} for code, jobs in firms))
+
     report = app.reports.report(2026)
     assert [report.value(key) for key in ("members", "jobs", "jobs_known", "areas")] == [5, 267, 4, 3]
-    figures_by_area = {
-        area: (
-            report.value(f"place:{area}"),
-            *((figure.value, figure.aside) for figure in [report.get(f"job:{area}")] if figure),
-        )
-        for area in ("79", "86", "16", "outside", "17")
-    }
+
+    # For each area: its members, its jobs, and the members whose headcount is known.
+    figures_by_area = {}
+    for area in ("79", "86", "16", "outside", "17"):
+        area_jobs = report.get(f"job:{area}")
+        assert area_jobs is not None
+        figures_by_area[area] = (report.value(f"place:{area}"), area_jobs.value, area_jobs.aside)
     assert figures_by_area == {
-        "79": (2, (262, 2)),
-        "86": (1, (0, 1)),
-        "16": (1, (0, 0)),
-        "outside": (1, (5, 1)),
-        "17": (0, (0, 0)),
+        "79": (2, 262, 2),
+        "86": (1, 0, 1),
+        "16": (1, 0, 0),
+        "outside": (1, 5, 1),
+        "17": (0, 0, 0),
     }
+
     app.reports.set_options(2026, counts_managers=True)
     assert app.reports.report(2026).value("jobs") == 268
 
@@ -182,7 +206,7 @@ def test_a_headcount_counts_only_from_its_date(app: Application) -> None:
     assert jobs.before is None, "a headcount that was missing last year is not growth"
 
 
-def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) -> None:
+def test_members_of_each_year_are_counted_by_their_state_at_the_time(app: Application) -> None:
     paused, left, applied = create_with_members(
         app, {}, {}, {"state": State.CANDIDATE, "joined_on": None, "state_since": LONG_AGO}
     )
@@ -193,6 +217,7 @@ def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) 
         (applied, State.RESIGNED, date(2027, 2, 1)),
     ):
         app.members.change_state(ChangeState(party_id=party, state=state, since=since, decided_by="CA", reason="Dit"))
+
     lines = app.reports.detail(2027).lines
     assert [[line.lead_id for line in lines[f"year:{year}"]] for year in (2025, 2026, 2027)] == [
         [left],
@@ -202,62 +227,69 @@ def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) 
     assert [line.lead_id for line in lines["left"]] == [left]
 
 
-def test_only_who_came_to_what_was_held_is_counted(app: Application, firms: list[int]) -> None:
+def test_only_attendees_of_events_that_took_place_are_counted(app: Application, firms: list[int]) -> None:
     for state in (EventState.CANCELLED, EventState.DRAFT, EventState.POSTPONED):
-        hold(app, date(2027, 2, 2), [person("Ana", firms[0])], state=state)
-    hold(app, date(2027, 6, 2), [person("Ana", firms[0])])
-    twice = [person("Mona", person_id=firms[2]), person("Mona R.", person_id=firms[2])]
-    hold(app, date(2027, 2, 3), [*twice, *(person(f"X {state}", firms[1], state) for state in RegistrationState)])
+        add_event(app, date(2027, 2, 2), [build_attendee("Ana", firms[0])], state=state)
+    add_event(app, date(2027, 6, 2), [build_attendee("Ana", firms[0])])
+    twice = [build_attendee("Mona", person_id=firms[2]), build_attendee("Mona R.", person_id=firms[2])]
+    add_event(
+        app, date(2027, 2, 3), [*twice, *(build_attendee(f"X {state}", firms[1], state) for state in RegistrationState)]
+    )
+
     report = app.reports.report(2027)
     assert [report.value(key) for key in ("events", "participations", f"firm:{firms[2]}")] == [1, 2, 1]
     assert figure_text(report, "presence") == "28,6 %"
 
 
-def test_who_was_no_member_on_the_day_is_a_guest(app: Application) -> None:
+def test_an_attendee_who_was_not_yet_a_member_counts_as_a_guest(app: Application) -> None:
     (late,) = create_with_members(app, {"joined_on": date(2026, 6, 1)})
     for day in (date(2026, 5, 31), date(2026, 6, 1)):
-        hold(app, day, [person("Ana", late)])
+        add_event(app, day, [build_attendee("Ana", late)])
     areas = app.reports.report(2026).get_card_figures(ReportCard.AREAS)
     assert {figure.name: figure.value for figure in areas} == {"Deux-Sèvres": 1, "Invités": 1}
 
 
 def test_sentences_say_what_rose_what_fell_and_who_never_came(app: Application, firms: list[int]) -> None:
     report = app.reports.report(2026)
-    assert sentence(report, ReportCard.KINDS) == (
+    assert sentence_text(report, ReportCard.KINDS) == (
         "Les webinaires gagnent 2 participations ; les clubs perdent 3 participations avec une rencontre de moins."
     )
     assert (
-        sentence(report, ReportCard.AREAS)
+        sentence_text(report, ReportCard.AREAS)
         == "Plus forte hausse : Deux-Sèvres, avec 1 participation de plus qu’en 2025."
     )
-    assert sentence(report, ReportCard.COMERS) == "1 adhérent n’est venu à aucun événement ; il y en avait 1 en 2025."
-    assert {
-        figure.name: reports_text.format_figure_change(figure) for figure in report.get_card_figures(ReportCard.FIRMS)
-    }["Mona Roy"] == "nouveau"
+    assert (
+        sentence_text(report, ReportCard.COMERS) == "1 adhérent n’est venu à aucun événement ; il y en avait 1 en 2025."
+    )
 
 
-def test_a_year_that_runs_is_compared_with_the_same_days_and_a_first_one_with_none(
-    app: Application, firms: list[int]
-) -> None:
-    running = app.reports.report(2027)
-    first = app.reports.report(2025)
-    assert reports_text.format_report_period_name(running) == "2027 jusqu’au 1er juin"
-    assert [
-        (figure.value, figure.before) for figure in running.get_card_figures(ReportCard.HEAD) if figure.key == "events"
-    ] == [(0, 1)]
-    assert {
-        (figure.before, reports_text.format_figure_change(figure))
-        for figure in first.get_card_figures(ReportCard.KINDS)
-    } == {(None, "")}
-    assert [figure.before for figure in app.reports.report(2027, compared_year=2025).get_card_figures(ReportCard.HEAD)][
-        2
-    ] == 2
+def test_a_firm_that_came_for_the_first_time_is_marked_as_new(app: Application, firms: list[int]) -> None:
+    figures = app.reports.report(2026).get_card_figures(ReportCard.FIRMS)
+    changes = {figure.name: reports_text.format_figure_change(figure) for figure in figures}
+    assert changes["Mona Roy"] == "nouveau"
 
 
-def test_the_year_is_the_associations_own(app: Application) -> None:
+def test_the_current_year_is_compared_with_the_same_days_of_last_year(app: Application, firms: list[int]) -> None:
+    report = app.reports.report(2027)
+    assert reports_text.format_report_period_name(report) == "2027 jusqu’au 1er juin"
+    headline = report.get_card_figures(ReportCard.HEAD)
+    assert [(figure.value, figure.before) for figure in headline if figure.key == "events"] == [(0, 1)]
+
+
+def test_the_first_year_with_events_is_compared_with_nothing(app: Application, firms: list[int]) -> None:
+    figures = app.reports.report(2025).get_card_figures(ReportCard.KINDS)
+    assert {(figure.before, reports_text.format_figure_change(figure)) for figure in figures} == {(None, "")}
+
+
+def test_a_report_can_be_compared_with_an_earlier_year(app: Application, firms: list[int]) -> None:
+    headline = app.reports.report(2027, compared_year=2025).get_card_figures(ReportCard.HEAD)
+    assert headline[2].before == 2
+
+
+def test_the_report_follows_a_year_that_starts_in_september(app: Application) -> None:
     create_with_members(app, {}, year_kind=MembershipYearKind.FIXED, year_start_month=9)
     for day in (date(2025, 8, 31), date(2025, 9, 1), date(2026, 8, 31)):
-        hold(app, day, [])
+        add_event(app, day, [])
     report = app.reports.report(2025)
     assert (report.label, report.value("events"), report.get_card_figures(ReportCard.MONTHS)[0].name) == (
         "2025-2026",
@@ -267,55 +299,71 @@ def test_the_year_is_the_associations_own(app: Application) -> None:
     assert app.reports.reporting_year() == 2026
 
 
-def test_a_sentence_is_corrected_and_proposed_again(app: Application, firms: list[int]) -> None:
+def test_an_edited_sentence_is_kept_until_it_is_reset(app: Application, firms: list[int]) -> None:
     proposed = app.reports.report(2026).sentences[ReportCard.AREAS]
     app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AREAS, text=" Depuis\nl’antenne. "))
     assert app.reports.report(2026).sentences[ReportCard.AREAS] == ("Depuis l’antenne.", True)
     app.reports.reset_sentence(2026, ReportCard.AREAS)
     assert app.reports.report(2026).sentences[ReportCard.AREAS] == proposed
+
+
+def test_a_sentence_of_more_than_600_characters_is_rejected() -> None:
     with pytest.raises(UserError, match="Raccourcissez"):
         SaveReportSentence(year=2026, card=ReportCard.AREAS, text="a" * 601)
 
 
-def test_what_is_frozen_never_moves_and_tells_what_changed_since(app: Application, firms: list[int]) -> None:
+def test_a_frozen_report_keeps_its_figures_and_lists_those_that_changed_since(
+    app: Application, firms: list[int]
+) -> None:
     app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AREAS, text="Depuis l’antenne."))
     draft = app.reports.report(2026)
+
     app.reports.freeze(2026)
     frozen = app.reports.detail(2026)
     assert (frozen.report.figures, frozen.report.sentences, frozen.changed) == (draft.figures, draft.sentences, ())
+
     app.members.set_headcount(SetHeadcount(party_id=firms[0], count=13, counted_on=date(2026, 1, 1)))
     assert app.reports.detail(2026).changed == ("jobs", "job:79")
+
     app.events.cancel_event(frozen.lines["events"][0].lead_id or 0)
     later = app.reports.detail(2026)
     assert (later.report, later.today.value("events")) == (frozen.report, 1)
+
     assert app.reports.start_new_version(2026) == 2
     second = app.reports.report(2026)
-    assert (second.value("jobs"), second.frozen_on, sentence(second, ReportCard.AREAS)) == (
+    assert (second.value("jobs"), second.frozen_on, sentence_text(second, ReportCard.AREAS)) == (
         13,
         None,
         "Depuis l’antenne.",
     )
     assert app.reports.report(2026, number=1) == frozen.report
+
     with app.store.read() as unit:
         assert (load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
         assert render_frozen_report(unit.session, 2025) is None
         assert compute_current_headlines(unit.session, app.clock.now())["jobs"] == 13
 
 
-def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
+def test_a_future_year_a_wrong_comparison_or_an_unsuitable_version_or_assembly_is_refused(
+    app: Application, firms: list[int]
+) -> None:
     reports = app.reports
-    board = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
+    extraordinary_assembly = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
     for message, call in (
         ("n’a pas commencé", lambda: reports.detail(2028)),
         ("n’a pas commencé", lambda: reports.freeze(2028)),
         ("année antérieure", lambda: reports.detail(2026, compared_year=2026)),
         ("est un brouillon", lambda: reports.start_new_version(2026)),
-        ("ordinaire", lambda: reports.attach_to_assembly(2026, board)),
+        ("ordinaire", lambda: reports.attach_to_assembly(2026, extraordinary_assembly)),
     ):
         with pytest.raises(UserError, match=message):
             call()
     with pytest.raises(NotFoundError):
         reports.detail(2026, number=2)
+
+
+def test_a_frozen_report_refuses_every_change(app: Application, firms: list[int]) -> None:
+    reports = app.reports
     reports.freeze(2026)
     for change in (
         lambda: reports.freeze(2026),
@@ -327,24 +375,33 @@ def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
             change()
 
 
-def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: Application, firms: list[int]) -> None:
+def test_attaching_a_report_fills_the_expected_document_once_and_is_undone_in_one_step(
+    app: Application, firms: list[int]
+) -> None:
     meeting = app.meetings.save_meeting(build_assembly())
     app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport d’activité"))
     for _click in range(2):
         app.reports.attach_to_assembly(2026, meeting)
+
     (document,) = app.meetings.detail(meeting).documents
     with app.store.read() as unit:
         text = collapse_spaces(extract_pdf_text(load_attachment_content(unit.session, document.digest or ""), 1))
     assert "Assemblée générale du 17 juin 2027" in text
     assert "Chiffres définitifs, arrêtés le 1er juin 2027." in text
+
     app.undo()
     assert (app.meetings.detail(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
 
 
-def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int, of: str = "") -> None:
+def approve_report(
+    app: Application, clock: FixedClock, firms: list[int], meeting: int, year_in_title: str = ""
+) -> None:
     record_usual_statutes(app)
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=f"Rapport d’activité {of}", ballot="open"))
+    app.meetings.save_agenda_item(
+        SaveAgendaItem(meeting_id=meeting, title=f"Rapport d’activité {year_in_title}", ballot="open")
+    )
     (resolution,) = app.voting.create_resolutions_from_agenda(meeting)
+
     app.meetings.convene(meeting, on=date(2027, 5, 20))
     clock.instant = datetime(2027, 6, 17, 17, tzinfo=UTC)
     for firm in firms:
@@ -359,11 +416,13 @@ def test_the_assembly_approves_the_attached_version(app: Application, clock: Fix
     meeting = app.meetings.save_meeting(build_assembly())
     app.reports.attach_to_assembly(2026, meeting)
     app.reports.start_new_version(2026)
-    adopt(app, clock, firms, meeting)
+
+    approve_report(app, clock, firms, meeting)
     approved = app.reports.report(2026, number=1)
     assert (approved.approved_on, approved.frozen_on) == (date(2027, 6, 17), date(2027, 6, 1))
     assert app.reports.report(2026, number=2).approved_on is None
-    hold(app, date(2026, 4, 4), [person("Ana", firms[0])])
+
+    add_event(app, date(2026, 4, 4), [build_attendee("Ana", firms[0])])
     assert app.reports.report(2026, number=1) == approved
 
 
@@ -375,19 +434,19 @@ def test_a_report_that_is_not_attached_is_not_approved(
     if was_removed:
         app.reports.attach_to_assembly(2026, meeting)
         app.meetings.remove_document(app.meetings.detail(meeting).documents[0].id)
-    adopt(app, clock, firms, meeting)
+    approve_report(app, clock, firms, meeting)
     report = app.reports.report(2026)
     assert (report.approved_on, report.frozen_on is not None) == (None, was_removed)
 
 
 @pytest.mark.parametrize("is_other_joined", [False, True])
-def test_an_assembly_that_hears_the_running_year_approves_no_other(
+def test_an_agenda_item_about_the_current_year_approves_only_that_years_report(
     app: Application, clock: FixedClock, firms: list[int], is_other_joined: bool
 ) -> None:
     meeting = app.meetings.save_meeting(build_assembly())
-    hold(app, date(2027, 4, 4), [person("Ana", firms[0])])
+    add_event(app, date(2027, 4, 4), [build_attendee("Ana", firms[0])])
     app.reports.attach_to_assembly(2026 if is_other_joined else 2027, meeting)
-    adopt(app, clock, firms, meeting, "2027")
+    approve_report(app, clock, firms, meeting, "2027")
     assert [app.reports.report(year).approved_on for year in (2026, 2027)] == [
         None,
         None if is_other_joined else date(2027, 6, 17),
@@ -399,7 +458,7 @@ def test_a_report_keeps_the_assembly_that_approved_it(app: Application, clock: F
     app.reports.freeze(2026)
     with app.store.write("Approved") as unit:
         unit.get(ReportVersion, 1).approved_on = date(2027, 2, 1)
-    adopt(app, clock, firms, app.meetings.save_meeting(build_assembly()))
+    approve_report(app, clock, firms, app.meetings.save_meeting(build_assembly()))
     assert app.reports.report(2026).approved_on == date(2027, 2, 1)
 
 
@@ -421,15 +480,21 @@ def test_the_title_of_an_item_names_its_year(title: str, month: int, year: int |
     assert parse_report_year(title, date(2026, month, 1)) == year
 
 
-def test_the_paper_names_firms_only_when_ticked_and_never_a_person(app: Application, firms: list[int]) -> None:
-    def printed() -> bytes:
-        app.reports.write_pdf(app.reports.report(2026), pdf := io.BytesIO())
-        return pdf.getvalue()
+def read_pdf(app: Application, year: int) -> bytes:
+    pdf = io.BytesIO()
+    app.reports.write_pdf(app.reports.report(year), pdf)
+    return pdf.getvalue()
 
-    assert not any(name in extract_pdf_text(printed()) for name in ("Abeille", "Mona", "Ana "))
+
+def test_the_pdf_names_firms_only_on_request_and_never_a_person(app: Application, firms: list[int]) -> None:
+    assert not any(name in extract_pdf_text(read_pdf(app, 2026)) for name in ("Abeille", "Mona", "Ana "))
+
     app.reports.set_options(2026, names_firms=True)
     app.reports.freeze(2026)
-    assert ["Abeille" in extract_pdf_text(pdf := printed()), "Mona" in extract_pdf_text(pdf)] == [True, False]
+
+    pdf = read_pdf(app, 2026)
+    assert "Abeille" in extract_pdf_text(pdf)
+    assert "Mona" not in extract_pdf_text(pdf)
     assert read_tagged_elements(pdf)
     assert [figure.name for figure in app.reports.report(2026).get_card_figures(ReportCard.FIRMS)] == [
         "Abeille",
@@ -454,31 +519,39 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
     assert all(book.get_sheet_by_index(0).to_python()[0])
 
 
-def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: FixedClock, firms: list[int]) -> None:
+def test_a_report_frozen_before_its_year_ended_needs_a_new_version_to_be_attached(
+    app: Application, clock: FixedClock, firms: list[int]
+) -> None:
     now = clock.instant
     clock.instant = datetime(2026, 6, 1, 10, tzinfo=UTC)
     app.reports.freeze(2026)
     clock.instant = now
+
     with app.store.read() as unit:
         assert (load_frozen_headlines(unit.session, 2026), render_frozen_report(unit.session, 2026)) == (
             None,
             None,
         )
+
     meeting = app.meetings.save_meeting(build_assembly())
     with pytest.raises(UserError, match="Créer une nouvelle version"):
         app.reports.attach_to_assembly(2026, meeting)
+
     app.reports.start_new_version(2026)
     app.reports.attach_to_assembly(2026, meeting)
-    adopt(app, clock, firms, meeting)
+    approve_report(app, clock, firms, meeting)
     part = app.reports.report(2026, number=1)
     whole = app.reports.report(2026)
     assert [(report.value("events"), report.meeting_id) for report in (part, whole)] == [(1, None), (2, meeting)]
     assert whole.approved_on == date(2027, 6, 17)
+
     with pytest.raises(UserError, match="déjà approuvée"):
         app.reports.attach_to_assembly(2026, meeting)
 
 
-def test_a_report_tells_where_last_year_is_no_longer_what_was_frozen(app: Application, firms: list[int]) -> None:
+def test_the_status_says_when_last_years_figures_differ_from_its_frozen_report(
+    app: Application, firms: list[int]
+) -> None:
     app.reports.freeze(2025)
     assert "2025" not in reports_text.format_report_status(app.reports.report(2026))
     app.members.set_headcount(SetHeadcount(party_id=firms[0], count=20, counted_on=date(2025, 1, 1)))
@@ -488,45 +561,53 @@ def test_a_report_tells_where_last_year_is_no_longer_what_was_frozen(app: Applic
     )
 
 
-def test_a_firm_that_took_back_its_leave_is_not_named(app: Application, firms: list[int]) -> None:
+def test_a_firm_that_withdrew_its_consent_is_not_named(app: Application, firms: list[int]) -> None:
     with app.store.write("Sample") as unit:
         unit.add(Consent(party_id=firms[0], purpose=Purpose.PUBLICATION, given_on=LONG_AGO, withdrawn_on=LONG_AGO))
     app.reports.set_options(2025, names_firms=True)
-    app.reports.write_pdf(app.reports.report(2025), pdf := io.BytesIO())
-    assert [name in extract_pdf_text(pdf.getvalue()) for name in ("Abeille", "Brume")] == [False, True]
+    text = extract_pdf_text(read_pdf(app, 2025))
+    assert "Abeille" not in text
+    assert "Brume" in text
 
 
-def test_guests_who_were_made_anonymous_are_still_several(app: Application, firms: list[int]) -> None:
+def test_anonymised_guests_are_still_counted_separately(app: Application, firms: list[int]) -> None:
     before = app.reports.report(2026).value("people")
     app.anonymise([find_person(app, name).id for name in ("Gil", "Bob")])
     assert app.reports.report(2026).value("people") == before
 
 
-def test_a_funder_is_told_as_many_members_who_came_as_the_report_tells(app: Application) -> None:
+def test_a_grant_dossier_and_the_report_count_the_same_attending_members(app: Application) -> None:
     party_ids = create_with_members(
         app, {}, {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
     )
-    hold(app, date(2026, 3, 5), [person(f"P{party_id}", party_id) for party_id in party_ids])
+    add_event(app, date(2026, 3, 5), [build_attendee(f"P{party_id}", party_id) for party_id in party_ids])
     with app.store.read() as unit:
         _is_frozen, figures = load_grant_year_figures(unit.session, 2026, app.store.clock.now())
     assert figures["came"] == app.reports.report(2026).value("came") == 1
 
 
 def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app: Application, firms: list[int]) -> None:
-    own = sentence(app.reports.report(2026), ReportCard.AUDIENCE) + " Merci aux 3 bénévoles."
-    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text=own))
+    corrected = sentence_text(app.reports.report(2026), ReportCard.AUDIENCE) + " Merci aux 3 bénévoles."
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text=corrected))
     assert not has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
-    hold(app, date(2026, 11, 5), [person("Zoé")])
+
+    add_event(app, date(2026, 11, 5), [build_attendee("Zoé")])
     assert has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
+
     app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text="Merci aux 3 bénévoles."))
     assert not has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
 
 
-def test_a_firm_is_accompanied_once_whatever_its_appointments(app: Application, firms: list[int]) -> None:
-    met = NoteKind.APPOINTMENT
+def test_a_firm_with_several_appointments_counts_once_as_helped(app: Application, firms: list[int]) -> None:
+    appointment = NoteKind.APPOINTMENT
     midnight = datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
     with app.store.write("Sample") as unit:
-        for rank, kind, at in ((0, met, midnight), (0, met, midnight), (1, NoteKind.CALL, midnight), (1, met, THEN)):
+        for rank, kind, at in (
+            (0, appointment, midnight),
+            (0, appointment, midnight),
+            (1, NoteKind.CALL, midnight),
+            (1, appointment, START_OF_2025),
+        ):
             unit.add(Note(party_id=firms[rank], kind=kind, at=at, text="Vu"))
     detail = app.reports.detail(2026)
     assert [(line.lead_id, line.amount) for line in detail.lines["helped"]] == [(firms[0], 2)]
@@ -538,10 +619,13 @@ def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on:
     create_with_members(app, {"joined_on": joined_on, "headcount": 12, "headcount_on": TODAY}, entered_on=TODAY)
     report = app.reports.report(2026)
     assert report.figures == ()
-    assert app.reports.write_pdf(report, pdf := io.BytesIO()) == 1
+    pdf = io.BytesIO()
+    assert app.reports.write_pdf(report, pdf) == 1
     assert "Il n’y a aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
+
     app.reports.write_workbook(report, tmp_path / "bilan.xlsx")
     assert CalamineWorkbook.from_path(tmp_path / "bilan.xlsx").sheet_names == ["Données", "Commentaires"]
+
     with pytest.raises(UserError, match="aucun chiffre"):
         app.reports.attach_to_assembly(2026, app.meetings.save_meeting(build_assembly()))
 
@@ -553,8 +637,7 @@ def test_the_first_year_of_a_file_shows_only_what_was_entered(app: Application) 
     report = app.reports.report(2027)
     totals = {figure.key: figure.value for figure in report.figures if not figure.name}
     assert totals == {"members": 2, "jobs": 12, "joined": 1, "jobs_known": 1, "areas": 1}
-    app.reports.write_pdf(report, pdf := io.BytesIO())
-    assert "2026" not in extract_pdf_text(pdf.getvalue())
+    assert "2026" not in extract_pdf_text(read_pdf(app, 2027))
 
 
 def test_loyalty_begins_with_the_first_whole_year_of_the_file(app: Application) -> None:
@@ -580,14 +663,13 @@ def test_a_member_without_a_joining_date_counts_from_the_day_of_entry(app: Appli
 
 def test_a_report_without_headcounts_does_not_mention_firms_or_jobs(app: Application) -> None:
     create_with_members(app, {}, {})
-    app.reports.write_pdf(app.reports.report(2027), pdf := io.BytesIO())
-    text = extract_pdf_text(pdf.getvalue()).lower()
+    text = extract_pdf_text(read_pdf(app, 2027)).lower()
     assert [word for word in ("les entreprises", "emploi", "effectif") if word in text] == []
 
 
 def test_events_entered_for_an_earlier_year_do_not_make_its_members_known(app: Application) -> None:
     visitor, _absent = create_with_members(app, {}, {}, entered_on=TODAY)
-    hold(app, date(2026, 3, 5), [person("Ana", visitor)])
+    add_event(app, date(2026, 3, 5), [build_attendee("Ana", visitor)])
     app.reports.freeze(2026)
     report = app.reports.report(2026)
     assert [

@@ -41,11 +41,12 @@ def club(app: Application) -> RenewingClub:
 
 
 def print_report(app: Application, year: int) -> str:
-    app.reports.write_pdf(app.reports.report(year), file := io.BytesIO())
+    file = io.BytesIO()
+    app.reports.write_pdf(app.reports.report(year), file)
     return collapse_spaces(extract_pdf_text(file.getvalue()))
 
 
-def test_those_who_did_not_renew_are_counted_apart(app: Application, club: RenewingClub) -> None:
+def test_members_who_did_not_renew_are_counted_separately(app: Application, club: RenewingClub) -> None:
     app.dues.enrol([club.anne, club.paul, club.michel], 2027)
     add_person(app, "Karim Amar")
     club.go_to(date(2028, 10, 1))
@@ -83,7 +84,8 @@ def test_the_paper_gives_members_by_activity_age_sex_and_town(app: Application, 
 
 
 def test_the_workbook_has_a_sheet_for_each_breakdown(app: Application, club: RenewingClub, tmp_path: Path) -> None:
-    app.reports.write_workbook(app.reports.report(2026), target := tmp_path / "rapport.xlsx")
+    target = tmp_path / "rapport.xlsx"
+    app.reports.write_workbook(app.reports.report(2026), target)
 
     expected = {f"Adhérents par {subject}" for subject in ("activité", "âge", "sexe", "commune")}
     assert expected <= set(CalamineWorkbook.from_path(target).sheet_names)

@@ -1,4 +1,4 @@
-"""Projects in the window, by the keyboard."""
+"""Test the projects page, mostly with the keyboard."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.mark.usefixtures("no_stray_windows")
-def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(
+def test_the_main_button_takes_a_new_project_through_each_step_to_the_agenda(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.opened
@@ -44,7 +44,7 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(
     assert isinstance(page, ProjectsPage)
     assert demo_window.header.tab("network").isChecked()
 
-    def typed(*texts: str) -> None:
+    def submit_form(*texts: str) -> None:
         assert page.editor is not None
         for key, text in zip(page.editor.form.fields, texts, strict=False):
             user.type(text, into=page.editor.form.fields[key].control)
@@ -53,21 +53,22 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(
         user.press("Ctrl+Return")
         assert not page.is_editing, page.editor.form.get_raw_input()
 
-    def go_on(expected: str) -> None:
+    def press_main_button(expected: str) -> None:
         assert (page.view.main.text(), page.view.main.hasFocus()) == (expected, True)
         user.press("Space")
 
     demo_window.new_record()
     settle(demo_window)
-    typed("Hydra", existing.carrier, existing.call_title, "")
-    go_on("Déclarer recevable")
-    go_on("Désigner les rapporteurs")
-    typed(*(review.name for review in existing.reviews))
+    submit_form("Hydra", existing.carrier, existing.call_title, "")
+    press_main_button("Déclarer recevable")
+    press_main_button("Désigner les rapporteurs")
+    submit_form(*(review.name for review in existing.reviews))
     for marks in ("434352", "335443"):
-        go_on("Saisir les notes")
-        typed(*marks)
-    go_on("Soumettre au comité")
-    typed()
+        press_main_button("Saisir les notes")
+        submit_form(*marks)
+    press_main_button("Soumettre au comité")
+    submit_form()
+
     row = page.view.project
     assert row is not None
     assert row.current_opinion is not None
@@ -79,20 +80,21 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(
     )
 
 
-def test_a_step_that_is_not_due_says_what_comes_first(demo_window: MainWindow) -> None:
+def test_an_action_that_is_not_available_says_why(demo_window: MainWindow) -> None:
     messages: list[str] = []
     demo_window.context.notify = lambda text, **_more: messages.append(text)  # type: ignore[method-assign]
-    for begins, ask, expected in (
+    for title_start, action, expected in (
         ("Données", ProjectPageAction.MARKS, "recevable"),
         ("Jumeau", ProjectPageAction.MARKS, "a voté"),
         ("Place", ProjectPageAction.NEWS, "labellisé"),
     ):
-        page = show_project(demo_window, begins)
-        page.run_project_action(ask)
+        page = show_project(demo_window, title_start)
+
+        page.run_project_action(action)
         assert (expected in messages.pop(), page.is_editing) == (True, False)
 
 
-def test_notifying_numbers_the_labels_and_opens_the_desk(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_notifying_numbers_the_labels_and_opens_the_composer(demo_window: MainWindow, user: SimulatedUser) -> None:
     page = show_project(demo_window, "Jumeau")
     assert page.view.main.text() == "Envoyer l’avis"
     user.double_click(page.view.main)
@@ -103,7 +105,7 @@ def test_notifying_numbers_the_labels_and_opens_the_desk(demo_window: MainWindow
     assert len(readers.shown_rows()) == 5
 
 
-def test_the_carrier_of_a_draft_is_found_again(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_lead_chosen_in_a_draft_is_restored(demo_window: MainWindow, user: SimulatedUser) -> None:
     page = show_project(demo_window, "Données")
     other = demo_window.context.opened.dues.payers()[0]
     for is_again in (False, True):
@@ -117,7 +119,7 @@ def test_the_carrier_of_a_draft_is_found_again(demo_window: MainWindow, user: Si
         page.leave_editor()
 
 
-def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(
+def test_an_invalid_threshold_is_refused_on_its_field_and_a_valid_one_is_saved(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.go_to(LabelRulesRoute())
@@ -134,7 +136,7 @@ def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(
 
 
 @pytest.mark.usefixtures("no_stray_windows")
-def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(
+def test_the_member_highlighted_with_the_arrows_is_chosen_on_leaving_the_field(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     page = show_project(demo_window, "Données")
@@ -177,17 +179,19 @@ def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(demo_w
     ]
 
 
-def test_presences_noted_beforehand_reach_the_sitting_by_one_key(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_presences_marked_beforehand_are_checked_in_with_one_key(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.opened
     meeting = next(
         row.current_opinion.meeting_id
         for row in app.service(ProjectsService).projects()
         if row.current_opinion and row.current_opinion.is_awaited
     )
+
     noted = [elector.party_id for elector in app.live_meeting.detail(meeting).electors[1:]]
     app.meetings.record_presences(
         noted, RecordPresence(meeting_id=meeting, party_id=1, presence=AttendanceStatus.PRESENT)
     )
+
     demo_window.go_to(LiveMeetingRoute(meeting))
     settle(demo_window)
     page = demo_window.findChild(LiveMeetingPage)
@@ -200,7 +204,7 @@ def test_presences_noted_beforehand_reach_the_sitting_by_one_key(demo_window: Ma
     assert page.presence.check_in.isAncestorOf(demo_window.focusWidget())
 
 
-def _create_project(window: MainWindow, user: SimulatedUser, **texts: str) -> ProjectsPage:
+def create_project(window: MainWindow, user: SimulatedUser, **texts: str) -> ProjectsPage:
     page = show_project(window, "Données")
     window.new_record()
     settle(window)
@@ -214,43 +218,49 @@ def _create_project(window: MainWindow, user: SimulatedUser, **texts: str) -> Pr
     return page
 
 
-def test_a_project_without_a_call_goes_to_a_new_committee_that_asks_who_sits(
+def test_scheduling_a_project_with_an_empty_committee_asks_for_its_members(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.opened
     body_id = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.COMMITTEE, name="Jury"))
-    page = _create_project(demo_window, user)
+    page = create_project(demo_window, user)
     assert (page.view.project.days, page.view.project.due_on) == (None, None)
+
     for action in (ProjectPageAction.ADMIT, ProjectPageAction.SCHEDULE):
         page.run_project_action(action)
         settle(demo_window)
     form = page.editor.form
     assert not form.fields["members"].isVisible(), "the usual committee has its members"
+
     for key, value in (("meeting_id", None), ("body_id", body_id)):
         form.fields[key].control.setCurrentIndex(form.fields[key].control.findData(value))
     form.fields["held_on"].control.set_value(app.today + timedelta(days=7))
     user.press("Ctrl+Return")
     assert form.invalid_keys() == ("members",)
+
     known = app.committees.person_choices()[0]
     form.fields["members"].control.set_value((known.name, "Inès Experte"))
     user.press("Ctrl+Return")
     assert {seat.person for seat in app.committees.mandates(body_id)} == {known.name, "Inès Experte"}
     assert "appel" not in page.view.project.current_opinion.voted_text
+
     app.undo()
     assert app.committees.mandates(body_id) == ()
 
 
-def test_a_label_already_given_is_noted_in_one_form_then_followed_up(
+def test_a_label_granted_earlier_is_entered_with_the_project_then_followed_up(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = demo_window.context.opened
-    page = _create_project(demo_window, user, granted_on=f"{app.today:%d/%m/%Y}")
+    page = create_project(demo_window, user, granted_on=f"{app.today:%d/%m/%Y}")
     project = page.view.project
     assert (project.stage, project.labelled_on) == (ProjectStage.FOLLOWED, app.today)
     with app.store.read() as unit:
         assert load_examined_between(unit.session, app.today, app.today)[-1].title == "Hydra"
+
     letters = app.service(ProjectsService).build_news_requests(project.id)
     assert letters.build_extra_values(letters.addressees[0])["project_call"] == ""
+
     page.run_project_action(ProjectPageAction.NEWS)
     settle(demo_window)
     user.press("Ctrl+Return")
