@@ -127,8 +127,8 @@ class AssemblyDriver:
                 self.user.press("Return")
                 assert control.currentIndex() == index
         elif isinstance(control, QCheckBox):
-            keys = ["Space"] if control.isChecked() != value else []
-            self.user.press(*keys)
+            if control.isChecked() != value:
+                self.user.press("Space")
         else:
             self.user.press("Ctrl+A")
             self.user.type(value)

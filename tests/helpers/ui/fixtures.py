@@ -1,4 +1,4 @@
-"""Shared fixtures of the UI tests, and checks that run after each of them."""
+"""Provide the shared fixtures of the UI tests, and the checks that run after each of them."""
 
 from __future__ import annotations
 
@@ -127,6 +127,7 @@ def guards(app_theme: Theme, request: pytest.FixtureRequest, caplog: pytest.LogC
     caplog.set_level(logging.WARNING)
     runners = set(_runners())
     yield
+
     new_runners = [runner for runner in _runners() if runner not in runners]
     # A page without a window is never closed, so one of its timers may start a job during teardown.
     started_jobs = None if "window" in request.fixturenames else request.node.stash.get(_JOBS, None)
@@ -136,27 +137,33 @@ def guards(app_theme: Theme, request: pytest.FixtureRequest, caplog: pytest.LogC
         for job in runner.jobs()
         if started_jobs is None or job in started_jobs
     ]
+
     for runner in filter(JobRunner.pending, new_runners):
         runner.close()
-    dialogs = [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
+    dialogs = [
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
+    ]
     titles = [dialog.windowTitle() for dialog in dialogs]
     for dialog in dialogs:
         dialog.close()
-    for widget in QApplication.topLevelWidgets():  # every later test would walk it
+
+    for widget in QApplication.topLevelWidgets():  # or every later test would walk through it
         # A completer deletes its own list, which has no parent; deleting it first would free it twice.
         if widget.parentWidget() is None and not widget.property("popup"):
             widget.deleteLater()
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
     gc.collect(1)
+
     if theme.current() is not app_theme:
         app_theme.apply()
     elif is_dark(app_theme) or app_theme.size != 100:
         app_theme.choose(scheme="light", text_size=100)
+
     assert not leftover_jobs, f"jobs left running: {leftover_jobs}"
     assert not titles, f"dialogs left open: {titles}"
     assert not gui_thread_statements, f"SQL in the GUI thread: {gui_thread_statements[:3]}"
     if request.node.get_closest_marker("expects_warnings") is None:
-        warnings = [r.getMessage() for r in caplog.get_records("call") if r.levelno >= logging.WARNING]
+        warnings = [record.getMessage() for record in caplog.get_records("call") if record.levelno >= logging.WARNING]
         warnings = [text for text in warnings if not any(expected in text for expected in _EXPECTED_WARNINGS)]
         assert not warnings, f"unexpected warnings: {warnings}"
 

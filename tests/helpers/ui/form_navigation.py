@@ -1,4 +1,4 @@
-"""Provide shared test setup: form navigation."""
+"""Open a form from its tab, and close the dialogs that it leaves."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from tests.helpers.ui.windows import settle, show_first_page
 
 
 def open_form(window: MainWindow, tab: str, opener: WindowAction) -> FormWidget:
+    """Open a form. ``tab`` is a key of ``OPENERS``: the name of a tab, perhaps followed by a comma and a label."""
     show_first_page(window, tab.partition(",")[0])
     settle(window)
     opener(window)
@@ -20,10 +21,12 @@ def open_form(window: MainWindow, tab: str, opener: WindowAction) -> FormWidget:
 
 
 def fronts(window: MainWindow) -> list[QWidget]:
+    """List the main window, then every dialog."""
     return [window, *(widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog))]
 
 
 def put_away(window: MainWindow) -> None:
+    """Reject every visible dialog."""
     for widget in fronts(window)[1:]:
         if widget.isVisible():
             widget.reject()  # type: ignore[attr-defined]

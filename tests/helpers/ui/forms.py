@@ -1,4 +1,4 @@
-"""Helpers that open pages, find the open form and its submit button, and inspect the UI sources."""
+"""Open pages, and find the open form and its submit button."""
 
 from __future__ import annotations
 

@@ -30,16 +30,20 @@ def open_gifts_page(window: MainWindow) -> GiftsPage:
 
 def _run_action(window: MainWindow, text: str) -> None:
     gifts = open_gifts_page(window).gifts
-    rows = (row for row in gifts.rows if row.name == DONOR)
-    next(call for row in rows for label, call, _is_on in gifts.list_actions(row) if label == text)()
+    rows = [row for row in gifts.rows if row.name == DONOR]
+    for row in rows:
+        for label, call, _is_enabled in gifts.list_actions(row):
+            if label == text:
+                call()
+                return
+    raise AssertionError(f"no gift offers « {text} »")
 
 
 def _change_entitlement(window: MainWindow) -> None:
     open_gifts_page(window).edit_entitlement()
     settle(window)
-    set_control_value(
-        find_open_form(window).fields["purpose"].control, "Chanter"
-    )  # saved unchanged, it records nothing
+    # Saved unchanged, the form records nothing.
+    set_control_value(find_open_form(window).fields["purpose"].control, "Chanter")
 
 
 GIFT_OPENERS = [

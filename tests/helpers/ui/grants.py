@@ -1,4 +1,4 @@
-"""Provide shared test setup: grants."""
+"""Open the grants page and its choice of expenses."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from tests.helpers.ui.windows import settle
 
 
 def grants(window: MainWindow, subsidy_id: int | None = None) -> GrantsView:
+    """Show the grants page, on one grant if an id is given, and return it."""
     window.go_to(GrantsRoute(subsidy_id))
     settle(window)
     return window.current_page()  # type: ignore[no-any-return,union-attr]

@@ -53,6 +53,7 @@ def assert_within_reach(window: QWidget) -> None:
 
 
 def _find_reach_problem(button: QWidget, window: QWidget) -> str:
+    """Describe why a button cannot be reached, or return an empty text."""
     rect = button.rect()
     widget: QWidget = button
     while widget is not window:
@@ -67,14 +68,12 @@ def _find_reach_problem(button: QWidget, window: QWidget) -> str:
         elif not holder.rect().contains(rect):
             return f"at {rect.getRect()} leaves {type(holder).__name__} of {holder.width()}×{holder.height()}"
         widget = holder
+
     for point in (rect.center(), rect.topLeft() + QPoint(4, 4), rect.bottomRight() - QPoint(4, 4)):
         covering = window.childAt(point)
-        if (
-            covering is not None
-            and covering is not button
-            and not button.isAncestorOf(covering)
-            and not _is_open_panel(covering)
-        ):
+        if covering is None or covering is button or button.isAncestorOf(covering):
+            continue
+        if not _is_open_panel(covering):
             return f"lies under {type(covering).__name__} {covering.accessibleName()!r}"
     return ""
 
@@ -84,9 +83,10 @@ def _is_open_panel(covering: QWidget) -> bool:
     ancestor: QWidget | None = covering
     while ancestor is not None and not isinstance(ancestor, (ListPanelSplitter, ComposerOptionsPanel)):
         ancestor = ancestor.parentWidget()
-    return isinstance(ancestor, ComposerOptionsPanel) or (
-        ancestor is not None and ancestor.is_narrow and ancestor.is_panel_shown
-    )
+
+    if isinstance(ancestor, ComposerOptionsPanel):
+        return True
+    return ancestor is not None and ancestor.is_narrow and ancestor.is_panel_shown
 
 
 def assert_no_cut_text(widget: QWidget, *, allow_elided: bool = False) -> None:
@@ -104,26 +104,31 @@ def assert_no_cut_text(widget: QWidget, *, allow_elided: bool = False) -> None:
 
 
 def _find_truncation(child: QWidget, allow_elided: bool) -> str:
-    metrics = child.fontMetrics()
+    """Describe how a widget's text is cut, or return an empty text."""
     if isinstance(child, ElidedLabel):
         return f"shortened {child.whole_text()!r}" if not allow_elided and child.text() != child.whole_text() else ""
+
     if isinstance(child, QLabel) and child.text():
         space = child.contentsRect()
-        if child.wordWrap():
-            needed = metrics.boundingRect(
-                QRect(0, 0, max(space.width(), 1), 10_000), int(Qt.TextFlag.TextWordWrap), child.text()
-            )
-            short = needed.height() > space.height() + 2 or needed.width() > space.width() + 2
-        else:
-            width = max(metrics.horizontalAdvance(part) for part in child.text().split("\n"))
-            short = width > space.width() + 1 or metrics.height() > space.height() + 4
-        return f"label {child.text()!r} {space.width()}×{space.height()}" if short else ""
+        return f"label {child.text()!r} {space.width()}×{space.height()}" if _is_label_too_small(child) else ""
+
     if isinstance(child, (QPushButton, QCheckBox, QRadioButton)) and child.text():
         hint = child.minimumSizeHint()
         if child.width() < hint.width() - 1 or child.height() < hint.height() - 2:
             return f"button {child.text()!r} {child.width()}×{child.height()} < {hint.width()}×{hint.height()}"
-    if isinstance(child, QLineEdit) and child.height() < metrics.height():
+
+    if isinstance(child, QLineEdit) and child.height() < child.fontMetrics().height():
         return f"field {child.accessibleName()!r} {child.height()} high"
-    if isinstance(child, QAbstractScrollArea):
-        return ""
     return ""
+
+
+def _is_label_too_small(label: QLabel) -> bool:
+    metrics = label.fontMetrics()
+    space = label.contentsRect()
+    if label.wordWrap():
+        column = QRect(0, 0, max(space.width(), 1), 10_000)
+        needed = metrics.boundingRect(column, int(Qt.TextFlag.TextWordWrap), label.text())
+        return needed.height() > space.height() + 2 or needed.width() > space.width() + 2
+
+    width = max(metrics.horizontalAdvance(part) for part in label.text().split("\n"))
+    return width > space.width() + 1 or metrics.height() > space.height() + 4

@@ -1,4 +1,4 @@
-"""Provide shared test setup: live meeting."""
+"""Show a board meeting in the live meeting window, and drive it by keyboard."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -23,13 +23,14 @@ from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext
 from secretariat.ui.theme import Theme
 from tests.helpers.services.board_sample import at, prepare_board
+from tests.helpers.ui.page_setup import make_settle
 
 Settle = Callable[[], None]
 ITEMS = ("Approbation du procès-verbal", "Budget 2027", "Convention avec la mairie")
 
 
 class Held:
-    """A board of seventeen with three resolutions, its window, and the clock of that afternoon."""
+    """Drive the live meeting page; hold its application, clock, meeting id and party ids by name."""
 
     def __init__(self, app: Application, clock: FixedClock, meeting: int, people: dict[str, int]) -> None:
         self.app = app
@@ -40,7 +41,7 @@ class Held:
         self.settle: Settle
 
     def key(self, key: Qt.Key, modifiers: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
-        """One key to whatever has the focus."""
+        """Send one key to the widget that has the focus."""
         QTest.keyClick(self.focus(), key, modifiers)
         self.settle()
 
@@ -58,6 +59,7 @@ class Held:
 
 @pytest.fixture
 def held(tmp_path: Path, runner: JobRunner, app_theme: Theme, notice_texts: list[str]) -> Iterator[Held]:
+    """Yield the page on the meeting of a board of seventeen, with three resolutions, at 14:30."""
     set_language("fr")
     clock = FixedClock(at(14, 30))
     app = Application(Store.create(tmp_path / "a.secretariat", clock=clock, actor="Camille Morel", workstation="s"))
@@ -68,31 +70,26 @@ def held(tmp_path: Path, runner: JobRunner, app_theme: Theme, notice_texts: list
     yield from show_live_meeting(Held(app, clock, meeting, people), runner, app_theme, notice_texts)
 
 
-def show_live_meeting(live_meeting: Held, runner: JobRunner, look: Theme, notice_texts: list[str]) -> Iterator[Held]:
+def show_live_meeting(live_meeting: Held, runner: JobRunner, theme: Theme, notice_texts: list[str]) -> Iterator[Held]:
     """Show the live meeting window, then close it together with its file."""
     app = live_meeting.app
-    context = UiContext(app=app, runner=runner, feed=UiChangeFeed(), theme=look)
+    context = UiContext(app=app, runner=runner, feed=UiChangeFeed(), theme=theme)
 
-    def hear(notice: Notice) -> None:
+    def on_notice(notice: Notice) -> None:
         notice_texts.append(notice.text)
 
     def ask_nothing(_parent: QWidget, title: str, *_args: object, **_more: object) -> bool:
         raise AssertionError(f"nobody expects a question: {title}")  # its window would wait for ever
 
     context.ask = ask_nothing
-    context.notices.posted.connect(hear)
+    context.notices.posted.connect(on_notice)
     unsubscribe = app.changes.subscribe(context.feed.post)
+
+    wait_for_jobs = make_settle(runner)
 
     def wait() -> None:
         live_meeting.page.name_detector.end()  # a pause after each key
-        quiet = 0
-        for _round in range(80):
-            runner.wait_idle()
-            QApplication.processEvents()
-            quiet = 0 if runner.pending() else quiet + 1
-            if quiet == 4:
-                return
-        raise AssertionError("jobs ask for each other without end")
+        wait_for_jobs()
 
     live_meeting.settle = wait
     live_meeting.page = LiveMeetingPage(context)
@@ -101,6 +98,7 @@ def show_live_meeting(live_meeting: Held, runner: JobRunner, look: Theme, notice
     live_meeting.page.show_record(live_meeting.meeting)
     wait()
     yield live_meeting
+
     wait()
     live_meeting.page.close()
     live_meeting.page.deleteLater()
@@ -121,7 +119,7 @@ def check_in_people(held: Held, count: int = 17) -> None:
 
 
 def open_sitting(held: Held, count: int = 17) -> None:
-    """Seat people, and open by the keyboard."""
+    """Check in the first ``count`` people at 15:00, and open the meeting by keyboard."""
     held.clock.instant = at(15, 0)
     check_in_people(held, count)
     held.page.keys.setFocus()

@@ -1,4 +1,4 @@
-"""Provide shared test setup: live meeting election."""
+"""Prepare and count an election in the live meeting window."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def plain(text: str) -> str:
 
 
 def answer(held: Held) -> list[tuple[str, str]]:
-    """Say yes to every question; what was asked."""
+    """Answer yes to every question from now on; return the list that receives their ``(title, text)``."""
     asked: list[tuple[str, str]] = []
 
     def ask(_parent: object, title: str, text: str = "", **_more: object) -> bool:

@@ -1,4 +1,4 @@
-"""Provide shared test setup: live meeting keyboard."""
+"""Drive a live assembly in the main window, by keyboard alone."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ CONTROL = Qt.KeyboardModifier.ControlModifier
 
 
 class Typist:
-    """Somebody with a keyboard and no mouse: keys go to whatever has the focus."""
+    """Send keys to the widget that has the focus, as somebody without a mouse would."""
 
     def __init__(self, main: MainWindow, clock: FixedClock, sample: MeetingSample) -> None:
         self.main = main
@@ -67,7 +67,7 @@ class Typist:
         settle(self.main)
 
     def enter(self, *texts: str) -> None:
-        """Each text, then Enter."""
+        """Type each text, followed by Enter."""
         for text in texts:
             self.type(text)
             self.press(ENTER)
@@ -78,11 +78,12 @@ class Typist:
 
 @pytest.fixture
 def typist(window: MainWindow, home: Path, qtbot: QtBot) -> Typist:
-    """Four members with a vote, two resolutions and one election of a seat, the sitting shown."""
+    """Show the live meeting of four voting members, with two resolutions and an election for one seat."""
     clock = FixedClock(datetime(2027, 6, 1, 12, 0, tzinfo=PARIS))
     file = home / "assembly.secretariat"
     application = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
     sample = prepare(application)
+
     body = application.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=1))
     item = application.meetings.detail(sample.meeting_id).agenda[2]
     election = application.voting.save_election(
@@ -99,9 +100,11 @@ def typist(window: MainWindow, home: Path, qtbot: QtBot) -> Typist:
     persons = {choice.organisation_id: choice.person_id for choice in application.committees.person_choices()}
     for name in ("Abeille", "Tramontane"):
         application.voting.save_candidate(SaveCandidate(election_id=election, person_id=persons[sample.members[name]]))
+
     application.meetings.convene(sample.meeting_id)
     clock.instant = evening(18, 30)
     application.store.close()
+
     window.opening.open_with = lambda target, settings, **more: bootstrap.open_association(
         target, settings, **{**more, "clock": clock}
     )

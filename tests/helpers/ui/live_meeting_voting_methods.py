@@ -1,4 +1,4 @@
-"""Provide shared test setup: live meeting voting methods."""
+"""Open the sample board meeting on a vote or an election, and check the page's layout."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 def sit(held: Held, user: SimulatedUser, size: tuple[int, int] = (1366, 720)) -> int:
-    """Seventeen sit before the first resolution; its id."""
+    """Open the meeting with all seventeen present, and return the id of its first resolution."""
     first = held.app.voting.resolutions(held.meeting)[0].id
     held.page.resize(*size)
     open_sitting(held)
@@ -36,5 +36,6 @@ def elect(held: Held, user: SimulatedUser, seats: int, *names: str, rounds: int 
 
 
 def app_theme(held: Held) -> None:
+    """Assert that the page's controls have accessible names and that no text is cut."""
     assert_accessible(held.page)
     assert_no_cut_text(held.page, allow_elided=True)

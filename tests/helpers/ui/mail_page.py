@@ -1,4 +1,4 @@
-"""Provide shared test setup: mail page."""
+"""Queue sample mailings and drive the mail page."""
 
 from __future__ import annotations
 
@@ -15,10 +15,12 @@ from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 SENDER = "secretariat@asso.example"
+EMAIL = Channel.EMAIL
+PAPER = Channel.PAPER
 
 
 def members(app: Application, count: int) -> list[tuple[int, str, str]]:
-    """Members with an e-mail address: id, name, address."""
+    """Return ``(id, name, address)`` for the first ``count`` members who have an e-mail address."""
     return [(row.id, row.name, row.email) for row in app.overview.rows() if row.email][:count]
 
 
@@ -39,10 +41,6 @@ def write_to(
         for channel, (party_id, name, email) in zip(channels, members(app, len(channels)), strict=True)
     ]
     return app.outbox.enqueue(QueueMailing(title=title, sender=sender, messages=messages, held_s=0))
-
-
-EMAIL = Channel.EMAIL
-PAPER = Channel.PAPER
 
 
 class MailPageDriver:

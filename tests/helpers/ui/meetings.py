@@ -1,4 +1,4 @@
-"""Provide shared test setup: meetings."""
+"""Provide fixtures that show the meetings page alone, on the meetings sample."""
 
 from __future__ import annotations
 

@@ -40,9 +40,9 @@ def page(app: Application, app_theme: Theme, qtbot: Any) -> Iterator[MembersPage
     members_page.context.runner.close()
 
 
-def open_page(app: Application, look: Theme, qtbot: Any, settings: Settings | None = None) -> MembersPage:
+def open_page(app: Application, theme: Theme, qtbot: Any, settings: Settings | None = None) -> MembersPage:
     """Show the members page of an association and wait until it is loaded."""
-    context: UiContext = make_context(look, look, app, settings or Settings())
+    context: UiContext = make_context(theme, theme, app, settings or Settings())
     app.changes.subscribe(context.feed.post)
     members_page = MembersPage(context)
     qtbot.addWidget(members_page)

@@ -37,7 +37,7 @@ def scroll_to_text(view: MinutesView, anchor: str) -> QTextCursor:
 
 def click_below(view: MinutesView, user: SimulatedUser, anchor: str) -> None:
     """Click just below the fact that contains ``anchor``."""
-    last = find_fact_bounds(scroll_to_text(view, anchor).block())[1]
+    _first, last = find_fact_bounds(scroll_to_text(view, anchor).block())
     user.click(view.text.viewport(), QPoint(200, round(get_block_rect(view.text, last).bottom()) + 3))
 
 
@@ -58,6 +58,7 @@ def submit_fact_dialog(settle: Callable[[], object], **values: object) -> FactDi
             control.setText(value)  # as typed: a text given as a value is an outsider's name
         else:
             set_control_value(control, value)
+
     parent = fact_dialog.parentWidget()
     fact_dialog.submit_button.click()
     settle()

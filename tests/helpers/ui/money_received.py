@@ -22,9 +22,12 @@ def fill_payment(
     form.update_hints()
     if category:
         form.add_income()
+
     for choice, text in ((form.income.category, category), (form.account, account)):
         if text:
-            choice.setCurrentIndex(next(at for at in range(choice.count()) if choice.itemText(at).startswith(text)))
+            choice.setCurrentIndex(
+                next(index for index in range(choice.count()) if choice.itemText(index).startswith(text))
+            )
     return form
 
 

@@ -47,9 +47,11 @@ def make_settle(runner: JobRunner) -> Settle:
     return wait
 
 
-def recording_context(app: Application, runner: JobRunner, look: Theme, notice_texts: list[str]) -> Iterator[UiContext]:
+def recording_context(
+    app: Application, runner: JobRunner, theme: Theme, notice_texts: list[str]
+) -> Iterator[UiContext]:
     """Yield a context subscribed to data changes, which appends its notices to ``notice_texts``."""
-    context = UiContext(app=app, runner=runner, feed=UiChangeFeed(), theme=look)
+    context = UiContext(app=app, runner=runner, feed=UiChangeFeed(), theme=theme)
 
     def on_notice(notice: Notice) -> None:
         notice_texts.append(notice.text)

@@ -24,8 +24,8 @@ def show_project(window: MainWindow, title_part: str) -> ProjectsPage:
     return page
 
 
-def _make_opener(begins: str, ask: ProjectPageAction) -> Callable[[MainWindow], None]:
-    return lambda window: show_project(window, begins).run_project_action(ask)
+def _make_opener(title_part: str, action: ProjectPageAction) -> Callable[[MainWindow], None]:
+    return lambda window: show_project(window, title_part).run_project_action(action)
 
 
 FORMS: dict[FormBuilder, Callable[[MainWindow], None]] = {
@@ -34,7 +34,7 @@ FORMS: dict[FormBuilder, Callable[[MainWindow], None]] = {
     ProjectForms.open_follow_up_form: _make_opener("Jumeau", ProjectPageAction.NEWS),
     ProjectForms.open_stop_form: lambda window: show_project(window, "Données").end_project(),
 }
-"""Those that take anything; the others are in ``rare_ways``."""
+"""The forms that accept any input; the others are in ``rare_forms``."""
 
 
 def edit_project(window: MainWindow) -> int:

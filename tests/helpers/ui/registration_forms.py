@@ -16,6 +16,7 @@ from tests.helpers.ui.windows import settle
 
 
 def show_priced_registration(window: MainWindow) -> tuple[ParticipantActions, EventDetail, RegistrationRow]:
+    """Show the event of the latest registration with a price; return its actions, its detail and that registration."""
     with window.context.opened.store.read() as unit:
         query = unit.session.query(Registration.id, Registration.event_id).filter(Registration.price > 0)
         id_, event_id = query.order_by(Registration.id.desc())[0]

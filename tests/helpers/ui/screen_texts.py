@@ -59,6 +59,7 @@ def iter_screen_texts(window: MainWindow) -> Iterator[str]:
             for menu in filter(QWidget.isVisible, window.findChildren(QMenu)):
                 yield from iter_menu_texts(menu)
                 menu.close()
+
     for dialog in filter(QWidget.isVisible, window.findChildren(QDialog)):
         dialog.close()
 

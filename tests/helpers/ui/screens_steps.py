@@ -1,4 +1,4 @@
-"""Provide shared test setup: screens."""
+"""Walk through the screens for the layout tests. Each walk yields whenever a screen is ready to be checked."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.helpers.ui.windows import list_page_keys, preview_shown, settle, show
 
 
 def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
-    """Look at what stands over everything else: words whole, controls named, nothing to scroll sideways."""
+    """Check the front dialog, palette or window: no cut text, named and reachable controls, no sideways scrolling."""
     settle(window)
     dialogs = [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
@@ -33,11 +33,13 @@ def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
         shown = dialogs[-1]
     elif palette is not None and palette.isVisible():
         shown = palette
+
     assert_no_cut_text(shown, allow_elided=True)
     assert_accessible(shown)
     assert_within_reach(shown)
     if dialogs:
         assert window.geometry().contains(shown.geometry()), f"{shown.windowTitle()} leaves the window"
+
     if not may_scroll:
         bars = [
             widget
@@ -79,7 +81,10 @@ def editors(window: MainWindow) -> Iterator[None]:
     for key in ("members", "dues", "events", "meetings"):
         window.show_page("debts" if key == "dues" else key)
         settle(window)
-        (window.current_page().debts.enter_payment if key == "dues" else window.new_record)()  # type: ignore[attr-defined]
+        if key == "dues":
+            window.current_page().debts.enter_payment()  # type: ignore[attr-defined]
+        else:
+            window.new_record()
         yield
         for dialog in window.findChildren(PaymentDialog):
             dialog.reject()
@@ -160,14 +165,14 @@ def charters_and_press(window: MainWindow) -> Iterator[None]:
 
 
 def project_steps(window: MainWindow) -> Iterator[None]:
-    for begins, ask in (
+    for title_part, action in (
         ("Traçabilité", ProjectPageAction.NEWS),
         ("Réemploi", ProjectPageAction.MARKS),
         ("Données", ProjectPageAction.EDIT),
     ):
-        page = show_project(window, begins)
+        page = show_project(window, title_part)
         yield
-        page.run_project_action(ask)
+        page.run_project_action(action)
         yield
     page.edit_rules()
     yield

@@ -1,4 +1,4 @@
-"""Provide shared test setup: search everywhere."""
+"""Search from the palette, and read its results."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from tests.helpers.ui.windows import settle
 
 
 def ask(window: MainWindow, text: str = "") -> SearchPalette:
+    """Search for a text, and return the palette once its results are shown."""
     window.find_everywhere(text)
     settle(window)
     assert window.search_palette is not None
@@ -16,6 +17,6 @@ def ask(window: MainWindow, text: str = "") -> SearchPalette:
 
 
 def titles(palette: SearchPalette, group: SearchGroup | None = None) -> list[str]:
-    return [
-        hit.title.text for part in palette.results_view.sections if group in (None, part.group) for hit in part.hits
-    ]
+    """Return the titles of the results, in one group or in all."""
+    sections = [section for section in palette.results_view.sections if group in (None, section.group)]
+    return [hit.title.text for section in sections for hit in section.hits]

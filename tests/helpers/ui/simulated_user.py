@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import cycle
+from operator import itemgetter
 from typing import Any
 from weakref import WeakValueDictionary
 
@@ -30,6 +31,7 @@ _MODIFIERS = {
     Qt.KeyboardModifier.ControlModifier: Qt.Key.Key_Control,
     Qt.KeyboardModifier.ShiftModifier: Qt.Key.Key_Shift,
 }
+_MODIFIERS_BY_KEY = {key: modifier for modifier, key in _MODIFIERS.items()}
 _timers: WeakValueDictionary[int, QTimer] = WeakValueDictionary()
 
 
@@ -48,6 +50,14 @@ def _find_root(child: QObject) -> QObject:
     while (parent := QObject.parent(child)) is not None:  # item models give ``parent`` another meaning
         child = parent
     return child
+
+
+def _list_main_windows() -> list[QWidget]:
+    return [widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMainWindow)]
+
+
+def _keep_visible(windows: list[QWidget | None]) -> list[QWidget]:
+    return [window for window in windows if window is not None and isValid(window) and window.isVisible()]
 
 
 @contextmanager
@@ -90,11 +100,11 @@ class SimulatedUser:
             front = self._find_focus_window()
             modifiers = stroke.keyboardModifiers()
             QTest.keyPress(front, stroke.key(), modifiers)
+
             # Release keys one by one: the key may have closed its window, and Qt would send to a deleted one.
-            for released_key in (stroke.key(), *(key for modifier, key in _MODIFIERS.items() if modifiers & modifier)):
-                modifiers &= ~next(
-                    (modifier for modifier, key in _MODIFIERS.items() if key == released_key), _NO_MODIFIER
-                )
+            modifier_keys = [modifier_key for modifier, modifier_key in _MODIFIERS.items() if modifiers & modifier]
+            for released_key in (stroke.key(), *modifier_keys):
+                modifiers &= ~_MODIFIERS_BY_KEY.get(released_key, _NO_MODIFIER)
                 if isValid(front):
                     QTest.simulateEvent(front, False, released_key, modifiers, "", False)
             self.wait(next(self._gaps))
@@ -122,21 +132,18 @@ class SimulatedUser:
         self.move(on, at)
         window, position = self._locate(on, at)
         global_position = window.mapToGlobal(position)
-        behind = [
-            on.window(),
-            *(widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMainWindow)),
-        ]
+        behind = [on.window(), *_list_main_windows()]
+
         with _long_double_click_interval():
             for _twice in range(2):
                 # The first click may have opened a dialog there, or closed one.
                 tops = [QApplication.activePopupWidget(), QApplication.activeModalWidget(), *behind]
-                visible_windows = [
-                    widget for widget in tops if widget is not None and isValid(widget) and widget.isVisible()
-                ]
+                visible_windows = _keep_visible(tops)
                 top = next((widget for widget in visible_windows if widget.geometry().contains(global_position)), None)
                 under = top.windowHandle() if top is not None else None
                 if under is None:
                     return
+
                 position = under.mapFromGlobal(global_position)
                 QTest.mousePress(under, _LEFT, _NO_MODIFIER, position)
                 QTest.mouseRelease(under, _LEFT, _NO_MODIFIER, position)
@@ -153,11 +160,12 @@ class SimulatedUser:
         self._process_until_idle()
         while True:
             timers = self._find_active_timers()
-            due = min(((self._remaining_ms(timer), timer) for timer in timers), key=lambda pair: pair[0], default=None)
-            if due is None or due[0] > ms:
+            delays = [(self._remaining_ms(timer), timer) for timer in timers]
+            delay, timer = min(delays, key=itemgetter(0), default=(0, None))
+            if timer is None or delay > ms:
                 break
-            left = max(0, due[0])
-            timer = due[1]
+
+            left = max(0, delay)
             ms -= left
             self._advance_timers(left, timers)
             timer_id = timer.timerId()
@@ -198,7 +206,7 @@ class SimulatedUser:
 
     def _find_focus_window(self) -> QWindow:
         self._restore_focus()
-        # keeps the wrapper of its window handle alive
+        # The attribute keeps the wrapper of the popup's window handle alive.
         popup = self._popup = QApplication.activePopupWidget()
         front = popup.window().windowHandle() if popup is not None else QGuiApplication.focusWindow()
         assert front is not None, "no window has the keyboard"
@@ -225,13 +233,7 @@ class SimulatedUser:
         if active is not None and active.windowType() is not Qt.WindowType.Popup:
             self._last_active_window = active
         elif QApplication.activePopupWidget() is None:
-            windows = [
-                self._last_active_window,
-                *(widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMainWindow)),
-            ]
-            visible_windows = [
-                widget for widget in windows if widget is not None and isValid(widget) and widget.isVisible()
-            ]
+            visible_windows = _keep_visible([self._last_active_window, *_list_main_windows()])
             front = QApplication.activeModalWidget() or next(iter(visible_windows), None)
             if front is not None:
                 front.activateWindow()

@@ -23,12 +23,14 @@ def answer_interview(window: MainWindow, text: str) -> list[str]:
     dialog = open_statutes(window)
     by_question = {command.question: command for command in parse_answers(text)}
     asked = []
+
     while dialog.card is not None:
         card = dialog.card
         answer = by_question[card.question.key]
         asked.append(card.question.key)
         assert len(asked) < 40, asked
         card.silent.setChecked(card.question.main.key not in answer.lines)
+
         for key, filled in answer.lines.items():
             if key not in card.sentences:
                 card.add_line(key)
@@ -39,8 +41,10 @@ def answer_interview(window: MainWindow, text: str) -> list[str]:
                     field.set_blank_value(value)
                 else:
                     field.setText(value[0])
+
         dialog.save_and_continue()
         settle(window)
+
     dialog.request_close()
     settle(window)
     return asked
