@@ -71,7 +71,7 @@ def _work(work: object, file: Path, home: Path, name: str, pipe: Connection) -> 
 def _add_member(app: Application, name: str, pipe: Connection) -> None:
     app.members.add_member(AddMember(name=name, category_id=app.members.categories()[0].id))
     pipe.send(name)
-    if pipe.poll():
+    if pipe.poll():  # ``pause``: confirm it, then wait for ``resume``
         pipe.recv()
         pipe.send(None)
         pipe.recv()
@@ -99,6 +99,7 @@ def _run_window(file: Path, name: str, pipe: Connection) -> None:
     settle(window)
     app = window.context.app
     assert app is not None
+
     for number in range(1_000_000):
         if number % 5 == 0:
             dialog = build_file_dialog(

@@ -18,5 +18,7 @@ def compute_contrast_ratio(first: str, second: str) -> float:
 
 def _compute_luminance(colour: str) -> float:
     channels = [int(colour[-6:][index : index + 2], 16) / 255 for index in (0, 2, 4)]
-    red, green, blue = (c / 12.92 if c <= 0.04045 else ((c + 0.055) / 1.055) ** 2.4 for c in channels)
+    red, green, blue = (
+        channel / 12.92 if channel <= 0.04045 else ((channel + 0.055) / 1.055) ** 2.4 for channel in channels
+    )
     return 0.2126 * red + 0.7152 * green + 0.0722 * blue

@@ -33,8 +33,11 @@ def _look_up_case(parameter: object, tables: list[dict[Any, Any]]) -> list[objec
     entries = [table[parameter] for table in tables if parameter in table]
     if not entries:
         return [*parameter.split()]  # a page, then one of its parts
+
     groups = [entry for entry in entries if isinstance(entry, tuple)]
-    screens = [SCREENS.get(name) for group in groups for name in group if isinstance(name, str)]
+    screens = []
+    for group in groups:
+        screens += [SCREENS.get(name) for name in group if isinstance(name, str)]
     return [parameter, *entries, *screens]
 
 
@@ -55,12 +58,14 @@ def find_features(values: Iterable[object]) -> set[str]:
 def _find_owners(value: object) -> Iterator[str]:
     if isinstance(value, str | type):
         yield from _map_screen_owners().get(value, ())
+
     if isinstance(value, str):
         module = value
     elif isinstance(value, ModuleType):
         module = value.__name__
     else:
         module = getattr(value, "__module__", None) or ""
+
     if feature := find_feature(module):
         yield feature.name
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from datetime import date, datetime, time
 from pathlib import Path
 from typing import Any
@@ -24,6 +25,8 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 READ_MS = 600  # time that a user needs to read a screen
 _CLOCK_POLL_MS = 3_500  # the window looks at the clock every three seconds
 
+# The sign before each total of a year's accounts, when it is positive and when it is negative.
+_TOTAL_SIGNS = ((" ", " "), ("+", "−"), ("−", "+"), ("+", "−"), ("=", "="))
 _MONEY_TODOS = (
     "bank",
     "call",
@@ -53,9 +56,8 @@ def simplify_amounts(text: str) -> str:
 
 def texts(*widgets: Any) -> str:
     """Join the texts of labels with « · »."""
-    return simplify_amounts(
-        " · ".join(filter(None, (getattr(widget, "whole_text", widget.text)() for widget in widgets)))
-    )
+    shown = [getattr(widget, "whole_text", widget.text)() for widget in widgets]
+    return simplify_amounts(" · ".join(text for text in shown if text))
 
 
 def labels(within: QWidget) -> str:
@@ -74,11 +76,25 @@ def cells(model: RowTableModel, *keys: str) -> list[str]:
 
 def figures(card: QWidget) -> str:
     """Return each amount of a card with the counts shown below it."""
-    pairs = (
-        simplify_amounts(widget.accessibleName()).split(" : ")[1].split(", ")
-        for widget in card.findChildren(CardFigure)
-    )
-    return " | ".join(f"{amount} ({' '.join(re.findall(r'[0-9]+(?: %)?', counts))})" for amount, counts in pairs)
+    parts = []
+    for widget in card.findChildren(CardFigure):
+        _title, value, *_rest = simplify_amounts(widget.accessibleName()).split(" : ")
+        amount, counts = value.split(", ")
+        numbers = " ".join(re.findall(r"[0-9]+(?: %)?", counts))
+        parts.append(f"{amount} ({numbers})")
+    return " | ".join(parts)
+
+
+def _format_totals(totals: Iterable[Any]) -> str:
+    """Format the totals of a year's accounts as one sum, each with its count if it has one."""
+    terms = []
+    for total, (positive_sign, negative_sign) in zip(totals, _TOTAL_SIGNS, strict=True):
+        sign = negative_sign if total.amount < 0 else positive_sign
+        term = f"{sign} {format_money(abs(total.amount), 'EUR')}"
+        if total.count:
+            term += f" ({total.count})"
+        terms.append(term)
+    return simplify_amounts(" ".join(terms).strip())
 
 
 class Treasurer:
@@ -193,7 +209,7 @@ class Treasurer:
         self.accounts("Banque")
         self.click("Importer")
 
-    # Reading screens: assert_screens finds these methods by their "reads_" prefix.
+    # Reading screens
 
     def notice(self) -> str:
         return texts(self.window.overlay.notice.text)
@@ -241,17 +257,16 @@ class Treasurer:
         wanted = view.period.findText(f"Exercice {year}")
         if steps := wanted - view.period.currentIndex():
             self.click(view.period)
-            self.press(*["Down" if steps > 0 else "Up"] * abs(steps), "Return")
+            key = "Down" if steps > 0 else "Up"
+            self.press(*[key] * abs(steps), "Return")
         assert view.accounts.year == str(year)
-        terms = (
-            f"{sign} {format_money(abs(total.amount), 'EUR')}" + f" ({total.count})" * bool(total.count)
-            for total, signs in zip(view.accounts.totals, ("  ", "+−", "−+", "+−", "=="), strict=True)
-            for sign in signs[total.amount < 0]
-        )
+
+        lines = [_format_totals(view.accounts.totals)]
         gaps = labels(view.gaps).split(" · ")[2:]  # after its title and its note
-        summary = simplify_amounts(" ".join(terms).strip())
-        amounts = ("".join(re.findall(r"^Le montant \((\d+)\)", why)) for why in gaps[1::2])
-        return [summary, *(f"{what}: {amount}".rstrip(": ") for what, amount in zip(gaps[::2], amounts, strict=True))]
+        for title, explanation in zip(gaps[::2], gaps[1::2], strict=True):
+            amount = "".join(re.findall(r"^Le montant \((\d+)\)", explanation))
+            lines.append(f"{title}: {amount}".rstrip(": "))
+        return lines
 
     def assert_screens(
         self,
@@ -261,9 +276,18 @@ class Treasurer:
         **screens: list[str] | str,
     ) -> None:
         """Visit the named screens and assert that each shows the given text."""
+        readers = {
+            "home": self.reads_home,
+            "members": self.reads_members,
+            "debts": self.reads_debts,
+            "payments": self.reads_payments,
+            "bank": self.reads_bank,
+        }
         expected = {**screens, "campaigns": campaigns or {}, "accounts": accounts or {}}
-        read = {name: getattr(self, f"reads_{name}")() for name in screens}
+
+        read = {name: readers[name]() for name in screens}
         read["campaigns"] = {year: self.reads_campaign(year) for year in campaigns or ()}
         read["accounts"] = {year: self.reads_accounts(year) for year in accounts or ()}
+
         wrong = [f"{name} says {read[name]}, not {wanted}" for name, wanted in expected.items() if read[name] != wanted]
         assert not wrong, "\n".join((f"on {self._clock.instant:%d/%m/%Y}:", *wrong))

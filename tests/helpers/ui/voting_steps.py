@@ -30,7 +30,12 @@ def count_boxes(user: SimulatedUser, *numbers: int | str) -> None:
 
 def read_result_strip(page: LiveMeetingPage) -> tuple[str, str, str]:
     """Return the result strip's ``(text, detail, button text)`` with whitespace collapsed."""
-    is_vote = page.centre.is_showing(page.vote)
-    strip, button = (page.vote.strip, page.vote.proclaim) if is_vote else (page.election.strip, page.election.main)
+    if page.centre.is_showing(page.vote):
+        strip = page.vote.strip
+        button = page.vote.proclaim
+    else:
+        strip = page.election.strip
+        button = page.election.main
+
     text, detail, verb = (" ".join(widget.text().split()) for widget in (strip.text, strip.detail, button))
     return text, detail, verb

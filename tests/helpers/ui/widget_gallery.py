@@ -8,7 +8,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from PySide6.QtCore import QStandardPaths
+from PySide6.QtCore import QStandardPaths, Qt
 from PySide6.QtWidgets import QApplication, QButtonGroup, QCheckBox, QGridLayout, QLineEdit, QRadioButton, QWidget
 
 from secretariat.ui.indicator_painting import BarPart
@@ -40,6 +40,7 @@ def build_gallery() -> QWidget:
         ),
     )
     page.add(rail)
+
     left = column(_buttons(), _fields(), _filters(), _notices(), None, spacing=12)
     right = column(_pills(), _typography(), _bars(), _empty_state(), None, spacing=12)
     both = row(spacing=12)
@@ -64,6 +65,7 @@ def _buttons() -> CardPanel:
     off = button("Inactif", icon="edit")
     off_primary.setEnabled(False)
     off.setEnabled(False)
+
     return _card(
         "Boutons",
         row(
@@ -92,17 +94,23 @@ def _fields() -> CardPanel:
     search = SearchField("Nom, SIRET, ville…", key="Ctrl+F")
     read_only = QLineEdit("Lecture seule")
     read_only.setReadOnly(True)
+
+    siret = FieldRow("SIRET", QLineEdit("812 345 678 00012"))
+    siret.set_state("error", "Clé de contrôle fausse.")
+    name = FieldRow("Raison sociale", QLineEdit("Tramontane IA"))
+    name.set_state("warning", "Fiche proche\u00a0: n°\u00a00151.")
+    postcode = FieldRow("Code postal", QLineEdit("43100"))
+    postcode.set_state("ok", "Haute-Loire (43)")
+
     fields = [
         FieldRow("Normal", search),
         FieldRow("Focus", QLineEdit("Focus clavier")),
         FieldRow("Lecture seule", read_only),
-        FieldRow("SIRET", QLineEdit("812 345 678 00012")),
-        FieldRow("Raison sociale", QLineEdit("Tramontane IA")),
-        FieldRow("Code postal", QLineEdit("43100")),
+        siret,
+        name,
+        postcode,
     ]
-    fields[3].set_state("error", "Clé de contrôle fausse.")
-    fields[4].set_state("warning", "Fiche proche\u00a0: n°\u00a00151.")
-    fields[5].set_state("ok", "Haute-Loire (43)")
+
     for index, field in enumerate(fields):
         grid.addWidget(field, index // 3, index % 3)
         grid.setColumnStretch(index % 3, 1)
@@ -116,20 +124,21 @@ def _filters() -> CardPanel:
     region = Chip("Département", kind="field")
     kind = Chip("Collège", kind="field")
     kind.set_value("Entreprises")
+
     on = QCheckBox("Coché")
     off = QCheckBox("Non coché")
     part = QCheckBox("Partiel")
     on.setChecked(True)
     part.setTristate(True)
-    from PySide6.QtCore import Qt
-
     part.setCheckState(Qt.CheckState.PartiallyChecked)
+
     chosen = QRadioButton("Choisi")
     other = QRadioButton("Autre")
     group = QButtonGroup(on)
     group.addButton(chosen)
     group.addButton(other)
     chosen.setChecked(True)
+
     return _card(
         "Filtres, segments, cases",
         row(everyone, late, region, kind, None),
@@ -212,11 +221,13 @@ def _bars() -> CardPanel:
         caption="voix, 45 requises",
         sentence="Quorum\u00a0: 56 voix sur 45 requises, atteint",
     )
+
     money = StackBar(
         [BarPart(value=81, token="ok_fill"), BarPart(value=8, token="info_fill"), BarPart(value=11, token="bad_fill")],
         sentence="81\u00a0% encaissés",
     )
     export = StackBar([BarPart(value=97, token="accent")], total=186, thickness=8, sentence="97 sur 186")
+
     bars = column(
         None,
         label("Encaissé, à échoir, en retard", "small"),
@@ -225,6 +236,7 @@ def _bars() -> CardPanel:
         export,
         None,
     )
+
     both = row(gauge, 16)
     both.addLayout(bars, 1)
     return _card("Jauge et barres", both)

@@ -60,9 +60,8 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
     yield main_window
     main_window.context.ask = lambda *_question, **_options: True  # nobody is there to answer
     with pytest.MonkeyPatch.context() as patch, skip_file_checks():
-        patch.setattr(
-            Application, "close", Application.close_without_backup
-        )  # the backup made on closing has its own tests
+        # The backup made on closing has its own tests.
+        patch.setattr(Application, "close", Application.close_without_backup)
         main_window.close()
         qtbot.waitUntil(lambda: not main_window.isVisible())
     main_window.deleteLater()
@@ -125,7 +124,9 @@ def until(window: MainWindow, is_true: Callable[[], bool], qtbot: QtBot) -> None
 
 def preview_shown() -> PrintPreview:
     """Return the visible print preview."""
-    return next(w for w in QApplication.topLevelWidgets() if isinstance(w, PrintPreview) and w.isVisible())
+    return next(
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, PrintPreview) and widget.isVisible()
+    )
 
 
 def list_page_keys(*, with_tab: bool = True) -> list[str]:
