@@ -296,7 +296,7 @@ class AssemblyDriver:
         self.user.type(f"{member:04}")
         self.user.press("Return")
 
-    def go_to_sitting(self) -> None:
+    def go_to_live_meeting(self) -> None:
         self.window.go_to(LiveMeetingRoute(self.meeting))
         self.user.wait()
 
@@ -314,7 +314,7 @@ class AssemblyDriver:
         self._enter_member_number(member)
         self.user.press("Return", "Esc")
 
-    def open_sitting(self, chair: str, secretary: str, tellers: str = "") -> None:
+    def open_live_meeting(self, chair: str, secretary: str, tellers: str = "") -> None:
         """Enter the officers, then open the meeting or record the lack of a quorum."""
         self.enter_value(self.live_meeting.opening.chair.field, chair)
         for name in (secretary, tellers):

@@ -20,7 +20,7 @@ from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
 from tests.helpers.services.meetings_sample import HELD_ON, prepare
 from tests.helpers.services.voting_sample import set_rule
-from tests.helpers.ui.live_meeting import Held, show_live_meeting
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, show_live_meeting
 
 COLLEGES = {"Abeille": "Entreprises", "Tramontane": "Entreprises", "Perdue": "Écoles", "Doyenne": "Écoles"}
 PARIS = ZoneInfo("Europe/Paris")
@@ -32,39 +32,41 @@ def evening(hour: int, minute: int) -> datetime:
 
 
 @pytest.fixture
-def assembly(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[Held]:
+def assembly(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[LiveMeetingDriver]:
     """Yield an assembly in which Abeille, Tramontane, Perdue and Doyenne may vote; Brume has not paid."""
     set_language("fr")
     clock = FixedClock(datetime(2027, 6, 1, 12, 0, tzinfo=PARIS))
     app = Application(Store.create(tmp_path / "a.secretariat", clock=clock, actor="Camille Morel", workstation="s"))
     sample = prepare(app)
     clock.instant = evening(18, 30)
-    yield from show_live_meeting(Held(app, clock, sample.meeting_id, sample.members), runner, app_theme, [])
+    yield from show_live_meeting(
+        LiveMeetingDriver(app, clock, sample.meeting_id, sample.members), runner, app_theme, []
+    )
 
 
-def set_assembly_rules(held: Held, **rules: object) -> None:
+def set_assembly_rules(driver: LiveMeetingDriver, **rules: object) -> None:
     """Set statute rules for ordinary assemblies, all under art. 9."""
     for name, value in rules.items():
-        set_rule(held.app, name, value, MeetingKind.ORDINARY)
+        set_rule(driver.app, name, value, MeetingKind.ORDINARY)
 
 
-def enable_colleges(held: Held) -> None:
+def enable_colleges(driver: LiveMeetingDriver) -> None:
     """Enable voting by college: companies weigh two thirds, schools one third."""
-    set_assembly_rules(held, votes_by_college=True)
-    with held.app.store.write("Colleges") as unit:
+    set_assembly_rules(driver, votes_by_college=True)
+    with driver.app.store.write("Colleges") as unit:
         ids = {
             name: unit.add(College(name=name, weight=weight)).id
             for name, weight in (("Entreprises", "2/3"), ("Écoles", "1/3"))
         }
         for membership in unit.session.query(Membership):
             for name, college in COLLEGES.items():
-                if membership.party_id == held.people[name]:
+                if membership.party_id == driver.people[name]:
                     membership.college_id = ids[college]
-    held.settle()
+    driver.settle()
 
 
-def check_in_members(held: Held, *names: str) -> None:
+def check_in_members(driver: LiveMeetingDriver, *names: str) -> None:
     """Check members in as present in the room."""
     for name in names:
-        held.app.live_meeting.check_in(MeetingCheckIn(meeting_id=held.meeting, party_id=held.people[name]))
-    held.settle()
+        driver.app.live_meeting.check_in(MeetingCheckIn(meeting_id=driver.meeting, party_id=driver.people[name]))
+    driver.settle()

@@ -29,7 +29,7 @@ Settle = Callable[[], None]
 ITEMS = ("Approbation du procès-verbal", "Budget 2027", "Convention avec la mairie")
 
 
-class Held:
+class LiveMeetingDriver:
     """Drive the live meeting page; hold its application, clock, meeting id and party ids by name."""
 
     def __init__(self, app: Application, clock: FixedClock, meeting: int, people: dict[str, int]) -> None:
@@ -58,7 +58,7 @@ class Held:
 
 
 @pytest.fixture
-def held(tmp_path: Path, runner: JobRunner, app_theme: Theme, notice_texts: list[str]) -> Iterator[Held]:
+def driver(tmp_path: Path, runner: JobRunner, app_theme: Theme, notice_texts: list[str]) -> Iterator[LiveMeetingDriver]:
     """Yield the page on the meeting of a board of seventeen, with three resolutions, at 14:30."""
     set_language("fr")
     clock = FixedClock(at(14, 30))
@@ -67,10 +67,12 @@ def held(tmp_path: Path, runner: JobRunner, app_theme: Theme, notice_texts: list
     for title in ITEMS:
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title, ballot=Ballot.OPEN))
     app.voting.create_resolutions_from_agenda(meeting)
-    yield from show_live_meeting(Held(app, clock, meeting, people), runner, app_theme, notice_texts)
+    yield from show_live_meeting(LiveMeetingDriver(app, clock, meeting, people), runner, app_theme, notice_texts)
 
 
-def show_live_meeting(live_meeting: Held, runner: JobRunner, theme: Theme, notice_texts: list[str]) -> Iterator[Held]:
+def show_live_meeting(
+    live_meeting: LiveMeetingDriver, runner: JobRunner, theme: Theme, notice_texts: list[str]
+) -> Iterator[LiveMeetingDriver]:
     """Show the live meeting window, then close it together with its file."""
     app = live_meeting.app
     context = UiContext(app=app, runner=runner, feed=UiChangeFeed(), theme=theme)
@@ -111,17 +113,17 @@ def notice_texts() -> list[str]:
     return []
 
 
-def check_in_people(held: Held, count: int = 17) -> None:
+def check_in_people(driver: LiveMeetingDriver, count: int = 17) -> None:
     """Check people in through the service, in the order of the sample."""
-    for person in list(held.people.values())[:count]:
-        held.app.live_meeting.check_in(MeetingCheckIn(meeting_id=held.meeting, party_id=person))
-    held.settle()
+    for person in list(driver.people.values())[:count]:
+        driver.app.live_meeting.check_in(MeetingCheckIn(meeting_id=driver.meeting, party_id=person))
+    driver.settle()
 
 
-def open_sitting(held: Held, count: int = 17) -> None:
+def open_live_meeting(driver: LiveMeetingDriver, count: int = 17) -> None:
     """Check in the first ``count`` people at 15:00, and open the meeting by keyboard."""
-    held.clock.instant = at(15, 0)
-    check_in_people(held, count)
-    held.page.keys.setFocus()
-    held.page.setFocus()
-    held.key(Qt.Key.Key_Return)
+    driver.clock.instant = at(15, 0)
+    check_in_people(driver, count)
+    driver.page.keys.setFocus()
+    driver.page.setFocus()
+    driver.key(Qt.Key.Key_Return)

@@ -9,15 +9,15 @@ from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from tests.helpers.ui.live_meeting import Held
+from tests.helpers.ui.live_meeting import LiveMeetingDriver
 
 
-def elect(held: Held, seats: int, names: tuple[str, ...]) -> int:
+def elect(driver: LiveMeetingDriver, seats: int, names: tuple[str, ...]) -> int:
     """Create a bureau election with the named candidates and return its id."""
-    body = held.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=seats))
-    election = held.app.voting.save_election(
+    body = driver.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=seats))
+    election = driver.app.voting.save_election(
         SaveElection(
-            meeting_id=held.meeting,
+            meeting_id=driver.meeting,
             body_id=body,
             seats=seats,
             title="Élection au bureau",
@@ -26,18 +26,18 @@ def elect(held: Held, seats: int, names: tuple[str, ...]) -> int:
         )
     )
     for name in names:
-        held.app.voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
-    held.settle()
+        driver.app.voting.save_candidate(SaveCandidate(election_id=election, person_id=driver.people[name]))
+    driver.settle()
     return election
 
 
-def count(held: Held, numbers: tuple[int, ...]) -> None:
+def count(driver: LiveMeetingDriver, numbers: tuple[int, ...]) -> None:
     """Type the ballots, blank and null ones, then the votes of each candidate, each ended by Enter."""
-    view = held.page.election
+    view = driver.page.election
     view.ballots.setFocus()
     for number in numbers:
-        held.type(str(number))
-        held.key(Qt.Key.Key_Return)
+        driver.type(str(number))
+        driver.key(Qt.Key.Key_Return)
 
 
 def plain(text: str) -> str:
@@ -45,7 +45,7 @@ def plain(text: str) -> str:
     return text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
-def answer(held: Held) -> list[tuple[str, str]]:
+def answer(driver: LiveMeetingDriver) -> list[tuple[str, str]]:
     """Answer yes to every question from now on; return the list that receives their ``(title, text)``."""
     asked: list[tuple[str, str]] = []
 
@@ -53,5 +53,5 @@ def answer(held: Held) -> list[tuple[str, str]]:
         asked.append((plain(title), plain(text)))
         return True
 
-    held.page.context.ask = ask
+    driver.page.context.ask = ask
     return asked

@@ -43,7 +43,7 @@ from tests.helpers.tables import dump_tables
 from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog, press, record
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import check_in_members, set_assembly_rules
-from tests.helpers.ui.live_meeting import Held, show_live_meeting
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, show_live_meeting
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.page_setup import show_page
 from tests.helpers.ui.windows import settle
@@ -55,7 +55,7 @@ DELETE = Qt.Key.Key_Delete
 
 
 @pytest.fixture
-def sitting(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[Held]:
+def sitting(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[LiveMeetingDriver]:
     """Show an unopened meeting of eight members, keyed by member number."""
     set_language("fr")
     clock = FixedClock(EVENING)
@@ -63,7 +63,7 @@ def sitting(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[Hel
     sample = prepare_evoting(app, clock)
     clock.instant = EVENING
     people = {str(number): party_id for number, party_id in sample.members.items()}
-    for live_meeting in show_live_meeting(Held(app, clock, sample.meeting, people), runner, app_theme, []):
+    for live_meeting in show_live_meeting(LiveMeetingDriver(app, clock, sample.meeting, people), runner, app_theme, []):
         yield live_meeting
         if (dialog := find_evoting_dialog()) is not None:
             dialog.accept()
@@ -75,7 +75,7 @@ def write_vote_file(folder: Path, *lines: str) -> Path:
     return file
 
 
-def load_stored_totals(sitting: Held) -> list[tuple[int, int, int]]:
+def load_stored_totals(sitting: LiveMeetingDriver) -> list[tuple[int, int, int]]:
     polls = sitting.app.service(EvotingService).load_import_context(sitting.meeting).polls
     tallies = [sum((count.tally for count in poll.counted), VoteTally()) for poll in polls if poll.counted]
     return [(tally.for_count, tally.against_count, tally.abstention_count) for tally in tallies]
@@ -85,7 +85,7 @@ def read_labels(part: QWidget) -> str:
     return " ".join(" ".join(widget.text().split()) for widget in part.findChildren(QLabel) if widget.isVisibleTo(part))
 
 
-def set_all_methods(sitting: Held, method: VoteProcedure = VoteProcedure.ELECTRONIC) -> None:
+def set_all_methods(sitting: LiveMeetingDriver, method: VoteProcedure = VoteProcedure.ELECTRONIC) -> None:
     for row in sitting.app.voting.resolutions(sitting.meeting):
         sitting.app.voting.set_method(row.id, method)
     sitting.settle()
@@ -107,7 +107,7 @@ def assert_usable(dialog: EvotingDialog) -> None:
     ],
 )
 def test_a_dropped_file_is_imported_with_at_most_one_choice(
-    sitting: Held, name: str, keys: tuple[Qt.Key | str, ...], totals: list[tuple[int, int, int]]
+    sitting: LiveMeetingDriver, name: str, keys: tuple[Qt.Key | str, ...], totals: list[tuple[int, int, int]]
 ) -> None:
     dialog = drop(sitting.page, sitting.settle, FILES / name)
     assert_usable(dialog)
@@ -126,7 +126,9 @@ def test_a_dropped_file_is_imported_with_at_most_one_choice(
     assert load_stored_totals(sitting) == []
 
 
-def test_the_result_shows_at_once_unless_an_unresolved_line_could_change_it(sitting: Held, tmp_path: Path) -> None:
+def test_the_result_shows_at_once_unless_an_unresolved_line_could_change_it(
+    sitting: LiveMeetingDriver, tmp_path: Path
+) -> None:
     set_all_methods(sitting)
     dialog = drop(sitting.page, sitting.settle, FILES / "framadate.csv")
     assert "Cette ligne à vérifier ne change le résultat d’aucun vote" in read_labels(dialog.import_view.bar)
@@ -142,7 +144,9 @@ def test_the_result_shows_at_once_unless_an_unresolved_line_could_change_it(sitt
 
 
 @pytest.mark.parametrize("size", [(911, 485), (1366, 720)])
-def test_a_list_of_who_voted_asks_for_the_totals(sitting: Held, tmp_path: Path, size: tuple[int, int]) -> None:
+def test_a_list_of_who_voted_asks_for_the_totals(
+    sitting: LiveMeetingDriver, tmp_path: Path, size: tuple[int, int]
+) -> None:
     sitting.page.resize(*size)
     dialog = drop(
         sitting.page,
@@ -161,7 +165,7 @@ def test_a_list_of_who_voted_asks_for_the_totals(sitting: Held, tmp_path: Path, 
     assert load_stored_totals(sitting) == [(2, 1, 0), (1, 2, 0)]
 
 
-def test_the_result_file_fills_the_totals_of_a_secret_ballot(sitting: Held) -> None:
+def test_the_result_file_fills_the_totals_of_a_secret_ballot(sitting: LiveMeetingDriver) -> None:
     set_all_methods(sitting, VoteProcedure.SECRET)
     dialog = drop(sitting.page, sitting.settle, FILES / "belenios-emargement.txt")
     assert "les votants, mais pas leurs votes" in read_labels(dialog.import_view.note)
@@ -173,7 +177,7 @@ def test_the_result_file_fills_the_totals_of_a_secret_ballot(sitting: Held) -> N
     assert load_stored_totals(sitting) == [(3, 1, 1), (2, 2, 0)]
 
 
-def test_the_meaning_of_a_column_is_chosen_above_it(sitting: Held, tmp_path: Path) -> None:
+def test_the_meaning_of_a_column_is_chosen_above_it(sitting: LiveMeetingDriver, tmp_path: Path) -> None:
     dialog = drop(
         sitting.page, sitting.settle, write_vote_file(tmp_path, "ID;Vote A;Vote B", "1;Pour;Contre", "2;Pour;Pour")
     )
@@ -189,7 +193,9 @@ def test_the_meaning_of_a_column_is_chosen_above_it(sitting: Held, tmp_path: Pat
     assert load_stored_totals(sitting) == [(1, 1, 0), (2, 0, 0)]
 
 
-def test_imported_advance_votes_make_the_quorum_and_a_second_file_replaces_the_first(sitting: Held) -> None:
+def test_imported_advance_votes_make_the_quorum_and_a_second_file_replaces_the_first(
+    sitting: LiveMeetingDriver,
+) -> None:
     set_assembly_rules(sitting, quorum="1/2", quorum_counts_advance=True, postal_vote_allowed=True)
     check_in_members(sitting, "8")
     assert not sitting.page.opening.open.isEnabled()
@@ -213,7 +219,9 @@ def test_imported_advance_votes_make_the_quorum_and_a_second_file_replaces_the_f
     assert load_stored_totals(sitting) == [(4, 1, 1), (3, 2, 1)]
 
 
-def test_the_i_key_imports_a_generic_choice_column_into_the_current_vote(sitting: Held, tmp_path: Path) -> None:
+def test_the_i_key_imports_a_generic_choice_column_into_the_current_vote(
+    sitting: LiveMeetingDriver, tmp_path: Path
+) -> None:
     second = sitting.app.voting.resolutions(sitting.meeting)[1].id
     check_in_members(sitting, "1", "2")
     sitting.page.opening.open.click()
@@ -233,7 +241,7 @@ def test_the_i_key_imports_a_generic_choice_column_into_the_current_vote(sitting
     assert (count.counted_as, count.tally) == (VoteChannel.ELECTRONIC, VoteTally(for_count=1, against_count=1))
 
 
-def test_importing_is_not_offered_if_the_statutes_allow_no_advance_vote(sitting: Held) -> None:
+def test_importing_is_not_offered_if_the_statutes_allow_no_advance_vote(sitting: LiveMeetingDriver) -> None:
     set_assembly_rules(sitting, electronic_vote_allowed=False)
     check_in_members(sitting, "1")
     assert sitting.page.opening.advance.isHidden()
@@ -291,7 +299,9 @@ def test_a_file_dropped_anywhere_on_a_meeting_opens_the_vote_import_whatever_the
     page.show_meeting()
 
 
-def test_an_unreadable_file_shows_an_error_in_the_dialog_and_changes_nothing(sitting: Held, tmp_path: Path) -> None:
+def test_an_unreadable_file_shows_an_error_in_the_dialog_and_changes_nothing(
+    sitting: LiveMeetingDriver, tmp_path: Path
+) -> None:
     before = dump_tables(sitting.app.store)
     dialog = drop(sitting.page, sitting.settle, write_vote_file(tmp_path, "%PDF-1.7"))
     assert "PDF" in read_labels(dialog.error_strip)
@@ -299,7 +309,7 @@ def test_an_unreadable_file_shows_an_error_in_the_dialog_and_changes_nothing(sit
     assert dump_tables(sitting.app.store) == before
 
 
-def test_the_voters_and_the_questions_can_be_copied_or_saved(sitting: Held, tmp_path: Path) -> None:
+def test_the_voters_and_the_questions_can_be_copied_or_saved(sitting: LiveMeetingDriver, tmp_path: Path) -> None:
     sitting.page.opening.advance.click()
     sitting.settle()
     dialog = find_evoting_dialog()
@@ -321,7 +331,7 @@ def test_the_voters_and_the_questions_can_be_copied_or_saved(sitting: Held, tmp_
     assert next(tmp_path.glob("*.csv")).read_text("utf-8").startswith("firstname,lastname,email,token,attribute_1\n")
 
 
-def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(sitting: Held, tmp_path: Path) -> None:
+def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(sitting: LiveMeetingDriver, tmp_path: Path) -> None:
     voting = sitting.app.voting
     first = voting.resolutions(sitting.meeting)[0]
     text = SaveResolution(meeting_id=sitting.meeting, resolution_id=first.id, title=first.title, text="10 €.")
@@ -344,7 +354,7 @@ def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(sitting: Held, t
 
 
 def test_a_small_window_shows_long_addresses_without_scrolling_and_one_row_of_prompts(
-    sitting: Held, tmp_path: Path
+    sitting: LiveMeetingDriver, tmp_path: Path
 ) -> None:
     sitting.page.resize(910, 485)
     lines = ["Horodateur,Adresse e-mail,Résolution 1,Résolution 2,Résolution 3"]
@@ -361,7 +371,7 @@ def test_a_small_window_shows_long_addresses_without_scrolling_and_one_row_of_pr
     dialog.reject()
 
 
-def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(sitting: Held) -> None:
+def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(sitting: LiveMeetingDriver) -> None:
     sitting.page.resize(911, 485)
     dialog = drop(sitting.page, sitting.settle, FILES / "limesurvey.csv")
     dialog.flip.click()
@@ -369,7 +379,7 @@ def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(sitting:
     assert (find_evoting_dialog(), dialog.flip.text()) == (dialog, "Résultat")
 
 
-def test_nothing_is_called_adopted_without_the_quorum(sitting: Held) -> None:
+def test_nothing_is_called_adopted_without_the_quorum(sitting: LiveMeetingDriver) -> None:
     set_rule(sitting.app, "quorum", Fraction(1), MeetingKind.ORDINARY)
     set_all_methods(sitting)
     dialog = drop(sitting.page, sitting.settle, FILES / "google-forms.csv")
@@ -401,7 +411,7 @@ def test_the_search_opens_the_dialog_which_links_to_the_statutes_if_they_allow_n
     dialog.reject()
 
 
-def test_a_partial_replacement_is_explained_in_the_dialog_and_in_the_minutes(sitting: Held) -> None:
+def test_a_partial_replacement_is_explained_in_the_dialog_and_in_the_minutes(sitting: LiveMeetingDriver) -> None:
     assert record(drop(sitting.page, sitting.settle, FILES / "google-forms.csv"), sitting.settle)
     dialog = drop(sitting.page, sitting.settle, FILES / "microsoft-forms-en.csv")
     dialog.import_view.note.action.click()
@@ -418,7 +428,9 @@ def test_a_partial_replacement_is_explained_in_the_dialog_and_in_the_minutes(sit
     ]
 
 
-def test_before_the_vote_ends_the_dialog_says_that_any_unresolved_line_may_change_the_result(sitting: Held) -> None:
+def test_before_the_vote_ends_the_dialog_says_that_any_unresolved_line_may_change_the_result(
+    sitting: LiveMeetingDriver,
+) -> None:
     dialog = drop(sitting.page, sitting.settle, FILES / "zoom-sondage.csv")
     assert "Le vote n’est pas terminé. Chaque ligne à vérifier peut changer le résultat." in read_labels(
         dialog.import_view.bar
@@ -426,7 +438,7 @@ def test_before_the_vote_ends_the_dialog_says_that_any_unresolved_line_may_chang
 
 
 @pytest.mark.parametrize("is_on", [True, False])
-def test_meetings_offer_online_voting_only_if_it_is_switched_on(sitting: Held, is_on: bool) -> None:
+def test_meetings_offer_online_voting_only_if_it_is_switched_on(sitting: LiveMeetingDriver, is_on: bool) -> None:
     sitting.app.association.set_feature_enabled("evoting", is_on)
     context = sitting.page.context
     context.features = sitting.app.enabled_features

@@ -149,10 +149,10 @@ def test_an_assembly_elects_its_board_online_and_votes_its_resolutions_in_the_ro
 
     # Half of 20 is 10. Members 1 to 9 come, and 11 to 16 have voted: 9 + 6 = 15, nobody twice.
     office.advance_to(18, 20)
-    office.go_to_sitting()
+    office.go_to_live_meeting()
     office.arrive(range(1, 10))
     office.advance_to(18, 35)
-    office.open_sitting("Aubert", "Prat", "Gillet, Tanguy")
+    office.open_live_meeting("Aubert", "Prat", "Gillet, Tanguy")
 
     # The room alone votes on texts: 9 - 2 against - 1 abstention = 6 for, of 8 cast.
     office.advance_to(18, 55)

@@ -13,31 +13,31 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.live_assembly import assembly, check_in_members  # noqa: F401  (a fixture)
-from tests.helpers.ui.live_meeting import Held
+from tests.helpers.ui.live_meeting import LiveMeetingDriver
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def give_reason(held: Held, reason: str) -> None:
-    dialog = next(dialog for dialog in held.page.findChildren(FactDialog) if dialog.isVisible())
+def give_reason(driver: LiveMeetingDriver, reason: str) -> None:
+    dialog = next(dialog for dialog in driver.page.findChildren(FactDialog) if dialog.isVisible())
     dialog.submit()
     assert dialog.form.invalid_keys() == ("reason",)
     dialog.form.fields["reason"].control.setText(reason)
     dialog.submit()
-    held.settle()
+    driver.settle()
 
 
-def open_on_a_vote(held: Held) -> int:
-    resolution = add_resolution(held.app, held.meeting)
-    check_in_members(held, "Tramontane", "Perdue", "Doyenne")
-    held.page.activateWindow()
-    held.page.opening.act()
-    held.settle()
-    held.page.take_focus()
+def open_on_a_vote(driver: LiveMeetingDriver) -> int:
+    resolution = add_resolution(driver.app, driver.meeting)
+    check_in_members(driver, "Tramontane", "Perdue", "Doyenne")
+    driver.page.activateWindow()
+    driver.page.opening.act()
+    driver.settle()
+    driver.page.take_focus()
     return resolution
 
 
 @pytest.mark.quick
-def test_a_meeting_without_a_quorum_opens_once_the_reason_is_given(assembly: Held) -> None:
+def test_a_meeting_without_a_quorum_opens_once_the_reason_is_given(assembly: LiveMeetingDriver) -> None:
     set_rule(assembly.app, "quorum", "1/2", MeetingKind.ORDINARY)
     add_resolution(assembly.app, assembly.meeting)
     check_in_members(assembly, "Tramontane")
@@ -49,7 +49,7 @@ def test_a_meeting_without_a_quorum_opens_once_the_reason_is_given(assembly: Hel
     assert assembly.page.vote.proclaim.isEnabled()
 
 
-def test_voting_goes_on_after_the_quorum_is_lost(assembly: Held) -> None:
+def test_voting_goes_on_after_the_quorum_is_lost(assembly: LiveMeetingDriver) -> None:
     set_rule(assembly.app, "quorum", "1/2", MeetingKind.ORDINARY)
     open_on_a_vote(assembly)
     vote = assembly.page.vote
@@ -65,7 +65,7 @@ def test_voting_goes_on_after_the_quorum_is_lost(assembly: Held) -> None:
     assert vote.is_running
 
 
-def test_other_voting_methods_are_shown_only_through_a_link(assembly: Held) -> None:
+def test_other_voting_methods_are_shown_only_through_a_link(assembly: LiveMeetingDriver) -> None:
     open_on_a_vote(assembly)
     card = assembly.page.vote.card
     assert not card.voting_method_button.isVisible()
@@ -73,7 +73,7 @@ def test_other_voting_methods_are_shown_only_through_a_link(assembly: Held) -> N
     assert assembly.page.method_actions.popup.isVisible()
 
 
-def test_card_scanned_during_a_vote_records_only_the_arrival(assembly: Held, user: SimulatedUser) -> None:
+def test_card_scanned_during_a_vote_records_only_the_arrival(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
     open_on_a_vote(assembly)
     app = assembly.app
     latecomer = assembly.people["Abeille"]

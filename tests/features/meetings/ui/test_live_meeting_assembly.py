@@ -34,21 +34,21 @@ from tests.helpers.ui.live_assembly import (  # noqa: F401  (fixture)
     evening,
     set_assembly_rules,
 )
-from tests.helpers.ui.live_meeting import Held, show_live_meeting
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, show_live_meeting
 
 ENTER = Qt.Key.Key_Return
 
 
-def check_in_then_open(held: Held, *names: str) -> None:
+def check_in_then_open(driver: LiveMeetingDriver, *names: str) -> None:
     """Check the members in, and open the meeting with Enter."""
-    check_in_members(held, *names)
-    held.page.setFocus()
-    held.key(ENTER)
-    assert held.page.live is not None
-    assert held.page.live.is_open
+    check_in_members(driver, *names)
+    driver.page.setFocus()
+    driver.key(ENTER)
+    assert driver.page.live is not None
+    assert driver.page.live.is_open
 
 
-def test_number_typed_while_a_button_has_the_focus_checks_the_member_in(assembly: Held) -> None:
+def test_number_typed_while_a_button_has_the_focus_checks_the_member_in(assembly: LiveMeetingDriver) -> None:
     """Regression: returning to a meeting left the focus on « Quitter la séance », and scans were lost."""
     page = assembly.page
     arrival = assembly.page.presence.check_in.arrival.field
@@ -67,7 +67,7 @@ def test_number_typed_while_a_button_has_the_focus_checks_the_member_in(assembly
         assert not page.live.is_open
 
 
-def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly: Held) -> None:
+def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly: LiveMeetingDriver) -> None:
     enable_colleges(assembly)
     check_in_then_open(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
     assembly.key(ENTER)
@@ -97,7 +97,7 @@ def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly
     ("keys", "verdict"), [((Qt.Key.Key_Space,), Verdict.CASTING_FOR), ((Qt.Key.Key_Right,), Verdict.CASTING_AGAINST)]
 )
 def test_the_casting_vote_of_the_president_decides_a_tie(
-    assembly: Held,
+    assembly: LiveMeetingDriver,
     keys: tuple[Qt.Key, ...],
     verdict: Verdict,
 ) -> None:
@@ -127,7 +127,7 @@ def test_the_casting_vote_of_the_president_decides_a_tie(
     assert row.figures.casting is (BallotChoice.FOR if verdict is Verdict.CASTING_FOR else BallotChoice.AGAINST)
 
 
-def test_a_tie_without_a_casting_vote_is_a_rejection(assembly: Held) -> None:
+def test_a_tie_without_a_casting_vote_is_a_rejection(assembly: LiveMeetingDriver) -> None:
     check_in_then_open(assembly, "Abeille", "Tramontane")
     assembly.key(Qt.Key.Key_P)
     assembly.type("1")
@@ -139,7 +139,7 @@ def test_a_tie_without_a_casting_vote_is_a_rejection(assembly: Held) -> None:
 
 
 @pytest.fixture
-def mixed(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[Held]:
+def mixed(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[LiveMeetingDriver]:
     """Show a mixed assembly with quorums of 1/4 (accounts) and 2/3 (statutes)."""
     set_language("fr")
     clock = FixedClock(datetime(2027, 6, 1, 12, 0, tzinfo=PARIS))
@@ -153,10 +153,10 @@ def mixed(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[Held]
     add_resolution(app, meeting, "Siège", part=AssemblyPart.EXTRAORDINARY)
     app.meetings.convene(meeting)
     clock.instant = evening(18, 30)
-    yield from show_live_meeting(Held(app, clock, meeting, sample.members), runner, app_theme, [])
+    yield from show_live_meeting(LiveMeetingDriver(app, clock, meeting, sample.members), runner, app_theme, [])
 
 
-def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: Held) -> None:
+def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: LiveMeetingDriver) -> None:
     check_in_then_open(mixed, "Abeille", "Tramontane")
     quorum = mixed.page.presence.quorum
 
@@ -189,7 +189,7 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: Held) -> None:
     assert str(figures.rule.fraction) == "2/3"
 
 
-def test_meeting_closes_without_a_question_once_everything_is_voted(assembly: Held) -> None:
+def test_meeting_closes_without_a_question_once_everything_is_voted(assembly: LiveMeetingDriver) -> None:
     check_in_then_open(assembly, "Abeille", "Tramontane", "Perdue")
     for _resolution in range(3):
         # On an election without candidates, Enter would ask for some, so the button is clicked.
@@ -217,7 +217,7 @@ def test_meeting_closes_without_a_question_once_everything_is_voted(assembly: He
     assert_no_cut_text(assembly.page, allow_elided=True)
 
 
-def test_meeting_that_loses_its_quorum_before_any_vote_ends_as_failed(assembly: Held) -> None:
+def test_meeting_that_loses_its_quorum_before_any_vote_ends_as_failed(assembly: LiveMeetingDriver) -> None:
     check_in_then_open(assembly, "Abeille", "Tramontane")
     for name in ("Abeille", "Tramontane"):
         assembly.app.live_meeting.check_out(
@@ -238,7 +238,7 @@ def test_meeting_that_loses_its_quorum_before_any_vote_ends_as_failed(assembly: 
     assert assembly.page.closed.second.isVisible()
 
 
-def test_meeting_that_loses_its_quorum_after_a_vote_closes_normally(assembly: Held) -> None:
+def test_meeting_that_loses_its_quorum_after_a_vote_closes_normally(assembly: LiveMeetingDriver) -> None:
     check_in_then_open(assembly, "Abeille", "Tramontane")
     for key in (ENTER, Qt.Key.Key_R, ENTER):
         assembly.key(key)

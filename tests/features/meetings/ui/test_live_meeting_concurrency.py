@@ -9,63 +9,63 @@ from PySide6.QtCore import Qt
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import elect
 from tests.helpers.workstations import other_workstation
 
 
-def test_a_vote_counted_in_two_windows_keeps_every_number(held: Held) -> None:
-    open_sitting(held)
-    vote = held.page.vote
-    held.key(Qt.Key.Key_P)
-    held.type("12")
+def test_a_vote_counted_in_two_windows_keeps_every_number(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver)
+    vote = driver.page.vote
+    driver.key(Qt.Key.Key_P)
+    driver.type("12")
     vote.flush_autosave()
-    held.settle()
+    driver.settle()
 
-    resolution = held.app.voting.resolutions(held.meeting)[0].id
-    with other_workstation(held.app) as other:
+    resolution = driver.app.voting.resolutions(driver.meeting)[0].id
+    with other_workstation(driver.app) as other:
         other.voting.record_counts(
             RecordCounts(resolution_id=resolution, counts=(GroupTally(tally=VoteTally(for_count=12, against_count=3)),))
         )
 
-    held.key(Qt.Key.Key_A)
-    held.type("2")
+    driver.key(Qt.Key.Key_A)
+    driver.type("2")
     vote.flush_autosave()
-    held.settle()
-    (counted,) = held.app.voting.vote_detail(resolution).counts
+    driver.settle()
+    (counted,) = driver.app.voting.vote_detail(resolution).counts
     assert counted.tally == VoteTally(for_count=12, against_count=3, abstention_count=2)
     assert vote.entry is not None
     assert vote.entry.tally() == counted.tally
 
-    held.key(Qt.Key.Key_A)
-    held.key(Qt.Key.Key_Backspace)
+    driver.key(Qt.Key.Key_A)
+    driver.key(Qt.Key.Key_Backspace)
     vote.flush_autosave()
-    held.settle()
-    assert held.app.voting.vote_detail(resolution).counts[0].tally == VoteTally(for_count=12, against_count=3)
+    driver.settle()
+    assert driver.app.voting.vote_detail(resolution).counts[0].tally == VoteTally(for_count=12, against_count=3)
 
 
-def test_a_round_counted_in_two_windows_keeps_every_number(held: Held) -> None:
-    election = elect(held, 1, ("Basile", "Clémence"))
-    open_sitting(held)
-    held.page.choose_point(f"election:{election}")
-    held.settle()
-    held.page.setFocus()
-    held.key(Qt.Key.Key_Return)
+def test_a_round_counted_in_two_windows_keeps_every_number(driver: LiveMeetingDriver) -> None:
+    election = elect(driver, 1, ("Basile", "Clémence"))
+    open_live_meeting(driver)
+    driver.page.choose_point(f"election:{election}")
+    driver.settle()
+    driver.page.setFocus()
+    driver.key(Qt.Key.Key_Return)
 
-    view = held.page.election
-    first, second = held.page.election.candidates.fields
-    held.type("17")
+    view = driver.page.election
+    first, second = driver.page.election.candidates.fields
+    driver.type("17")
     view._autosave_timer.timeout.emit()
-    held.settle()
+    driver.settle()
 
-    round_id = held.app.voting.election(election).round_rows[0].id
-    with other_workstation(held.app) as other:
+    round_id = driver.app.voting.election(election).round_rows[0].id
+    with other_workstation(driver.app) as other:
         other.voting.record_round(RecordRound(round_id=round_id, ballot_count=17, blank_count=1, votes={first: 9}))
 
     view.candidates.fields[second].setFocus()
-    held.type("7")
+    driver.type("7")
     view._autosave_timer.timeout.emit()
-    held.settle()
+    driver.settle()
 
-    (round_,) = held.app.voting.election(election).round_rows
+    (round_,) = driver.app.voting.election(election).round_rows
     assert (round_.ballot_count, round_.blank_count, round_.votes) == (17, 1, {first: 9, second: 7})

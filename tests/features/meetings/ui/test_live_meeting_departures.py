@@ -15,34 +15,39 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.voting_sample import VotingSample, open_vote_by, set_rule
-from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 
 
-def leave(held: Held, minute: int, party_id: int, holder_id: int | None = None) -> None:
-    held.clock.instant = at(15, minute)
-    held.app.live_meeting.check_out(MeetingCheckOut(meeting_id=held.meeting, party_id=party_id, holder_id=holder_id))
-    held.settle()
+def leave(driver: LiveMeetingDriver, minute: int, party_id: int, holder_id: int | None = None) -> None:
+    driver.clock.instant = at(15, minute)
+    driver.app.live_meeting.check_out(
+        MeetingCheckOut(meeting_id=driver.meeting, party_id=party_id, holder_id=holder_id)
+    )
+    driver.settle()
 
 
 def count_then_replace_a_voter(
-    held: Held, *votes: int, latecomers: int = 1, method: VoteProcedure | None = None
+    driver: LiveMeetingDriver, *votes: int, latecomers: int = 1, method: VoteProcedure | None = None
 ) -> VotingSample:
     """Count the votes of twelve members. One of them then leaves at 15:05, and latecomers arrive at 15:06."""
-    open_sitting(held, 12)
-    people = list(held.people.values())
-    voting = held.app.voting
+    open_live_meeting(driver, 12)
+    people = list(driver.people.values())
+    voting = driver.app.voting
     sample = VotingSample(
-        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+        app=driver.app,
+        meeting=driver.meeting,
+        people=driver.people,
+        resolution=voting.resolutions(driver.meeting)[0].id,
     )
 
-    open_vote_by(sample, method or voting.resolutions(held.meeting)[0].method)
+    open_vote_by(sample, method or voting.resolutions(driver.meeting)[0].method)
     sample.vote(*votes)
 
-    leave(held, 5, people[11])
-    held.clock.instant = at(15, 6)
+    leave(driver, 5, people[11])
+    driver.clock.instant = at(15, 6)
     for party_id in people[12 : 12 + latecomers]:
-        held.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
-        held.settle()
+        driver.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
+        driver.settle()
     return sample
 
 
@@ -56,15 +61,18 @@ def count_then_replace_a_voter(
     ],
 )
 def test_member_who_voted_and_left_stays_in_the_count(
-    held: Held,
+    driver: LiveMeetingDriver,
     method: VoteProcedure,
     marks_voters: bool,
 ) -> None:
-    open_sitting(held)
-    voting = held.app.voting
-    people = list(held.people.values())[:17]
+    open_live_meeting(driver)
+    voting = driver.app.voting
+    people = list(driver.people.values())[:17]
     sample = VotingSample(
-        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+        app=driver.app,
+        meeting=driver.meeting,
+        people=driver.people,
+        resolution=voting.resolutions(driver.meeting)[0].id,
     )
 
     open_vote_by(sample, method)
@@ -77,15 +85,15 @@ def test_member_who_voted_and_left_stays_in_the_count(
         voting.mark_voted(MarkVoted(resolution_id=sample.resolution, party_ids=tuple(people)))
 
     for minute, party_id in enumerate(people[8:], start=5):  # and the quorum goes with them
-        leave(held, minute, party_id)
+        leave(driver, minute, party_id)
 
-    assert held.page.vote.entry is not None
-    preview = held.page.vote.entry.compute_preview()
+    assert driver.page.vote.entry is not None
+    preview = driver.page.vote.entry.compute_preview()
     assert (preview.present, preview.obstacle) == (17, "")
-    assert held.page.vote.proclaim.isEnabled()
+    assert driver.page.vote.proclaim.isEnabled()
     assert voting.proclaim(sample.resolution).votes_present == 17
-    assert "pas pris part" not in generate_minutes(held.app, held.meeting)
-    assert held.states()[0] is ResolutionState.ADOPTED
+    assert "pas pris part" not in generate_minutes(driver.app, driver.meeting)
+    assert driver.states()[0] is ResolutionState.ADOPTED
 
 
 @pytest.mark.parametrize(
@@ -93,108 +101,118 @@ def test_member_who_voted_and_left_stays_in_the_count(
     [("suspend", "1 pouvoir", "n’a plus que 1 voix"), ("lapse", "a perdu les pouvoirs qu’elle détenait", "1 voix")],
 )
 def test_check_in_panel_reports_the_effect_of_an_arrival_on_proxies(
-    held: Held, rule: str, holder_notice: str, giver_notice: str
+    driver: LiveMeetingDriver, rule: str, holder_notice: str, giver_notice: str
 ) -> None:
-    set_rule(held.app, "holder_leaves", rule)
-    open_sitting(held)
-    giver, holder = list(held.people.values())[2:4]
-    leave(held, 5, giver, holder)
-    leave(held, 10, holder)
+    set_rule(driver.app, "holder_leaves", rule)
+    open_live_meeting(driver)
+    giver, holder = list(driver.people.values())[2:4]
+    leave(driver, 5, giver, holder)
+    leave(driver, 10, holder)
 
     for minute, party_id, movement in ((15, holder, holder_notice), (20, giver, giver_notice)):
-        held.clock.instant = at(15, minute)
-        held.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
-        held.settle()
-        assert movement in held.page.presence.check_in.status_strip.detail.text().replace("\u00a0", " ")
+        driver.clock.instant = at(15, minute)
+        driver.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
+        driver.settle()
+        assert movement in driver.page.presence.check_in.status_strip.detail.text().replace("\u00a0", " ")
 
 
-def test_next_item_after_the_last_is_the_first_that_was_skipped(held: Held) -> None:
+def test_next_item_after_the_last_is_the_first_that_was_skipped(driver: LiveMeetingDriver) -> None:
     """Regression: the window said that every item had been dealt with."""
-    open_sitting(held)
-    held.page.choose_point(held.page.points[-1].key)
-    held.settle()
-    assert held.page.next_point() is next(point for point in held.page.points if not point.is_discussion)
+    open_live_meeting(driver)
+    driver.page.choose_point(driver.page.points[-1].key)
+    driver.settle()
+    assert driver.page.next_point() is next(point for point in driver.page.points if not point.is_discussion)
 
 
-def test_count_shortcut_typed_in_the_arrival_field_checks_nobody_in(held: Held) -> None:
-    open_sitting(held, 9)
-    held.app.voting.open_vote(held.app.voting.resolutions(held.meeting)[0].id)
-    held.settle()
-    held.page.presence.check_in.begin_arrival()
-    held.type("c1")
-    assert held.page.live is not None
-    assert len(held.page.live.snapshot.present) == 9
+def test_count_shortcut_typed_in_the_arrival_field_checks_nobody_in(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver, 9)
+    driver.app.voting.open_vote(driver.app.voting.resolutions(driver.meeting)[0].id)
+    driver.settle()
+    driver.page.presence.check_in.begin_arrival()
+    driver.type("c1")
+    assert driver.page.live is not None
+    assert len(driver.page.live.snapshot.present) == 9
 
 
 @pytest.mark.parametrize("latecomers", [1, 2])
-def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(held: Held, latecomers: int) -> None:
+def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(driver: LiveMeetingDriver, latecomers: int) -> None:
     """Regression: the minutes said that the voter who left had taken no part."""
-    sample = count_then_replace_a_voter(held, 7, 5, latecomers=latecomers)
-    assert held.app.voting.proclaim(sample.resolution).votes_present == 12
-    assert "pas pris part" not in generate_minutes(held.app, held.meeting)
+    sample = count_then_replace_a_voter(driver, 7, 5, latecomers=latecomers)
+    assert driver.app.voting.proclaim(sample.resolution).votes_present == 12
+    assert "pas pris part" not in generate_minutes(driver.app, driver.meeting)
 
 
-def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(held: Held) -> None:
-    sample = count_then_replace_a_voter(held, 7, 4)
-    voting = held.app.voting
-    voting.recuse(sample.resolution, list(held.people.values())[3])
+def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(driver: LiveMeetingDriver) -> None:
+    sample = count_then_replace_a_voter(driver, 7, 4)
+    voting = driver.app.voting
+    voting.recuse(sample.resolution, list(driver.people.values())[3])
     voting.proclaim(sample.resolution)
-    assert voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
+    assert voting.resolutions(driver.meeting)[0].closed_at < at(15, 5)
 
 
 @pytest.mark.parametrize("first", [(7, 5), (7, 4)])
-def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(held: Held, first: tuple[int, int]) -> None:
-    sample = count_then_replace_a_voter(held, *first)
+def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(
+    driver: LiveMeetingDriver, first: tuple[int, int]
+) -> None:
+    sample = count_then_replace_a_voter(driver, *first)
     sample.vote(8, 4)
-    held.app.voting.proclaim(sample.resolution)
-    assert held.app.voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
-    assert "pas pris part" not in generate_minutes(held.app, held.meeting)
+    driver.app.voting.proclaim(sample.resolution)
+    assert driver.app.voting.resolutions(driver.meeting)[0].closed_at < at(15, 5)
+    assert "pas pris part" not in generate_minutes(driver.app, driver.meeting)
 
 
-def test_latecomer_marked_at_the_ballot_box_counts_as_a_voter(held: Held) -> None:
-    sample = count_then_replace_a_voter(held, 7, 4, method=VoteProcedure.SECRET)
-    voters = list(held.people.values())
-    held.app.voting.mark_voted(MarkVoted(resolution_id=sample.resolution, party_ids=(*voters[:11], voters[12])))
+def test_latecomer_marked_at_the_ballot_box_counts_as_a_voter(driver: LiveMeetingDriver) -> None:
+    sample = count_then_replace_a_voter(driver, 7, 4, method=VoteProcedure.SECRET)
+    voters = list(driver.people.values())
+    driver.app.voting.mark_voted(MarkVoted(resolution_id=sample.resolution, party_ids=(*voters[:11], voters[12])))
     sample.vote(8, 4)
-    assert held.app.voting.proclaim(sample.resolution).votes_present == 12
+    assert driver.app.voting.proclaim(sample.resolution).votes_present == 12
 
 
-def test_arrivals_after_a_secret_count_make_the_window_ask_for_an_explanation(held: Held, qtbot: QtBot) -> None:
-    open_sitting(held, 12)
-    people = list(held.people.values())
-    voting = held.app.voting
+def test_arrivals_after_a_secret_count_make_the_window_ask_for_an_explanation(
+    driver: LiveMeetingDriver, qtbot: QtBot
+) -> None:
+    open_live_meeting(driver, 12)
+    people = list(driver.people.values())
+    voting = driver.app.voting
     sample = VotingSample(
-        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+        app=driver.app,
+        meeting=driver.meeting,
+        people=driver.people,
+        resolution=voting.resolutions(driver.meeting)[0].id,
     )
 
     open_vote_by(sample, VoteProcedure.SECRET)
-    leave(held, 5, people[11])
+    leave(driver, 5, people[11])
     sample.vote(12)  # The box is counted after the departure, so nobody can tell who cast the twelve ballots.
 
     for party_id in people[12:14]:
-        held.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
-        held.settle()
-    qtbot.waitUntil(held.page.vote.explanation.isVisible)
+        driver.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
+        driver.settle()
+    qtbot.waitUntil(driver.page.vote.explanation.isVisible)
 
 
-def test_show_of_hands_cannot_count_a_member_who_left_before_it(held: Held) -> None:
-    open_sitting(held)
-    voting = held.app.voting
+def test_show_of_hands_cannot_count_a_member_who_left_before_it(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver)
+    voting = driver.app.voting
     sample = VotingSample(
-        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+        app=driver.app,
+        meeting=driver.meeting,
+        people=driver.people,
+        resolution=voting.resolutions(driver.meeting)[0].id,
     )
     voting.open_vote(sample.resolution)
-    leave(held, 5, list(held.people.values())[16])
+    leave(driver, 5, list(driver.people.values())[16])
     sample.vote(17)
     with pytest.raises(TooManyVotesError):
         voting.proclaim(sample.resolution)
 
 
-def test_a_mistaken_arrival_leaves_no_trace(held: Held) -> None:
-    open_sitting(held, 12)
-    panel = held.page.presence.check_in
+def test_a_mistaken_arrival_leaves_no_trace(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver, 12)
+    panel = driver.page.presence.check_in
     panel.begin_departure()
     panel.mistake.click()
-    panel.leaver.picked.emit(list(held.people.values())[5], False)
-    held.settle()
-    assert len(held.app.live_meeting.detail(held.meeting).movements) == 11
+    panel.leaver.picked.emit(list(driver.people.values())[5], False)
+    driver.settle()
+    assert len(driver.app.live_meeting.detail(driver.meeting).movements) == 11

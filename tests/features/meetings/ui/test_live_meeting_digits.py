@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.ui.widgets.azerty_digit_input import FRENCH_TOP_ROW, VoteCountField, get_key_digit
-from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 
 NONE = Qt.KeyboardModifier.NoModifier
 SHIFT = Qt.KeyboardModifier.ShiftModifier
@@ -51,19 +51,19 @@ def test_other_keys_are_no_digits() -> None:
     assert get_key_digit(build_key_press("~", virtual=0x32, modifiers=Qt.KeyboardModifier.AltModifier), "windows") == ""
 
 
-def test_a_vote_is_counted_on_the_top_row(held: Held) -> None:
-    open_sitting(held)
-    held.key(Qt.Key.Key_P)
+def test_a_vote_is_counted_on_the_top_row(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver)
+    driver.key(Qt.Key.Key_P)
     for text, scan in (("&", 10), ("é", 11)):
-        QApplication.sendEvent(held.focus(), build_key_press(text, scan=scan))
-    box = held.page.vote.boxes[BallotChoice.FOR]
+        QApplication.sendEvent(driver.focus(), build_key_press(text, scan=scan))
+    box = driver.page.vote.boxes[BallotChoice.FOR]
     assert box.value == 12
 
-    QApplication.sendEvent(held.focus(), build_key_press("-", scan=82, modifiers=PAD))
+    QApplication.sendEvent(driver.focus(), build_key_press("-", scan=82, modifiers=PAD))
     assert box.value == 11
 
-    held.page.setFocus()
-    QApplication.sendEvent(held.page, build_key_press("-", scan=15))
+    driver.page.setFocus()
+    QApplication.sendEvent(driver.page, build_key_press("-", scan=15))
     assert box.value == 6
 
 

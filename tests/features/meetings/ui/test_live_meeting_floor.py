@@ -19,31 +19,31 @@ from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_ca
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from secretariat.features.meetings.voting.service.service_base import InvalidVoteTimeError, VoteStateError
-from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import count, plain
 from tests.helpers.ui.signing_steps import dialog
 
 
-def submit(held: Held, **values: object) -> None:
+def submit(driver: LiveMeetingDriver, **values: object) -> None:
     fact_dialog = dialog(FactDialog)
     fact_dialog.form.set_values(values)
     fact_dialog.submit()
-    held.settle()
+    driver.settle()
 
 
-def test_resolution_can_be_amended_in_the_window_until_its_vote_opens(held: Held) -> None:
-    open_sitting(held)
-    first = held.app.voting.resolutions(held.meeting)[0]
-    voting = held.app.voting
+def test_resolution_can_be_amended_in_the_window_until_its_vote_opens(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver)
+    first = driver.app.voting.resolutions(driver.meeting)[0]
+    voting = driver.app.voting
     voting.amend(first.id, "Le salon reçoit 10 000 €.")
-    held.settle()
+    driver.settle()
 
-    held.page.vote.card.amend.click()
-    submit(held, text="Le salon reçoit 12 000 €.", amended_by="Mme Renard")
-    assert held.page.vote.card.text.text() == "Le salon reçoit 12 000 €."
+    driver.page.vote.card.amend.click()
+    submit(driver, text="Le salon reçoit 12 000 €.", amended_by="Mme Renard")
+    assert driver.page.vote.card.text.text() == "Le salon reçoit 12 000 €."
     (fact,) = (
         resolution
-        for item in held.app.minutes.page(held.meeting).facts.all_items
+        for item in driver.app.minutes.page(driver.meeting).facts.all_items
         for resolution in item.resolutions
         if resolution.id == first.id
     )
@@ -53,19 +53,19 @@ def test_resolution_can_be_amended_in_the_window_until_its_vote_opens(held: Held
         voting.amend(first.id, " ")
 
     voting.open_vote(first.id)
-    held.settle()
-    assert held.page.vote.card.amend.isHidden()
+    driver.settle()
+    assert driver.page.vote.card.amend.isHidden()
     with pytest.raises(VoteStateError):
         voting.amend(first.id, "Rien.")
 
 
-def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(held: Held) -> None:
-    voting = held.app.voting
-    view = held.page.election
-    body = held.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=1))
+def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(driver: LiveMeetingDriver) -> None:
+    voting = driver.app.voting
+    view = driver.page.election
+    body = driver.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=1))
     election = voting.save_election(
         SaveElection(
-            meeting_id=held.meeting,
+            meeting_id=driver.meeting,
             body_id=body,
             seats=1,
             title="Bureau",
@@ -75,36 +75,36 @@ def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(held: Held)
         )
     )
     younger, elder = (
-        voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+        voting.save_candidate(SaveCandidate(election_id=election, person_id=driver.people[name]))
         for name in ("Basile", "Clémence")
     )
 
-    open_sitting(held)
-    held.page.choose_point(f"election:{election}")
+    open_live_meeting(driver)
+    driver.page.choose_point(f"election:{election}")
     round_ = voting.open_round(election)
-    held.settle()
+    driver.settle()
     with pytest.raises(VoteStateError):
         voting.record_birth_dates(round_, {elder: date(1960, 1, 1)})
 
-    count(held, (16, 0, 0, 8, 8))
+    count(driver, (16, 0, 0, 8, 8))
     view.flush_autosave()
-    held.settle()
+    driver.settle()
     assert "le plus âgé est élu" in plain(view.strip.text.text())
     with pytest.raises(InvalidVoteTimeError):
         voting.record_birth_dates(round_, {elder: date(2960, 1, 1)})
 
     view.lot.click()
-    submit(held, **{str(younger): date(1980, 5, 2), str(elder): date(1961, 3, 4)})
+    submit(driver, **{str(younger): date(1980, 5, 2), str(elder): date(1961, 3, 4)})
     view.act()
-    held.settle()
+    driver.settle()
     assert [candidate.id for candidate in voting.election(election).candidates if candidate.elected_in] == [elder]
     assert "âgé" in view.expressed.text()
 
 
-def test_arrival_warning_names_the_items_voted_in_advance(held: Held) -> None:
-    open_sitting(held)
-    live = held.page.live
-    votes = [point for point in held.page.points if point.poll]
+def test_arrival_warning_names_the_items_voted_in_advance(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver)
+    live = driver.page.live
+    votes = [point for point in driver.page.points if point.poll]
     assert live is not None
     live.advance_polls = {1: {votes[0].poll}, 2: {point.poll for point in votes}}
     assert (
@@ -118,24 +118,24 @@ def test_officer_name_without_capitals_is_flagged_as_incomplete() -> None:
     assert find_incomplete_names("celine jar, Luc de La Roche") == ["celine jar"]
 
 
-def test_projector_window_fits_a_single_screen(held: Held) -> None:
-    held.page.show_screen()
+def test_projector_window_fits_a_single_screen(driver: LiveMeetingDriver) -> None:
+    driver.page.show_screen()
     (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Écran de projection")
     assert shown.width() <= shown.screen().availableSize().width()
     shown.close()
 
 
-def test_long_agenda_scrolls_to_the_current_item(held: Held) -> None:
+def test_long_agenda_scrolls_to_the_current_item(driver: LiveMeetingDriver) -> None:
     for number in range(12):
-        last = held.app.voting.save_resolution(SaveResolution(meeting_id=held.meeting, title=f"Motion {number}"))
-    held.page.resize(1366, 600)
-    open_sitting(held)
-    held.page.choose_point(f"resolution:{last}")
-    held.settle()
+        last = driver.app.voting.save_resolution(SaveResolution(meeting_id=driver.meeting, title=f"Motion {number}"))
+    driver.page.resize(1366, 600)
+    open_live_meeting(driver)
+    driver.page.choose_point(f"resolution:{last}")
+    driver.settle()
 
     (line,) = (
         button
-        for button in held.page.agenda.findChildren(QAbstractButton)
+        for button in driver.page.agenda.findChildren(QAbstractButton)
         if button.isVisible() and "Motion 11" in button.accessibleName()
     )
     assert line.visibleRegion().boundingRect().height() == line.height()

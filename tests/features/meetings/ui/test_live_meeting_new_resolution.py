@@ -16,33 +16,33 @@ from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import assembly, check_in_members, set_assembly_rules  # noqa: F401  (fixture)
-from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 
 
-def add_resolution_by_keyboard(held: Held, title: str, reason: str) -> None:
+def add_resolution_by_keyboard(driver: LiveMeetingDriver, title: str, reason: str) -> None:
     """Press F7, type the title and the reason if there is one, then press Ctrl+Enter."""
-    held.page.setFocus()
-    held.key(Qt.Key.Key_F7)
-    editor = held.page.centre.resolution_editor
+    driver.page.setFocus()
+    driver.key(Qt.Key.Key_F7)
+    editor = driver.page.centre.resolution_editor
     assert editor.isVisible()
-    held.type(title)
+    driver.type(title)
     if reason:
         editor.form.focus("explanation")
-        held.type(reason)
-    held.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+        driver.type(reason)
+    driver.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
 
-def open_with_three_members(held: Held) -> None:
-    check_in_members(held, "Abeille", "Perdue", "Tramontane")
-    held.page.setFocus()
-    held.key(Qt.Key.Key_Return)
-    assert held.page.live is not None
-    assert held.page.live.is_open
+def open_with_three_members(driver: LiveMeetingDriver) -> None:
+    check_in_members(driver, "Abeille", "Perdue", "Tramontane")
+    driver.page.setFocus()
+    driver.key(Qt.Key.Key_Return)
+    assert driver.page.live is not None
+    assert driver.page.live.is_open
 
 
 @pytest.mark.parametrize("width", [911, 1366])
 def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_agenda(
-    assembly: Held, width: int
+    assembly: LiveMeetingDriver, width: int
 ) -> None:
     assembly.page.resize(width, 720)
     set_assembly_rules(assembly, majority="2/3", majority_is_strict=False)
@@ -96,7 +96,7 @@ def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_ag
     assert minutes.count("Incident de seance") == 1
 
 
-def test_unannounced_resolution_of_an_assembly_needs_a_reason(assembly: Held) -> None:
+def test_unannounced_resolution_of_an_assembly_needs_a_reason(assembly: LiveMeetingDriver) -> None:
     open_with_three_members(assembly)
     count = len(assembly.states())
     add_resolution_by_keyboard(assembly, "Un voyage", "")
@@ -106,40 +106,40 @@ def test_unannounced_resolution_of_an_assembly_needs_a_reason(assembly: Held) ->
     assert len(assembly.states()) == count
 
 
-def test_resolution_being_typed_survives_an_arrival_and_is_undone_in_one_step(held: Held) -> None:
-    open_sitting(held, 12)
-    before = [row.title for row in held.app.voting.resolutions(held.meeting)]
+def test_resolution_being_typed_survives_an_arrival_and_is_undone_in_one_step(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver, 12)
+    before = [row.title for row in driver.app.voting.resolutions(driver.meeting)]
 
-    held.page.setFocus()
-    held.key(Qt.Key.Key_F7)
-    held.type("Un don")
-    check_in_members(held, list(held.people)[12])
-    editor = held.page.centre.resolution_editor
+    driver.page.setFocus()
+    driver.key(Qt.Key.Key_F7)
+    driver.type("Un don")
+    check_in_members(driver, list(driver.people)[12])
+    editor = driver.page.centre.resolution_editor
     assert editor.isVisible()
     assert not editor.form.fields["explanation"].isVisibleTo(editor)  # nothing was announced to a board by letter
 
-    held.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
-    assert [row.title for row in held.app.voting.resolutions(held.meeting)] == [*before, "Un don"]
-    assert held.page.vote.card.late.text == ""
+    driver.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    assert [row.title for row in driver.app.voting.resolutions(driver.meeting)] == [*before, "Un don"]
+    assert driver.page.vote.card.late.text == ""
 
-    held.app.undo()
-    held.settle()
-    assert [row.title for row in held.app.voting.resolutions(held.meeting)] == before
-    assert held.page.vote.card.title.text() == before[0]
-
-
-def test_a_running_vote_stays_in_front_when_a_resolution_is_added(held: Held) -> None:
-    open_sitting(held)
-    held.key(Qt.Key.Key_P)
-    held.type("12")
-    add_resolution_by_keyboard(held, "Un don", "")
-    assert held.page.vote.card.title.text() == "Approbation du procès-verbal"
-    assert next(iter(held.page.vote.boxes.values())).value == 12
-    assert held.states()[0] is ResolutionState.OPEN
-    assert held.states()[-1] is ResolutionState.PENDING
+    driver.app.undo()
+    driver.settle()
+    assert [row.title for row in driver.app.voting.resolutions(driver.meeting)] == before
+    assert driver.page.vote.card.title.text() == before[0]
 
 
-def test_second_resolution_on_an_item_belongs_to_it_and_is_not_late(assembly: Held) -> None:
+def test_a_running_vote_stays_in_front_when_a_resolution_is_added(driver: LiveMeetingDriver) -> None:
+    open_live_meeting(driver)
+    driver.key(Qt.Key.Key_P)
+    driver.type("12")
+    add_resolution_by_keyboard(driver, "Un don", "")
+    assert driver.page.vote.card.title.text() == "Approbation du procès-verbal"
+    assert next(iter(driver.page.vote.boxes.values())).value == 12
+    assert driver.states()[0] is ResolutionState.OPEN
+    assert driver.states()[-1] is ResolutionState.PENDING
+
+
+def test_second_resolution_on_an_item_belongs_to_it_and_is_not_late(assembly: LiveMeetingDriver) -> None:
     assembly.app.meetings.convene(assembly.meeting)
     open_with_three_members(assembly)
     for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):

@@ -19,9 +19,9 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError
 from tests.helpers.services.voting_sample import set_rule
-from tests.helpers.ui.live_meeting import Held, check_in_people, held, notice_texts  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, check_in_people, driver, notice_texts  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer
-from tests.helpers.ui.live_meeting_voting_methods import app_theme, elect, sit
+from tests.helpers.ui.live_meeting_voting_methods import assert_accessible_and_uncut, elect, open_on_first_resolution
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, read_result_strip
@@ -33,9 +33,9 @@ def is_fully_visible(widget: QWidget) -> bool:
     return widget.visibleRegion().boundingRect() == widget.rect()
 
 
-def enter_three_candidates(held: Held, user: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
+def enter_three_candidates(driver: LiveMeetingDriver, user: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
     """Open the candidates dialog for a new bureau, add two names and type a third without adding it."""
-    sit(held, user, size=SMALL)
+    open_on_first_resolution(driver, user, size=SMALL)
     choose_voting_method(user, 3)
     asked = dialog(ElectionSetupDialog)
     asked.form.restore_draft({"body_id": CommitteeKind.BUREAU} | ({"seats": seats} if seats else {}))
@@ -48,67 +48,69 @@ def enter_three_candidates(held: Held, user: SimulatedUser, seats: str = "") -> 
 
 
 def test_seats_default_to_the_number_of_candidates_and_the_term_can_be_entered_last(
-    held: Held, user: SimulatedUser
+    driver: LiveMeetingDriver, user: SimulatedUser
 ) -> None:
-    asked = enter_three_candidates(held, user)
+    asked = enter_three_candidates(driver, user)
     assert asked.form.fields["term_months"].isVisible()
     asked.form.restore_draft({"term_months": 24})
     user.press("Ctrl+Return")
     user.wait()
-    (election,) = held.app.voting.elections(held.meeting)
+    (election,) = driver.app.voting.elections(driver.meeting)
     assert (election.seats, len(election.active_candidates), election.term_months) == (3, 3, 24)
-    assert held.page.current == f"election:{election.id}"
+    assert driver.page.current == f"election:{election.id}"
 
 
 @pytest.mark.parametrize("is_by_keys", [False, True])
 def test_list_longer_than_the_seats_leads_back_to_the_seats_field(
-    held: Held, user: SimulatedUser, is_by_keys: bool
+    driver: LiveMeetingDriver, user: SimulatedUser, is_by_keys: bool
 ) -> None:
-    enter_three_candidates(held, user, seats="2")
+    enter_three_candidates(driver, user, seats="2")
     user.press("Ctrl+Return")
-    held.page.activateWindow()
+    driver.page.activateWindow()
     user.wait()
-    assert is_fully_visible(held.page.vote.card.candidates_button)
-    app_theme(held)
+    assert is_fully_visible(driver.page.vote.card.candidates_button)
+    assert_accessible_and_uncut(driver)
 
     if is_by_keys:
         choose_voting_method(user, 3)
     else:
-        user.click(held.page.vote.card.candidates_button)
+        user.click(driver.page.vote.card.candidates_button)
     form = dialog(ElectionSetupDialog).form
     assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
 
     form.restore_draft({"seats": "3"})
     user.press("Ctrl+Return")
     user.wait()
-    assert held.app.voting.elections(held.meeting)[0].seats == 3
+    assert driver.app.voting.elections(driver.meeting)[0].seats == 3
 
 
-def count_tied_round(held: Held, user: SimulatedUser) -> int:
-    election = elect(held, user, 2, "Basile", "Clémence", "Damien")
+def count_tied_round(driver: LiveMeetingDriver, user: SimulatedUser) -> int:
+    election = elect(driver, user, 2, "Basile", "Clémence", "Damien")
     choose_voting_method(user, 2)
     user.press("Return")
     count_boxes(user, 17, 0, 0, 15, 2, 9, 8, 9, 8)
     return election
 
 
-def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held, user: SimulatedUser) -> None:
-    held.app.association.set_statute(
+def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    driver.app.association.set_statute(
         SetStatute(
             meeting_kind=MeetingKind.BOARD, name="tie_break", value=None, effective_on=date(2021, 1, 1), is_silent=True
         )
     )
-    election = count_tied_round(held, user)
+    election = count_tied_round(driver, user)
 
-    view = held.page.election
-    held.page.resize(*SMALL)
+    view = driver.page.election
+    driver.page.resize(*SMALL)
     user.wait()
-    assert (read_result_strip(held.page)[2], view.main.isEnabled(), view.lot.isVisible()) == (
+    assert (read_result_strip(driver.page)[2], view.main.isEnabled(), view.lot.isVisible()) == (
         "Passer au tour 2",
         True,
         True,
     )
-    app_theme(held)
+    assert_accessible_and_uncut(driver)
 
     user.click(view.main)
     assert [line.state.text for line in view.candidates.lines.values()] == ["Élu", "Égalité", "Égalité"]
@@ -118,70 +120,76 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
     assert not view.main.isEnabled()
     user.click(view.lot)
     user.click(view.main)
-    ended = held.app.voting.election(election)
+    ended = driver.app.voting.election(election)
     assert sorted(candidate.elected_in or 0 for candidate in ended.candidates) == [0, 1, 2]
 
-    held.app.live_meeting.close_meeting(held.meeting)
+    driver.app.live_meeting.close_meeting(driver.meeting)
     first = ended.round_rows[0]
-    held.app.minutes.correct_round(copy_fields(RecordRound, first, round_id=first.id, against={}))
+    driver.app.minutes.correct_round(copy_fields(RecordRound, first, round_id=first.id, against={}))
 
 
-def test_statutes_that_draw_lots_give_a_tie_no_further_round(held: Held, user: SimulatedUser) -> None:
-    set_rule(held.app, "tie_break", TieBreak.LOT.value)
-    (round_,) = held.app.voting.election(count_tied_round(held, user)).round_rows
-    assert not held.page.election.main.isEnabled()
+def test_statutes_that_draw_lots_give_a_tie_no_further_round(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
+    set_rule(driver.app, "tie_break", TieBreak.LOT.value)
+    (round_,) = driver.app.voting.election(count_tied_round(driver, user)).round_rows
+    assert not driver.page.election.main.isEnabled()
     with pytest.raises(LotRequiredError):
-        held.app.voting.close_round(round_.id, leaves_tie=True)
+        driver.app.voting.close_round(round_.id, leaves_tie=True)
 
 
 def test_enter_in_the_empty_arrival_field_opens_the_meeting_unless_pressed_twice_in_a_row(
-    held: Held, user: SimulatedUser
+    driver: LiveMeetingDriver, user: SimulatedUser
 ) -> None:
-    page = held.page
+    page = driver.page
     page.resize(*SMALL)
     page.activateWindow()
-    check_in_people(held)
+    check_in_people(driver)
     assert is_fully_visible(page.opening.open)
     page.presence.check_in._repeat_guard.setInterval(60_000)  # however slow the computer
 
     user.type("gue")
     user.press("Return", "Return")
-    assert held.app.live_meeting.detail(held.meeting).opened_at is None
+    assert driver.app.live_meeting.detail(driver.meeting).opened_at is None
 
     page.presence.check_in._repeat_guard.stop()
     user.press("Return")
-    assert held.app.live_meeting.detail(held.meeting).opened_at is not None
+    assert driver.app.live_meeting.detail(driver.meeting).opened_at is not None
 
 
-def test_last_item_offers_to_close_the_meeting_after_confirmation(held: Held, user: SimulatedUser) -> None:
-    held.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Divers", ballot=Ballot.NONE))
-    sit(held, user)
-    for row in held.app.voting.resolutions(held.meeting):
-        held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
+def test_last_item_offers_to_close_the_meeting_after_confirmation(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    driver.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=driver.meeting, title="Divers", ballot=Ballot.NONE))
+    open_on_first_resolution(driver, user)
+    for row in driver.app.voting.resolutions(driver.meeting):
+        driver.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
     user.wait()
 
-    held.page.choose_point(next(point.key for point in held.page.points if point.title == "Divers"))
+    driver.page.choose_point(next(point.key for point in driver.page.points if point.title == "Divers"))
     user.wait()
-    assert (held.focus(), held.page.discussion.next.text()) == (held.page.discussion.next, "Lever la séance")
+    assert (driver.focus(), driver.page.discussion.next.text()) == (driver.page.discussion.next, "Lever la séance")
 
-    asked = answer(held)
+    asked = answer(driver)
     user.press("Return")
     assert [title for title, _text in asked] == ["Lever la séance ?"]
-    assert held.app.live_meeting.detail(held.meeting).closed_at is not None
+    assert driver.app.live_meeting.detail(driver.meeting).closed_at is not None
 
 
 @pytest.mark.parametrize("key", ["Return", "Esc", "F3"])
-def test_on_a_small_window_the_quorum_comes_back_after_a_note(held: Held, user: SimulatedUser, key: str) -> None:
-    sit(held, user, size=SMALL)
-    held.page.new_record()
+def test_on_a_small_window_the_quorum_comes_back_after_a_note(
+    driver: LiveMeetingDriver, user: SimulatedUser, key: str
+) -> None:
+    open_on_first_resolution(driver, user, size=SMALL)
+    driver.page.new_record()
     user.type("Vu")
     user.press(key)
-    assert (held.page.presence.isVisible(), held.page.agenda.isVisible()) == (True, False)
+    assert (driver.page.presence.isVisible(), driver.page.agenda.isVisible()) == (True, False)
 
 
-def test_amendment_opens_with_one_key_and_its_author_is_completed(held: Held, user: SimulatedUser) -> None:
-    first = sit(held, user)
-    held.app.voting.amend(first, "Tout.")
+def test_amendment_opens_with_one_key_and_its_author_is_completed(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    first = open_on_first_resolution(driver, user)
+    driver.app.voting.amend(first, "Tout.")
 
     user.type("t")
     user.wait(1000)
@@ -195,7 +203,7 @@ def test_amendment_opens_with_one_key_and_its_author_is_completed(held: Held, us
     assert asked.form.value("amended_by") == "Léa Guérin"
 
     user.press("Ctrl+Return")
-    items = held.app.minutes.page(held.meeting).facts.all_items
+    items = driver.app.minutes.page(driver.meeting).facts.all_items
     assert [resolution.amended_by for item in items for resolution in item.resolutions if resolution.id == first] == [
         "Léa Guérin"
     ]

@@ -12,14 +12,14 @@ from PySide6.QtCore import Qt
 from secretariat.features.members.commands import SaveCategory
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import assembly, check_in_members, set_assembly_rules  # noqa: F401  (fixture)
-from tests.helpers.ui.live_meeting import Held
+from tests.helpers.ui.live_meeting import LiveMeetingDriver
 
 
-def is_present_with_a_vote(held: Held, name: str) -> bool:
-    return held.people[name] in held.app.live_meeting.snapshot(held.meeting).present
+def is_present_with_a_vote(driver: LiveMeetingDriver, name: str) -> bool:
+    return driver.people[name] in driver.app.live_meeting.snapshot(driver.meeting).present
 
 
-def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembly: Held) -> None:
+def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembly: LiveMeetingDriver) -> None:
     panel = assembly.page.presence.check_in
     assembly.type("abei")
     assert not panel.correction.isVisible()
@@ -53,7 +53,7 @@ def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembl
     assert not elector.may_vote
 
 
-def test_member_checked_in_without_a_vote_can_still_be_given_one(assembly: Held) -> None:
+def test_member_checked_in_without_a_vote_can_still_be_given_one(assembly: LiveMeetingDriver) -> None:
     panel = assembly.page.presence.check_in
     assembly.type("brum")
     assembly.key(Qt.Key.Key_Return)
@@ -76,7 +76,7 @@ def test_member_checked_in_without_a_vote_can_still_be_given_one(assembly: Held)
 
 
 @pytest.mark.parametrize("size", [(911, 500), (1366, 720)])
-def test_escape_closes_the_correction_form(assembly: Held, size: tuple[int, int]) -> None:
+def test_escape_closes_the_correction_form(assembly: LiveMeetingDriver, size: tuple[int, int]) -> None:
     assembly.page.resize(*size)
     panel = assembly.page.presence.check_in
     assembly.type("brum")
@@ -90,7 +90,7 @@ def test_escape_closes_the_correction_form(assembly: Held, size: tuple[int, int]
     assert assembly.page.focusWidget() is panel.arrival.field
 
 
-def test_opening_panel_counts_only_non_voters_outside_the_quorum_base_as_excluded(assembly: Held) -> None:
+def test_opening_panel_counts_only_non_voters_outside_the_quorum_base_as_excluded(assembly: LiveMeetingDriver) -> None:
     set_assembly_rules(assembly, quorum=Fraction(1, 2), quorum_base="roll")
     check_in_members(assembly, "Abeille", "Brume", "Amie")
     assert (
@@ -99,7 +99,7 @@ def test_opening_panel_counts_only_non_voters_outside_the_quorum_base_as_exclude
     )
 
 
-def test_reason_for_having_no_vote_says_that_it_dates_from_the_frozen_roll(assembly: Held) -> None:
+def test_reason_for_having_no_vote_says_that_it_dates_from_the_frozen_roll(assembly: LiveMeetingDriver) -> None:
     check_in_members(assembly, "Abeille")
     assembly.type("brum")
     assert assembly.page.presence.check_in.correction.explanation.text().endswith(
@@ -107,7 +107,7 @@ def test_reason_for_having_no_vote_says_that_it_dates_from_the_frozen_roll(assem
     )
 
 
-def test_the_form_proposes_the_votes_of_the_rate(assembly: Held) -> None:
+def test_the_form_proposes_the_votes_of_the_rate(assembly: LiveMeetingDriver) -> None:
     members = assembly.app.members
     for rate in members.categories():
         members.save_category(SaveCategory(id=rate.id, version=rate.version, name=rate.name, votes=3))

@@ -18,39 +18,39 @@ from secretariat.features.members.commands import AddContact, EditMember, NewCon
 from secretariat.ui.accidental_shortcut_guard import GAP_MS
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from tests.helpers.ui.live_assembly import assembly, check_in_members  # noqa: F401  (a fixture)
-from tests.helpers.ui.live_meeting import Held
+from tests.helpers.ui.live_meeting import LiveMeetingDriver
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 # Each shortcut key of a vote begins one of these names, and the last name consists only of shortcut keys.
 NAMES = ("perrier", "carpentier", "arno", "brun", "noel", "roux", "simon", "dupont", "xavier", "imbert", "mas", "car")
 
 
-def open_without_abeille(held: Held, user: SimulatedUser, method: VoteProcedure | None = None) -> int:
+def open_without_abeille(driver: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None = None) -> int:
     """Open the meeting without Abeille, renamed to all of ``NAMES``, and return the id of the resolution shown."""
-    app = held.app
-    latecomer = held.app.members.member(held.people["Abeille"])
+    app = driver.app
+    latecomer = driver.app.members.member(driver.people["Abeille"])
     app.members.edit_member(EditMember(party_id=latecomer.id, version=latecomer.version, name=" ".join(NAMES)))
 
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Quitus", ballot=Ballot.OPEN))
-    app.voting.create_resolutions_from_agenda(held.meeting)
-    resolution = app.voting.resolutions(held.meeting)[0].id
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=driver.meeting, title="Quitus", ballot=Ballot.OPEN))
+    app.voting.create_resolutions_from_agenda(driver.meeting)
+    resolution = app.voting.resolutions(driver.meeting)[0].id
     if method is not None:
         app.voting.set_method(resolution, method)
 
-    check_in_members(held, "Tramontane", "Perdue", "Doyenne")
-    held.page.activateWindow()
-    held.page.opening.chair.field.setText("Hélène Fournier")
-    held.page.opening.act()
+    check_in_members(driver, "Tramontane", "Perdue", "Doyenne")
+    driver.page.activateWindow()
+    driver.page.opening.chair.field.setText("Hélène Fournier")
+    driver.page.opening.act()
     user.wait()
 
-    held.page.choose_point(next(point.key for point in held.page.points if point.resolution))
+    driver.page.choose_point(next(point.key for point in driver.page.points if point.resolution))
     user.wait()
-    held.page.take_focus()
+    driver.page.take_focus()
     return resolution
 
 
-def card_code(held: Held, number: str) -> str:
-    return build_card_code(held.app.association.detail().card_key, number, date(2027, 12, 31))
+def card_code(driver: LiveMeetingDriver, number: str) -> str:
+    return build_card_code(driver.app.association.detail().card_key, number, date(2027, 12, 31))
 
 
 @pytest.mark.parametrize(
@@ -59,7 +59,7 @@ def card_code(held: Held, number: str) -> str:
     ids=["not open", "being counted", "roll call"],
 )
 def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
-    assembly: Held,
+    assembly: LiveMeetingDriver,
     user: SimulatedUser,
     method: VoteProcedure | None,
     keys: tuple[str, ...],
@@ -91,7 +91,7 @@ def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
     assert read_vote() == before
 
 
-def test_shortcut_keys_typed_quickly_are_not_taken_for_a_name(assembly: Held, user: SimulatedUser) -> None:
+def test_shortcut_keys_typed_quickly_are_not_taken_for_a_name(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
     resolution = open_without_abeille(assembly, user)
     user.type("c1a0r")  # « car », but for its digits
     user.type("a0pr")
@@ -105,7 +105,7 @@ def test_shortcut_keys_typed_quickly_are_not_taken_for_a_name(assembly: Held, us
 
 
 @pytest.mark.parametrize("way", ["scanned", "scanned after stray keys", "typed"])
-def test_the_card_of_a_contact_names_its_bearer(assembly: Held, user: SimulatedUser, way: str) -> None:
+def test_the_card_of_a_contact_names_its_bearer(assembly: LiveMeetingDriver, user: SimulatedUser, way: str) -> None:
     app = assembly.app
     member = assembly.people["Abeille"]
     app.members.add_contact(
@@ -123,15 +123,17 @@ def test_the_card_of_a_contact_names_its_bearer(assembly: Held, user: SimulatedU
     ] == [(member, "Paul Martin")]
 
 
-def type_note_without_enter(held: Held, user: SimulatedUser) -> None:
-    open_without_abeille(held, user)
-    held.page.context.ask = lambda *_question, **_options: True
-    held.page.new_record()
+def type_note_without_enter(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
+    open_without_abeille(driver, user)
+    driver.page.context.ask = lambda *_question, **_options: True
+    driver.page.new_record()
     user.type("Dit")
 
 
 @pytest.mark.parametrize("way", ["next point", "leaving", "closing"])
-def test_note_typed_without_enter_is_saved_when_the_item_is_left(assembly: Held, user: SimulatedUser, way: str) -> None:
+def test_note_typed_without_enter_is_saved_when_the_item_is_left(
+    assembly: LiveMeetingDriver, user: SimulatedUser, way: str
+) -> None:
     type_note_without_enter(assembly, user)
     page = assembly.page
     item = page.current_point().item_id
@@ -144,7 +146,7 @@ def test_note_typed_without_enter_is_saved_when_the_item_is_left(assembly: Held,
     assert ([(note.text, note.agenda_item_id) for note in notes], page.context.drafts.names()) == ([("Dit", item)], ())
 
 
-def test_note_typed_without_enter_is_restored_in_a_new_page(assembly: Held, user: SimulatedUser) -> None:
+def test_note_typed_without_enter_is_restored_in_a_new_page(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
     type_note_without_enter(assembly, user)
 
     reopened = LiveMeetingPage(assembly.page.context)
@@ -152,7 +154,9 @@ def test_note_typed_without_enter_is_restored_in_a_new_page(assembly: Held, user
     assert reopened.agenda.notes.field.toPlainText() == "Dit"
 
 
-def test_departure_panel_names_the_proxies_that_the_member_holds(assembly: Held, user: SimulatedUser) -> None:
+def test_departure_panel_names_the_proxies_that_the_member_holds(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
     giver = assembly.people["Abeille"]
     holder = assembly.people["Tramontane"]
     check_in_members(assembly, "Abeille")
@@ -168,7 +172,7 @@ def test_departure_panel_names_the_proxies_that_the_member_holds(assembly: Held,
 
 @pytest.mark.parametrize("is_requested", [True, False])
 def test_switching_to_a_secret_ballot_clears_the_show_of_hands_count(
-    assembly: Held, user: SimulatedUser, is_requested: bool
+    assembly: LiveMeetingDriver, user: SimulatedUser, is_requested: bool
 ) -> None:
     resolution = open_without_abeille(assembly, user)
     actions = assembly.page.meeting_actions
@@ -187,7 +191,7 @@ def test_switching_to_a_secret_ballot_clears_the_show_of_hands_count(
 
 @pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL])
 def test_counting_goes_on_around_a_scanned_card(
-    assembly: Held, user: SimulatedUser, method: VoteProcedure | None
+    assembly: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None
 ) -> None:
     page = assembly.page
     resolution = open_without_abeille(assembly, user, method)
@@ -206,14 +210,16 @@ def test_counting_goes_on_around_a_scanned_card(
     assert (page.live.is_present(latecomer), tally.against_count, tally.total) == (True, 1, 2)
 
 
-def test_unknown_name_typed_during_a_roll_call_records_no_answer(assembly: Held, user: SimulatedUser) -> None:
+def test_unknown_name_typed_during_a_roll_call_records_no_answer(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
     resolution = open_without_abeille(assembly, user, VoteProcedure.ROLL_CALL)
     user.press("Return")
     user.type("capron")
     assert assembly.app.voting.vote_detail(resolution).tally.total == 0
 
 
-def test_count_typed_while_the_vote_is_opening_is_kept(assembly: Held, user: SimulatedUser) -> None:
+def test_count_typed_while_the_vote_is_opening_is_kept(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
     open_without_abeille(assembly, user)
     with user.slow_computer():
         user.type("p2c1")
@@ -221,7 +227,7 @@ def test_count_typed_while_the_vote_is_opening_is_kept(assembly: Held, user: Sim
 
 
 def test_card_scanned_into_a_note_checks_the_member_in_and_leaves_the_note_intact(
-    assembly: Held, user: SimulatedUser
+    assembly: LiveMeetingDriver, user: SimulatedUser
 ) -> None:
     open_without_abeille(assembly, user)
     page = assembly.page
@@ -235,7 +241,7 @@ def test_card_scanned_into_a_note_checks_the_member_in_and_leaves_the_note_intac
 
 @pytest.mark.parametrize("location", ["opening", "officers", "resolution", "correction"])
 def test_card_scanned_into_any_field_checks_the_member_in_and_leaves_the_text_intact(
-    assembly: Held, user: SimulatedUser, location: str
+    assembly: LiveMeetingDriver, user: SimulatedUser, location: str
 ) -> None:
     page = assembly.page
     latecomer = assembly.people["Abeille"]
@@ -276,7 +282,9 @@ def test_card_scanned_into_any_field_checks_the_member_in_and_leaves_the_text_in
         user.wait()
 
 
-def test_enter_checks_in_neither_of_two_namesakes_until_one_is_chosen(assembly: Held, user: SimulatedUser) -> None:
+def test_enter_checks_in_neither_of_two_namesakes_until_one_is_chosen(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
     app = assembly.app
     page = assembly.page
     first, second = (app.members.member(assembly.people[name]) for name in ("Abeille", "Tramontane"))
@@ -303,7 +311,9 @@ def test_enter_checks_in_neither_of_two_namesakes_until_one_is_chosen(assembly: 
 
 
 @pytest.mark.parametrize("by_card", [True, False])
-def test_voter_marked_twice_gets_a_message_and_stays_marked(assembly: Held, user: SimulatedUser, by_card: bool) -> None:
+def test_voter_marked_twice_gets_a_message_and_stays_marked(
+    assembly: LiveMeetingDriver, user: SimulatedUser, by_card: bool
+) -> None:
     page = assembly.page
     resolution = open_without_abeille(assembly, user, VoteProcedure.SECRET)
     user.press("Return")
@@ -321,7 +331,7 @@ def test_voter_marked_twice_gets_a_message_and_stays_marked(assembly: Held, user
 
 @pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL])
 def test_three_letters_and_enter_record_no_vote_even_if_they_match_nobody(
-    assembly: Held, user: SimulatedUser, method: VoteProcedure | None
+    assembly: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None
 ) -> None:
     resolution = open_without_abeille(assembly, user, method)
     if method:
@@ -333,7 +343,9 @@ def test_three_letters_and_enter_record_no_vote_even_if_they_match_nobody(
     assert (detail.resolution.figures, detail.tally.total) == (None, 0)
 
 
-def test_mistyped_key_after_roll_call_answers_cancels_none_of_them(assembly: Held, user: SimulatedUser) -> None:
+def test_mistyped_key_after_roll_call_answers_cancels_none_of_them(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
     resolution = open_without_abeille(assembly, user, VoteProcedure.ROLL_CALL)
     user.press("Return")
     user.type("pcpm")
@@ -342,7 +354,7 @@ def test_mistyped_key_after_roll_call_answers_cancels_none_of_them(assembly: Hel
 
 @pytest.mark.parametrize("where", ["a choice", "the screen of the room"])
 def test_card_scanned_on_a_combo_box_or_the_projector_window_checks_the_member_in(
-    assembly: Held, user: SimulatedUser, where: str
+    assembly: LiveMeetingDriver, user: SimulatedUser, where: str
 ) -> None:
     open_without_abeille(assembly, user)
     page = assembly.page
@@ -372,7 +384,7 @@ def test_card_scanned_on_a_combo_box_or_the_projector_window_checks_the_member_i
 
 @pytest.mark.parametrize(("keys", "counts"), [("p2car", [2, 0, 1]), ("c1apr", [2, 1, 0]), ("prc0", [3, 0, 0])])
 def test_letters_that_continue_a_count_are_not_taken_for_a_name(
-    assembly: Held, user: SimulatedUser, keys: str, counts: list[int]
+    assembly: LiveMeetingDriver, user: SimulatedUser, keys: str, counts: list[int]
 ) -> None:
     open_without_abeille(assembly, user)
     user.type(keys)
@@ -380,7 +392,9 @@ def test_letters_that_continue_a_count_are_not_taken_for_a_name(
     assert not assembly.page.presence.check_in.arrival.field.text()
 
 
-def test_letters_typed_during_a_vote_are_not_matched_as_initials(assembly: Held, user: SimulatedUser) -> None:
+def test_letters_typed_during_a_vote_are_not_matched_as_initials(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
     open_without_abeille(assembly, user)
     assert assembly.page.finder.find("par")  # « perrier arno »
     user.type("par")
@@ -388,7 +402,7 @@ def test_letters_typed_during_a_vote_are_not_matched_as_initials(assembly: Held,
     assert not assembly.page.live.is_present(assembly.people["Abeille"])
 
 
-def test_focus_returns_to_the_count_box_after_a_name(assembly: Held, user: SimulatedUser) -> None:
+def test_focus_returns_to_the_count_box_after_a_name(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
     open_without_abeille(assembly, user)
     user.type("p1")
     user.wait(GAP_MS)
@@ -397,7 +411,7 @@ def test_focus_returns_to_the_count_box_after_a_name(assembly: Held, user: Simul
     assert assembly.page.focusWidget() is next(iter(assembly.page.vote.boxes.values()))
 
 
-def test_each_roll_call_begins_with_its_first_voter(assembly: Held, user: SimulatedUser) -> None:
+def test_each_roll_call_begins_with_its_first_voter(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
     app = assembly.app
     page = assembly.page
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title="Budget", ballot=Ballot.OPEN))
@@ -415,7 +429,9 @@ def test_each_roll_call_begins_with_its_first_voter(assembly: Held, user: Simula
         user.press("Return")
 
 
-def test_open_combo_box_keeps_its_choice_when_a_card_is_scanned(assembly: Held, user: SimulatedUser) -> None:
+def test_open_combo_box_keeps_its_choice_when_a_card_is_scanned(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
     open_without_abeille(assembly, user)
     page = assembly.page
     latecomer = assembly.people["Abeille"]

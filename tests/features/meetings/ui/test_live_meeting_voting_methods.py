@@ -21,45 +21,47 @@ from secretariat.features.meetings.ui.live_meeting.projector_window import Proje
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_assembly import assembly, check_in_members, enable_colleges  # noqa: F401  (a fixture)
-from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, plain
-from tests.helpers.ui.live_meeting_voting_methods import app_theme, elect, sit
+from tests.helpers.ui.live_meeting_voting_methods import assert_accessible_and_uncut, elect, open_on_first_resolution
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, count_keys, read_result_strip
 
 
-def show_room_screen(held: Held, user: SimulatedUser) -> ProjectorWindow:
-    held.page.show_screen()
-    held.page.activateWindow()
+def show_room_screen(driver: LiveMeetingDriver, user: SimulatedUser) -> ProjectorWindow:
+    driver.page.show_screen()
+    driver.page.activateWindow()
     user.wait()
-    assert held.page.screen_window is not None
-    return held.page.screen_window
+    assert driver.page.screen_window is not None
+    return driver.page.screen_window
 
 
 def test_voting_method_is_chosen_with_m_and_a_digit_and_asks_before_discarding_a_count(
-    held: Held, user: SimulatedUser
+    driver: LiveMeetingDriver, user: SimulatedUser
 ) -> None:
-    election = elect(held, user, 2, "Basile", "Clémence")
-    page = held.page
+    election = elect(driver, user, 2, "Basile", "Clémence")
+    page = driver.page
 
     user.type("m")
     user.wait(1000)
     assert page.method_actions.popup.isVisible()
-    app_theme(held)
+    assert_accessible_and_uncut(driver)
     user.press("Esc")
     assert not page.method_actions.popup.isVisible()
 
     choose_voting_method(user, 3)
     count_keys(user, "p9 cr")
-    asked = answer(held)
+    asked = answer(driver)
     choose_voting_method(user, 1)
     assert [title for title, _text in asked] == ["Recommencer ce vote ?"]
-    assert held.app.voting.election(election).kind is ElectionKind.SEVERAL
+    assert driver.app.voting.election(election).kind is ElectionKind.SEVERAL
 
 
-def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(held: Held, user: SimulatedUser) -> None:
-    election = elect(held, user, 2, "Basile", "Clémence", "Damien", "Léa")
-    page = held.page
+def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    election = elect(driver, user, 2, "Basile", "Clémence", "Damien", "Léa")
+    page = driver.page
     choose_voting_method(user, 2)
     user.press("Return")
     user.wait()
@@ -85,33 +87,35 @@ def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(held
     for size in ((1366, 720), (911, 485)):
         page.resize(*size)
         user.wait()
-        app_theme(held)
+        assert_accessible_and_uncut(driver)
         assert all(bar.isVisible() and bar.width() >= 48 for line in card.lines.values() for bar in line.bars)
 
     user.press("Return")
     user.wait()
-    assert held.app.voting.election(election).is_closed
-    assert [line[1] for line in show_room_screen(held, user).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
+    assert driver.app.voting.election(election).is_closed
+    assert [line[1] for line in show_room_screen(driver, user).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
 
 
-def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, user: SimulatedUser) -> None:
-    election = elect(held, user, 2, "Basile", "Clémence")
+def test_a_seat_for_which_nobody_is_approved_is_left_vacant(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
+    election = elect(driver, user, 2, "Basile", "Clémence")
     choose_voting_method(user, 2)
     user.press("Return")
     count_boxes(user, 17, 0, 0, 8, 8, 9, 1)
     user.press("Return", "Return")
     user.wait()
-    assert read_result_strip(held.page)[::2] == ("1 élu, 1 poste vacant", "Nouveau tour")
-    assert held.page.election.end.text() == "Laisser vacant"
+    assert read_result_strip(driver.page)[::2] == ("1 élu, 1 poste vacant", "Nouveau tour")
+    assert driver.page.election.end.text() == "Laisser vacant"
 
-    held.page.election.end.click()
+    driver.page.election.end.click()
     user.wait()
-    assert held.app.voting.election(election).is_closed
+    assert driver.app.voting.election(election).is_closed
 
 
-def test_whole_list_is_elected_by_one_vote_and_can_be_split_on_request(held: Held, user: SimulatedUser) -> None:
-    election = elect(held, user, 3, "Basile", "Clémence", "Damien")
-    page = held.page
+def test_whole_list_is_elected_by_one_vote_and_can_be_split_on_request(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    election = elect(driver, user, 3, "Basile", "Clémence", "Damien")
+    page = driver.page
     assert page.election.slate_button.isVisible()
     choose_voting_method(user, 3)
     assert [point.key for point in page.points].count(f"election:{election}") == 1
@@ -124,16 +128,16 @@ def test_whole_list_is_elected_by_one_vote_and_can_be_split_on_request(held: Hel
     text, detail, verb = read_result_strip(page)
     assert (text, verb) == ("Les 3 candidats sont élus", "Proclamer l’élection")
     assert detail.startswith("14 pour, 1 contre, 2 abstentions. Mandats jusqu’au ")
-    app_theme(held)
+    assert_accessible_and_uncut(driver)
 
     user.press("Return")
     user.wait()
-    assert all(candidate.mandate_id for candidate in held.app.voting.election(election).candidates)
+    assert all(candidate.mandate_id for candidate in driver.app.voting.election(election).candidates)
 
 
 @pytest.mark.parametrize("is_by_enter", [False, True])
 def test_first_election_creates_its_committee_and_is_secret_like_its_item(
-    assembly: Held, user: SimulatedUser, is_by_enter: bool
+    assembly: LiveMeetingDriver, user: SimulatedUser, is_by_enter: bool
 ) -> None:
     app = assembly.app
     page = assembly.page
@@ -152,7 +156,7 @@ def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     assert page.focusWidget() is page.centre.no_candidates.enter
     assert page.centre.no_candidates.enter.isVisible()
     assert not page.vote.enter_key.isVisible()
-    app_theme(assembly)
+    assert_accessible_and_uncut(assembly)
 
     if is_by_enter:
         user.press("Return")
@@ -176,14 +180,14 @@ def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
 
 
-def test_stale_load_does_not_erase_figures_being_saved(held: Held, user: SimulatedUser) -> None:
+def test_stale_load_does_not_erase_figures_being_saved(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
     """Regression: on a slow computer, figures were lost, and those proclaimed differed from those shown."""
-    page = held.page
-    election = elect(held, user, 1, "Basile", "Clémence")
+    page = driver.page
+    election = elect(driver, user, 1, "Basile", "Clémence")
 
     def save_then_show_stale_data(save: Callable[[], None]) -> None:
         with ThreadPoolExecutor(1) as executor:
-            stale = executor.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
+            stale = executor.submit(load_live_meeting_data, driver.app, driver.meeting, page.current).result()
         save()
         page.setFocus()
         page.show_data(stale)
@@ -195,13 +199,13 @@ def test_stale_load_does_not_erase_figures_being_saved(held: Held, user: Simulat
     assert page.election.ballots.text() == "17"
     user.wait()
 
-    held.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
-    resolution = held.app.voting.resolutions(held.meeting)[0].id
-    held.app.voting.open_vote(resolution)
+    driver.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
+    resolution = driver.app.voting.resolutions(driver.meeting)[0].id
+    driver.app.voting.open_vote(resolution)
     page.choose_point(f"resolution:{resolution}")
     user.wait()
     page.vote.take_focus()
-    QTest.keyClicks(held.focus(), "9")
+    QTest.keyClicks(driver.focus(), "9")
     save_then_show_stale_data(page.vote.flush_autosave)
     assert page.vote.entry is not None
     assert [count.tally for count in page.vote.entry.typed_counts()] == [VoteTally(for_count=9)]
@@ -209,47 +213,53 @@ def test_stale_load_does_not_erase_figures_being_saved(held: Held, user: Simulat
 
 
 @pytest.mark.parametrize(("rounds", "majority"), [(2, "Majorité absolue"), (1, "Majorité relative")])
-def test_a_running_round_says_its_own_majority(held: Held, user: SimulatedUser, rounds: int, majority: str) -> None:
-    set_rule(held.app, "first_round_is_absolute", True)
-    elect(held, user, 1, "Basile", "Clémence", rounds=rounds)
+def test_a_running_round_says_its_own_majority(
+    driver: LiveMeetingDriver, user: SimulatedUser, rounds: int, majority: str
+) -> None:
+    set_rule(driver.app, "first_round_is_absolute", True)
+    elect(driver, user, 1, "Basile", "Clémence", rounds=rounds)
     user.press("Return")
     count_boxes(user, 17)
-    assert majority in held.page.election.expressed.text()
+    assert majority in driver.page.election.expressed.text()
 
 
-def test_undoing_a_skipped_vote_after_the_last_item_shows_that_vote_again(held: Held, user: SimulatedUser) -> None:
-    sit(held, user)
-    for row in held.app.voting.resolutions(held.meeting):
-        held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
+def test_undoing_a_skipped_vote_after_the_last_item_shows_that_vote_again(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    open_on_first_resolution(driver, user)
+    for row in driver.app.voting.resolutions(driver.meeting):
+        driver.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
     user.wait()
-    held.page.go_next()
+    driver.page.go_next()
     user.wait()
-    assert held.page.current_point() is None
+    assert driver.page.current_point() is None
 
-    held.app.undo()
+    driver.app.undo()
     user.wait()
-    assert held.page.centre.is_showing(held.page.vote)
+    assert driver.page.centre.is_showing(driver.page.vote)
 
 
-def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: Held, user: SimulatedUser) -> None:
-    first = sit(held, user)
-    with held.app.store.write("Online") as unit:
+def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    first = open_on_first_resolution(driver, user)
+    with driver.app.store.write("Online") as unit:
         unit.add(VoteCount(resolution_id=first, counted_as=VoteChannel.ELECTRONIC, for_count=5))
     count_keys(user, "p12")
-    assert held.page.vote.boxes[BallotChoice.FOR].value == 17
+    assert driver.page.vote.boxes[BallotChoice.FOR].value == 17
 
 
-def test_approval_counts_being_saved_survive_a_stale_load(held: Held, user: SimulatedUser) -> None:
+def test_approval_counts_being_saved_survive_a_stale_load(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
     """Regression: on a slow computer, three of fourteen figures were lost."""
-    election = elect(held, user, 1, "Basile", "Clémence")
-    page = held.page
+    election = elect(driver, user, 1, "Basile", "Clémence")
+    page = driver.page
     choose_voting_method(user, 2)
     user.press("Return")
     user.wait()
     count_boxes(user, 17, 0, 0, 9, 5)
 
     with ThreadPoolExecutor() as executor:
-        older = executor.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
+        older = executor.submit(load_live_meeting_data, driver.app, driver.meeting, page.current).result()
     with user.slow_computer():
         user.press("Tab")
         count_boxes(user, 12, 3)
@@ -259,46 +269,50 @@ def test_approval_counts_being_saved_survive_a_stale_load(held: Held, user: Simu
     user.wait(1000)
     page.election.act()
     user.wait()
-    (counted,) = held.app.voting.election(election).round_rows
+    (counted,) = driver.app.voting.election(election).round_rows
     assert (sorted(counted.votes.values()), sorted(counted.against.values())) == ([9, 12], [3, 5])
 
 
-def test_proclaim_button_stays_visible_in_a_low_window(held: Held, user: SimulatedUser) -> None:
-    sit(held, user, (911, 485))
+def test_proclaim_button_stays_visible_in_a_low_window(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
+    open_on_first_resolution(driver, user, (911, 485))
     count_keys(user, "a5 c3 pr")
-    proclaim = held.page.vote.proclaim
+    proclaim = driver.page.vote.proclaim
     assert proclaim.visibleRegion().boundingRect() == proclaim.rect()
 
 
-def test_count_bar_stays_visible_below_a_two_line_text_in_a_low_window(held: Held, user: SimulatedUser) -> None:
-    sit(held, user, (911, 472))
+def test_count_bar_stays_visible_below_a_two_line_text_in_a_low_window(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    open_on_first_resolution(driver, user, (911, 472))
     count_keys(user, "a5 c3 pr")
-    held.page.resize(911, 472)  # which it can once it is compact
+    driver.page.resize(911, 472)  # which it can once it is compact
     user.wait()
 
-    vote = held.page.vote
+    vote = driver.page.vote
     vote.card.text.setText("L’assemblée décide d’affecter le résultat\ncomme il lui est proposé.")
     vote.card.text.show()
     user.wait()
     assert vote.counts.bar.visibleRegion().boundingRect() == vote.counts.bar.rect()
 
 
-def test_reloaded_approval_count_keeps_a_typed_zero(held: Held, user: SimulatedUser) -> None:
-    elect(held, user, 2, "Basile", "Clémence")
+def test_reloaded_approval_count_keeps_a_typed_zero(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
+    elect(driver, user, 2, "Basile", "Clémence")
     choose_voting_method(user, 2)
     user.press("Return")
     count_boxes(user, "r", 0, 0, 17, 0, 9, 5)
     user.wait(2_000)
 
-    card = held.page.election.candidates
+    card = driver.page.election.candidates
     card._layout_key = ()  # as after a new start
-    held.page.refresh()
+    driver.page.refresh()
     user.wait()
     assert [box.text() for box in card.boxes] == ["17", "0", "9", "5"]
 
 
-def test_room_row_shows_the_counts_as_placeholders_when_nobody_is_remote(held: Held, user: SimulatedUser) -> None:
-    sit(held, user)
+def test_room_row_shows_the_counts_as_placeholders_when_nobody_is_remote(
+    driver: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    open_on_first_resolution(driver, user)
     count_keys(user, "p12 cr")
-    cells = held.page.vote.table._cells.values()
+    cells = driver.page.vote.table._cells.values()
     assert [(cell.text(), cell.placeholderText()) for cell in cells] == [("", "12"), ("", "5"), ("", "0")]

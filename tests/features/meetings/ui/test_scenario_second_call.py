@@ -113,11 +113,11 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
 
     # Two thirds of 25 are 16.67, so 17 are needed. Thirteen come, with three proxies, which makes 16.
     driver.advance_to(18, 20, date(2027, 3, 25))
-    driver.go_to_sitting()
+    driver.go_to_live_meeting()
     driver.arrive(range(1, 14))
     assert not driver.live_meeting.opening.open.isEnabled()
     driver.advance_to(19, 0)
-    driver.open_sitting("Odile Bastide", "Marc Bastide")
+    driver.open_live_meeting("Odile Bastide", "Marc Bastide")
 
     user.press("Return")
     second_meeting_dialog = dialog(SecondMeetingDialog)
@@ -140,14 +140,14 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     # A third of 25 is 8.33, so 9 are needed. The three proxies carry over: five arrivals make 8, the sixth makes 9.
     driver.meeting = second
     driver.advance_to(18, 20, date(2027, 4, 15))
-    driver.go_to_sitting()
+    driver.go_to_live_meeting()
     driver.arrive(range(1, 6))
     assert not driver.live_meeting.opening.open.isEnabled()
     driver.arrive([6])
     assert driver.live_meeting.opening.open.isEnabled()
     driver.arrive(range(7, 11))
     driver.advance_to(18, 35)
-    driver.open_sitting("Odile Bastide", "Marc Bastide")
+    driver.open_live_meeting("Odile Bastide", "Marc Bastide")
 
     # 10 + 3 = 13 votes, one abstention: 12 are cast, of which two thirds are 8. Just enough.
     driver.advance_to(18, 55)

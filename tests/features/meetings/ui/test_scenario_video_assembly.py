@@ -99,14 +99,14 @@ def test_nine_people_are_elected_together_by_video(driver: AssemblyDriver, user:
 
     # Half of 17 is 8.5, so 9 are needed. Six on video and two proxies make 8, and the seventh makes 9.
     driver.advance_to(9, 55, date(2027, 3, 20))
-    driver.go_to_sitting()
+    driver.go_to_live_meeting()
     driver.arrive(range(1, 7))
     assert not driver.live_meeting.opening.open.isEnabled()
     driver.arrive([7])
     assert driver.live_meeting.opening.open.isEnabled()
     driver.arrive(range(8, 12))
     driver.advance_to(10, 5)
-    driver.open_sitting("Roux", "Perrin")
+    driver.open_live_meeting("Roux", "Perrin")
 
     # 11 + 2 = 13 votes; 13 - 1 against - 2 abstentions = 10 for.
     driver.advance_to(10, 25)
@@ -136,9 +136,9 @@ def test_nine_people_are_elected_together_by_video(driver: AssemblyDriver, user:
     driver.make_meeting(is_usual=True, held_on="18/03/2028", starts="18:30", video_link="https://visio.example.org/ag")
     assert "1. Approbation du procès-verbal de l’assemblée générale ordinaire du 20 mars 2027" in driver.convene()
     driver.advance_to(18, 30, date(2028, 3, 18))
-    driver.go_to_sitting()
+    driver.go_to_live_meeting()
     driver.arrive(range(1, 10))
-    driver.open_sitting("Roux", "Perrin")
+    driver.open_live_meeting("Roux", "Perrin")
     driver.vote("pr")
     user.press("F9")
 
