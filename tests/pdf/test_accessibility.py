@@ -18,7 +18,7 @@ from secretariat.features.members.address_label_pdf import AddressLabel, write_l
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.signature_blocks import DocumentSignatory
-from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
+from tests.helpers.pdf.other_documents import build_listing_pdf, build_sample_attendance_sheet, build_sample_minutes_pdf
 from tests.helpers.pdf.pdf_samples import HEAD, card, convocation, fonts, picture, recipient
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 
@@ -98,13 +98,15 @@ def _labels() -> bytes:
 
 def _attendance() -> bytes:
     file = io.BytesIO()
-    write_attendance_sheet(file, _attendance_sheet(40), invariant=True)
+    write_attendance_sheet(file, build_sample_attendance_sheet(40), invariant=True)
     return file.getvalue()
 
 
 def _attendance_over_several_days() -> bytes:
     file = io.BytesIO()
-    write_attendance_sheet(file, replace(_attendance_sheet(3), signing=("Jeudi\nmatin", "Jeudi\nsoir", "Vendredi")))
+    write_attendance_sheet(
+        file, replace(build_sample_attendance_sheet(3), signing=("Jeudi\nmatin", "Jeudi\nsoir", "Vendredi"))
+    )
     return file.getvalue()
 
 
@@ -129,8 +131,8 @@ def _officers() -> bytes:
         _attendance,
         _attendance_over_several_days,
         _officers,
-        _listing,
-        _minutes,
+        build_listing_pdf,
+        build_sample_minutes_pdf,
     ],
 )
 def test_every_kind_of_document_has_a_valid_tag_structure(make: Callable[[], bytes]) -> None:
@@ -139,7 +141,8 @@ def test_every_kind_of_document_has_a_valid_tag_structure(make: Callable[[], byt
 
 def test_lists_and_tables_of_minutes_are_tagged() -> None:
     elements = [
-        (element.around[-1], element.kind, element.text.strip()) for element in read_tagged_elements(_minutes())
+        (element.around[-1], element.kind, element.text.strip())
+        for element in read_tagged_elements(build_sample_minutes_pdf())
     ]
     start = elements.index(("Sect", "H2", "Débats"))
     assert elements[start + 2 : start + 11] == [
@@ -157,12 +160,12 @@ def test_lists_and_tables_of_minutes_are_tagged() -> None:
 
 def test_text_after_a_table_inside_a_list_is_tagged_in_order() -> None:
     body = "1. un\n\n   | a | b |\n   |---|---|\n   | c | d |\n\n   suite\n2. deux\n\n- - direct\n\n#### Bas\n\nfin"
-    tagged_texts = [element.text.strip() for element in read_tagged_elements(_minutes(body))]
+    tagged_texts = [element.text.strip() for element in read_tagged_elements(build_sample_minutes_pdf(body))]
     assert [text for text in tagged_texts if text in ("suite", "deux", "direct")] == ["suite", "deux", "direct"]
 
 
 def test_minutes_declare_pdfa_3a_with_a_colour_profile_and_embedded_fonts() -> None:
-    data = _minutes()
+    data = build_sample_minutes_pdf()
     root = pypdf.PdfReader(io.BytesIO(data)).trailer["/Root"]
     xmp = ElementTree.fromstring(root["/Metadata"].get_data().split(b"?>", 1)[1].rsplit(b"<?", 1)[0])
     namespace = "{http://www.aiim.org/pdfa/ns/id/}"

@@ -16,7 +16,7 @@ from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.markdown_layout import lay_out_markdown
 from secretariat.pdf.printed_list import PdfColumn, PrintedList, write_listing
 from secretariat.pdf.writer import NothingToPrintError
-from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
+from tests.helpers.pdf.other_documents import build_listing_pdf, build_sample_attendance_sheet, build_sample_minutes_pdf
 from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, fonts, render_grey_page, texts
 
 pytestmark = pytest.mark.quick
@@ -46,7 +46,7 @@ def test_no_label_at_all_is_refused() -> None:
 
 @pytest.mark.parametrize("is_landscape", [False, True])
 def test_a_list_repeats_its_header_and_loses_no_row(is_landscape: bool) -> None:
-    pages = texts(_listing(is_landscape=is_landscape))
+    pages = texts(build_listing_pdf(is_landscape=is_landscape))
     assert len(pages) > 2
     assert all("Organisation\n" in page or "Organisation Dû" in flat(page) for page in pages)
     assert f"Page 1 sur {len(pages)}" in pages[0]
@@ -56,18 +56,18 @@ def test_a_list_repeats_its_header_and_loses_no_row(is_landscape: bool) -> None:
 
 def test_a_cell_longer_than_a_page_is_printed_whole() -> None:
     words = [f"mot{n}" for n in range(2500)]
-    full_text = flat(" ".join(texts(_listing(rows=[("1", " ".join(words), ""), ("2", "fin", "")]))))
+    full_text = flat(" ".join(texts(build_listing_pdf(rows=[("1", " ".join(words), ""), ("2", "fin", "")]))))
     assert all(f"{word} " in full_text for word in words)
     assert "fin" in full_text
 
 
 def test_an_empty_list_still_has_its_title() -> None:
-    assert "Adhérents à jour" in texts(_listing(rows=[]))[0]
+    assert "Adhérents à jour" in texts(build_listing_pdf(rows=[]))[0]
 
 
 def test_an_attendance_sheet_repeats_its_header_and_cuts_no_row() -> None:
     file = io.BytesIO()
-    count = write_attendance_sheet(file, _attendance_sheet(30), invariant=True)
+    count = write_attendance_sheet(file, build_sample_attendance_sheet(30), invariant=True)
     pages = texts(file.getvalue())
     assert count == len(pages) == 3
     assert all("Signature, ou représenté par" in page for page in pages)
@@ -83,7 +83,7 @@ def test_an_attendance_sheet_repeats_its_header_and_cuts_no_row() -> None:
 
 def test_signature_rows_are_sixteen_millimetres_high() -> None:
     file = io.BytesIO()
-    write_attendance_sheet(file, replace(_attendance_sheet(0), spare_line_count=5, facts=()))
+    write_attendance_sheet(file, replace(build_sample_attendance_sheet(0), spare_line_count=5, facts=()))
     page = render_grey_page(file.getvalue())
 
     # The page is rendered at 8 pixels per millimetre. Find the table's rules in a narrow vertical strip.
@@ -94,7 +94,7 @@ def test_signature_rows_are_sixteen_millimetres_high() -> None:
 
 
 def test_parts_of_minutes_are_printed_in_order() -> None:
-    text = flat(" ".join(texts(_minutes())))
+    text = flat(" ".join(texts(build_sample_minutes_pdf())))
     words = [
         "Procès-verbal",
         "Projet",
@@ -130,7 +130,7 @@ def test_parts_of_minutes_are_printed_in_order() -> None:
 
 def test_long_minutes_lose_nothing() -> None:
     body = "\n\n".join(f"## Résolution {n}\n\n" + f"mot{n} " * 200 for n in range(40))
-    pages = texts(_minutes(body))
+    pages = texts(build_sample_minutes_pdf(body))
     full_text = flat(" ".join(pages))
     assert len(pages) > 6
     assert all(full_text.count(f"mot{n} ") == 200 for n in range(40))
@@ -140,17 +140,17 @@ def test_long_minutes_lose_nothing() -> None:
 def test_a_heading_never_stands_alone_at_the_foot() -> None:
     for lines in range(20, 50):
         body = "\n\n".join(["ligne"] * lines) + "\n\n# Titre seul\n\nSuite du texte."
-        (page,) = [page for page in texts(_minutes(body)) if "Titre seul" in page]
+        (page,) = [page for page in texts(build_sample_minutes_pdf(body)) if "Titre seul" in page]
         assert "Suite du texte." in page
 
 
 def test_bold_and_italic_have_their_faces_embedded() -> None:
-    used_fonts = dict(fonts(_minutes()))
+    used_fonts = dict(fonts(build_sample_minutes_pdf()))
     assert all(used_fonts.values())
     assert {name.split("+")[1] for name in used_fonts} >= {"Inter-Regular", "Inter-SemiBold", "Inter-Italic"}
 
 
-@pytest.mark.parametrize("make", [_minutes, _listing])
+@pytest.mark.parametrize("make", [build_sample_minutes_pdf, build_listing_pdf])
 def test_same_document_gives_the_same_bytes(make: Callable[[], bytes]) -> None:
     assert make() == make()
 
@@ -158,7 +158,7 @@ def test_same_document_gives_the_same_bytes(make: Callable[[], bytes]) -> None:
 def test_a_list_breaks_no_word_beside_an_empty_column() -> None:
     columns = tuple(PdfColumn(title=title) for title in ("Nom", "Ville", "Téléphone", "Notes", "E-mail"))
     rows = [("Caillou", "Usson-en-Forez (42)", "", "", f"secretariat-{n}@caillou.example.org") for n in range(5)]
-    text = texts(_listing(columns=columns, rows=rows))[0]
+    text = texts(build_listing_pdf(columns=columns, rows=rows))[0]
     assert "Usson-en-Forez" in text
     assert all(row[-1] in text for row in rows)
 
@@ -178,19 +178,21 @@ def test_object_streams_of_a_very_long_list_have_correct_offsets() -> None:
 
 
 def test_signatures_follow_the_closing_sentence_and_the_annexes_follow_them() -> None:
-    text = flat(" ".join(texts(_minutes(body="Il a été dressé.\n\n## Annexes\n\n- Statuts\n- Budget\n"))))
+    text = flat(
+        " ".join(texts(build_sample_minutes_pdf(body="Il a été dressé.\n\n## Annexes\n\n- Statuts\n- Budget\n")))
+    )
     assert re.search(r"Il a été dressé\..*Hélène Fournier.*Annexes • Statuts • Budget", text)
 
 
 def test_a_short_table_is_never_cut_between_two_pages() -> None:
     table = "| Version | Voix |\n|---|---|\n| Alpha | 1 |\n| Bravo | 2 |\n| Charlie | 3 |\n\n"
     for lines in range(3):
-        pages = texts(_minutes(body="Texte.\n\n" * lines + table * 20 + "Fin."))
+        pages = texts(build_sample_minutes_pdf(body="Texte.\n\n" * lines + table * 20 + "Fin."))
         assert [page.count("Alpha") for page in pages] == [page.count("Charlie") for page in pages]
 
 
 def test_tenth_item_of_a_list_has_a_space_after_its_number() -> None:
-    assert "10. Pouvoirs" in flat(" ".join(texts(_minutes(body="9. Budget\n10. Pouvoirs"))))
+    assert "10. Pouvoirs" in flat(" ".join(texts(build_sample_minutes_pdf(body="9. Budget\n10. Pouvoirs"))))
 
 
 def test_headings_of_the_same_level_get_the_same_tag() -> None:

@@ -31,7 +31,7 @@ from tests.helpers.pdf.batches import (
     find_print_defects,
     write_to_bytes,
 )
-from tests.helpers.pdf.other_documents import BODY, SIGNATORIES, _listing, _minutes
+from tests.helpers.pdf.other_documents import BODY, SIGNATORIES, build_listing_pdf, build_sample_minutes_pdf
 from tests.helpers.pdf.pdf_samples import HEAD, card
 
 
@@ -84,8 +84,8 @@ def _single_card() -> bytes:
     [
         *SHEETS_TO_CUT,
         *OTHER_BATCHES,
-        _listing,
-        _minutes,
+        build_listing_pdf,
+        build_sample_minutes_pdf,
         _poster,
         _press_release,
         _attestation,

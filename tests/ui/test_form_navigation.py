@@ -16,7 +16,7 @@ from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.ui.every_form import OPENERS
-from tests.helpers.ui.form_navigation import fronts, open_form, put_away
+from tests.helpers.ui.form_navigation import list_window_and_dialogs, open_form, put_away
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 pytestmark = pytest.mark.leaves_home
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.leaves_home
 
 def list_topmost_dialogs(window: MainWindow) -> list[QWidget]:
     """Return the visible dialogs that have no visible child dialog."""
-    shown = [widget for widget in fronts(window)[1:] if widget.isVisible()]
+    shown = [widget for widget in list_window_and_dialogs(window)[1:] if widget.isVisible()]
     return [widget for widget in shown if not any(widget in iter_ancestors(other) for other in shown)]
 
 

@@ -39,7 +39,7 @@ from tests.helpers.pdf.batches import (
     build_letters,
     write_to_bytes,
 )
-from tests.helpers.pdf.other_documents import _attendance_sheet
+from tests.helpers.pdf.other_documents import build_sample_attendance_sheet
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.windows import settle
 
@@ -192,7 +192,7 @@ def test_sheets_to_cut_are_always_one_sided(
 
 
 def test_a_long_document_follows_the_printers_default(window: MainWindow, printer: NetworkPrinter) -> None:
-    content = write_to_bytes(write_attendance_sheet, _attendance_sheet(40))
+    content = write_to_bytes(write_attendance_sheet, build_sample_attendance_sheet(40))
     click_print(window, open_preview(window, content).print_button)
     assert read_sheets(printer.receive(), content)[0] == tuple(texts(content)[:2])
 

@@ -17,7 +17,7 @@ from secretariat.features.dues.service.payments import PaymentCancelledError
 from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
-from tests.helpers.services.refunds import APRIL, BANK, MARCH, MAY, moves, overpaid, refund
+from tests.helpers.services.refunds import APRIL, BANK, MARCH, MAY, moves, prepare_overpayment, refund
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -103,7 +103,7 @@ def test_a_locked_payment_with_a_credit_cannot_be_reassigned(app: Application) -
 
 
 def test_a_partly_refunded_or_cancelled_payment_cannot_be_reassigned(app: Application) -> None:
-    member = overpaid(app)["Nacelle"]
+    member = prepare_overpayment(app)["Nacelle"]
     refund_id = app.dues.refund_credit(refund(app, 100))
     with pytest.raises(PartlyRefundedError):
         assign_latest_payment(app, member)

@@ -25,7 +25,7 @@ from secretariat.features.dues.documents.letter_blocks import build_payments_tab
 from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod, PaymentReversal
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
-from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, overpaid, refund
+from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, prepare_overpayment, refund
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
 
@@ -33,7 +33,7 @@ pytestmark = pytest.mark.both_databases
 
 
 def test_a_partial_refund_of_a_credit_is_booked_on_its_date_and_changes_no_debt(app: Application) -> None:
-    members = overpaid(app)
+    members = prepare_overpayment(app)
     days = (MARCH, APRIL, app.today)
     owed = [app.dues.debts(day) for day in days]
 
@@ -52,7 +52,7 @@ def test_a_partial_refund_of_a_credit_is_booked_on_its_date_and_changes_no_debt(
 
 
 def test_a_cash_refund_of_a_cheque_leaves_the_cash_box_and_does_not_change_the_slip(app: Application) -> None:
-    overpaid(app, method=PaymentMethod.CHEQUE)
+    prepare_overpayment(app, method=PaymentMethod.CHEQUE)
     app.dues.refund_credit(refund(app, 280, MARCH, method=PaymentMethod.CASH))
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
     assert (moves(app, CASH), moves(app, BANK)) == ([(MARCH, -280)], [(app.today, 580)])
@@ -70,7 +70,7 @@ def test_a_cash_refund_of_a_cheque_leaves_the_cash_box_and_does_not_change_the_s
     ],
 )
 def test_an_invalid_refund_is_refused_on_its_field(app: Application, amount: object, on: date, field: str) -> None:
-    overpaid(app, "XPF")
+    prepare_overpayment(app, "XPF")
     before = dump_tables(app.store)
     with pytest.raises(ValidationError) as refused:
         app.dues.refund_credit(refund(app, amount, on))
@@ -78,7 +78,7 @@ def test_an_invalid_refund_is_refused_on_its_field(app: Application, amount: obj
 
 
 def test_a_refund_is_recorded_once_and_blocks_changes_to_its_payment_until_withdrawn(app: Application) -> None:
-    members = overpaid(app)
+    members = prepare_overpayment(app)
     command = refund(app, 100)
     refund_id = app.dues.refund_credit(command)
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
@@ -119,7 +119,7 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
 
 
 def test_a_refund_matched_with_a_bank_line_cannot_be_withdrawn_or_undone(app: Application) -> None:
-    overpaid(app)
+    prepare_overpayment(app)
     refund_id = app.dues.refund_credit(refund(app, 100))
     entry = app.history(limit=1)[0].id
     match_bank_line(app, statement(app, (APRIL, "VIR CAILLOU", -100)), MatchKind.CREDIT, transaction_id=refund_id)
@@ -133,7 +133,7 @@ def test_a_refund_matched_with_a_bank_line_cannot_be_withdrawn_or_undone(app: Ap
 def test_a_locked_credit_can_be_refunded_after_the_lock_but_a_locked_refund_cannot_be_withdrawn(
     app: Application,
 ) -> None:
-    overpaid(app)
+    prepare_overpayment(app)
     refund_id = app.dues.refund_credit(refund(app, 100))
     app.closing.lock(MAY)
 

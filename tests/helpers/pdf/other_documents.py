@@ -17,7 +17,7 @@ SIGNATORIES = (
 )
 
 
-def _listing(**changes) -> bytes:  # type: ignore[no-untyped-def]
+def build_listing_pdf(**changes) -> bytes:  # type: ignore[no-untyped-def]
     values = {
         "letterhead": HEAD,
         "title": "Adhérents à jour",
@@ -33,7 +33,7 @@ def _listing(**changes) -> bytes:  # type: ignore[no-untyped-def]
     return file.getvalue()
 
 
-def _attendance_sheet(count: int) -> AttendanceSheetContent:
+def build_sample_attendance_sheet(count: int) -> AttendanceSheetContent:
     return AttendanceSheetContent(
         letterhead=HEAD,
         title="Feuille de présence",
@@ -71,7 +71,7 @@ Un texte <script>brut</script> & fin.
 """
 
 
-def _minutes(body: str = BODY, **changes) -> bytes:  # type: ignore[no-untyped-def]
+def build_sample_minutes_pdf(body: str = BODY, **changes) -> bytes:  # type: ignore[no-untyped-def]
     minutes = MinutesContent(
         letterhead=HEAD,
         title="Procès-verbal de l’assemblée générale",

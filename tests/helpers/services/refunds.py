@@ -19,7 +19,7 @@ CASH = "530"
 CHEQUES = "5112"
 
 
-def overpaid(app: Application, currency: str = "EUR", **more: Any) -> dict[str, int]:
+def prepare_overpayment(app: Application, currency: str = "EUR", **more: Any) -> dict[str, int]:
     """Create the dues sample in which Caillou owes 300 and paid 580 in March; return the party ids by name."""
     members = prepare_with_dues(app, currency=currency)
     pay(app, members["Caillou"], 580, MARCH, keep_credit=True, **more)

@@ -20,14 +20,14 @@ def open_form(window: MainWindow, tab: str, opener: WindowAction) -> FormWidget:
     return forms.find_open_form(window)
 
 
-def fronts(window: MainWindow) -> list[QWidget]:
+def list_window_and_dialogs(window: MainWindow) -> list[QWidget]:
     """List the main window, then every dialog."""
     return [window, *(widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog))]
 
 
 def put_away(window: MainWindow) -> None:
     """Reject every visible dialog."""
-    for widget in fronts(window)[1:]:
+    for widget in list_window_and_dialogs(window)[1:]:
         if widget.isVisible():
             widget.reject()  # type: ignore[attr-defined]
     settle(window)
