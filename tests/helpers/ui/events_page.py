@@ -82,8 +82,8 @@ class Screen:
         return [entry.title for entry in self.page.model.shown_rows()]
 
 
-def show(qtbot: QtBot, look: Theme, app: Application, size: tuple[int, int] = (1366, 719)) -> Screen:
-    context = make_context(look, look, app)
+def show(qtbot: QtBot, theme: Theme, app: Application, size: tuple[int, int] = (1366, 719)) -> Screen:
+    context = make_context(theme, theme, app)
     context.member_kind = app.member_kind
     app.changes.subscribe(context.feed.post)
 
