@@ -11,7 +11,6 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from secretariat.features.mobile_checkin.check_in_server import MAX_PHONES, CheckInUnavailableError, MobileCheckInServer
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -25,6 +24,7 @@ from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.mobile_checkin.server import MAX_PHONES, CheckInUnavailableError, MobileCheckInServer
 from tests.helpers.services.events import PARIS, draft, person
 from tests.helpers.services.mobile_checkin import PHONE, exchange, gesture, request
 

@@ -1,4 +1,4 @@
-"""The figures of optional features in the demonstration's reports, when they are switched off or not installed."""
+"""Test the figures of optional features in the demonstration's reports, when they are off or not installed."""
 
 from __future__ import annotations
 
@@ -46,7 +46,8 @@ def switch_all_off(app: Application) -> None:
 
 
 def read_pdf(app: Application, report: AnnualReport) -> str:
-    app.reports.write_pdf(report, pdf := io.BytesIO())
+    pdf = io.BytesIO()
+    app.reports.write_pdf(report, pdf)
     return " ".join(extract_pdf_text(pdf.getvalue()).split()).lower()
 
 
@@ -58,7 +59,7 @@ def open_draft(app: Application) -> int:
     return year
 
 
-def test_each_feature_switched_off_takes_its_figures_out_of_a_draft_and_no_other(app: Application) -> None:
+def test_switching_a_feature_off_removes_only_its_own_figures_from_a_draft(app: Application) -> None:
     year = open_draft(app)
     for feature, keys in CONTRIBUTED.items():
         before = app.reports.report(year)
@@ -66,13 +67,16 @@ def test_each_feature_switched_off_takes_its_figures_out_of_a_draft_and_no_other
         app.association.set_feature_enabled(feature, False)
         others = tuple(figure for figure in before.figures if get_indicator_key(figure.key) not in keys)
         assert app.reports.report(year).figures == others
+
     printed = read_pdf(app, app.reports.report(year))
     assert [word for word in ("subvention", "bénévol", "labellis", "signataire", "articles") if word in printed] == []
 
 
 def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: Application) -> None:
-    app.reports.freeze(year := open_draft(app))
+    year = open_draft(app)
+    app.reports.freeze(year)
     frozen = app.reports.report(year)
+
     switch_all_off(app)
     detail = app.reports.detail(year)
     assert (detail.report, detail.changed) == (frozen, ())
@@ -81,18 +85,21 @@ def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: A
 
 
 def test_a_frozen_report_opens_without_the_figure_of_a_feature_that_is_not_installed(app: Application) -> None:
-    app.reports.freeze(year := open_draft(app))
+    year = open_draft(app)
+    app.reports.freeze(year)
     keys = list_keys(app.reports.report(year))
     with app.store.write() as unit:
         for figure in unit.session.query(ReportFigure).filter_by(key="signatories"):
             figure.key = "of_a_deleted_feature"
+
     report = app.reports.detail(year).report
     assert list_keys(report) == keys - {"signatories"}
     assert read_pdf(app, report)
 
 
 def test_the_report_names_labelled_projects_and_no_other(app: Application) -> None:
-    detail = app.reports.detail(year := open_draft(app))
+    year = open_draft(app)
+    detail = app.reports.detail(year)
     labelled = {line.label for line in detail.lines["labelled"]}
     with app.store.read() as unit:
         titles = set(unit.session.scalars(select(Project.title)))

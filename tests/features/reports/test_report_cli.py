@@ -1,4 +1,4 @@
-"""The command on the report of a year."""
+"""Test the ``report`` command."""
 
 from __future__ import annotations
 
@@ -9,18 +9,19 @@ from pathlib import Path
 from tests.helpers.cli.runner import Run
 
 
-def test_a_report_is_told_written_frozen_and_made_again(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_a_report_is_frozen_exported_detailed_and_given_a_new_version(run: Run, demo: Path, tmp_path: Path) -> None:
     report = partial(run, "--db", demo, "report")
     files = ("--pdf", tmp_path / "r.pdf", "--docx", tmp_path / "r.docx", "--xlsx", tmp_path / "r.xlsx")
     output = json.loads(report("--freeze", "--json", *files).out)
     assert (bool(output["frozen_on"]), [Path(path).is_file() for path in output["files"]]) == (True, [True] * 3)
-    assert (
-        sum(line["amount"] for line in json.loads(report("--lines", "jobs", "--json").out))
-        == (output["figures"]["jobs"]["value"])
-    )
+
+    job_lines = json.loads(report("--lines", "jobs", "--json").out)
+    assert sum(line["amount"] for line in job_lines) == output["figures"]["jobs"]["value"]
+
     assert "Créer une nouvelle version" in report("--freeze").err
     assert "--number" in report("--again", "--number", "1").err
     assert "Brouillon" in report("--again").out
+
     wrong = report("--lines", "rien")
     assert (wrong.code, "Aucun chiffre" in wrong.err) == (1, True)
 

@@ -1,4 +1,4 @@
-"""The activity report as a document: its chapters, lists and photos, in PDF and DOCX."""
+"""Test the annual report as a document: its chapters, lists and photos, in PDF and DOCX."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 
 import docx
 import pytest
-from PIL import Image
+from PIL import ExifTags, Image
 from sqlalchemy import delete
 
 from secretariat.application import Application
@@ -40,43 +40,45 @@ def _choir(app: Application) -> Iterator[None]:
     former = get_language()
     set_language("fr")
     create_club(app)
-    hold(app, "Répétition", *(date(2026, 9, 8) + timedelta(weeks=week) for week in range(32)))
-    hold(app, "Concert *de* Noël", date(2026, 12, 19), kind=EventKind.PERFORMANCE)
+    add_events(app, "Répétition", *(date(2026, 9, 8) + timedelta(weeks=week) for week in range(32)))
+    add_events(app, "Concert *de* Noël", date(2026, 12, 19), kind=EventKind.PERFORMANCE)
     yield
     set_language(former)
 
 
-def hold(app: Application, title: str, *days: date, kind: EventKind = EventKind.REHEARSAL) -> None:
+def add_events(app: Application, title: str, *days: date, kind: EventKind = EventKind.REHEARSAL) -> None:
     fields = (
         EventFields(title=title, kind=kind, starts_on=on, starts=time(9), ends_on=on, ends=time(10)) for on in days
     )
     app.events.add_events_in_bulk([BulkEvent(details=details) for details in fields])
 
 
-def render(app: Application, number: int | None = None) -> bytes:
-    app.reports.write_pdf(app.reports.report(YEAR, number=number), pdf := io.BytesIO())
+def render_pdf(app: Application, number: int | None = None) -> bytes:
+    pdf = io.BytesIO()
+    app.reports.write_pdf(app.reports.report(YEAR, number=number), pdf)
     return pdf.getvalue()
 
 
-def read(app: Application, number: int | None = None) -> str:
-    return collapse_spaces(extract_pdf_text(render(app, number)))
+def read_pdf_text(app: Application, number: int | None = None) -> str:
+    return collapse_spaces(extract_pdf_text(render_pdf(app, number)))
 
 
-def write(app: Application, key: str, text: str, title: str = "") -> None:
+def write_chapter(app: Application, key: str, text: str, title: str = "") -> None:
     app.reports.save_chapter(SaveReportChapter(year=YEAR, key=key, title=title, text=text))
 
 
 def add_photo(app: Application, key: str, folder: Path) -> int:
     exif = Image.Exif()
-    exif[0x010F] = "Marque du téléphone"
-    Image.new("RGB", (3000, 2000), "teal").save(file := folder / "photo.jpg", exif=exif)
+    exif[ExifTags.Base.Make] = "Marque du téléphone"
+    file = folder / "photo.jpg"
+    Image.new("RGB", (3000, 2000), "teal").save(file, exif=exif)
     photo_id = app.reports.add_photo(YEAR, key, file)
     app.reports.set_photo_caption(photo_id, "Le chœur [au complet]")
     return photo_id
 
 
 def test_an_unwritten_report_names_the_events_and_has_no_empty_chapter(app: Application) -> None:
-    text = read(app)
+    text = read_pdf_text(app)
     assert "Répétition : 32 séances, du 8 septembre au 13 avril" in text
     assert "Concert *de* Noël : 19 décembre" in text
     assert [word for word in ("Le mot", "Commissions", "Actions", "En tête", "jamais", " 0 ") if word in text] == []
@@ -84,27 +86,32 @@ def test_an_unwritten_report_names_the_events_and_has_no_empty_chapter(app: Appl
 
 def test_many_different_events_are_grouped_by_kind(app: Application) -> None:
     for day in range(1, 27):
-        hold(app, f"Sortie Étape {day}" if day % 2 else f"Sortie Lac {day}", date(2026, 10, day), kind=EventKind.OUTING)
-    assert "Sorties (26 événements). Étape 1 (1er octobre), Lac 2 (2 octobre)" in read(app)
+        add_events(
+            app, f"Sortie Étape {day}" if day % 2 else f"Sortie Lac {day}", date(2026, 10, day), kind=EventKind.OUTING
+        )
+    assert "Sorties (26 événements). Étape 1 (1er octobre), Lac 2 (2 octobre)" in read_pdf_text(app)
 
 
 def test_chapters_are_added_renamed_moved_left_out_and_deleted(app: Application) -> None:
     first = app.reports.add_chapter(YEAR)
     second = app.reports.add_chapter(YEAR, after=first)
-    write(app, first, "À Brest.", "Notre voyage")
-    write(app, second, "Un disque.", "Nos projets")
-    write(app, "events", "Une belle saison.", "Nos rendez-vous")
+    write_chapter(app, first, "À Brest.", "Notre voyage")
+    write_chapter(app, second, "Un disque.", "Nos projets")
+    write_chapter(app, "events", "Une belle saison.", "Nos rendez-vous")
+
     app.reports.swap_chapters(YEAR, first, second)
-    assert "Nos projets Un disque. Notre voyage À Brest. Nos rendez-vous Une belle saison." in read(app)
+    assert "Nos projets Un disque. Notre voyage À Brest. Nos rendez-vous Une belle saison." in read_pdf_text(app)
+
     app.reports.set_chapter_included(YEAR, "events", False)
     app.reports.delete_chapter(YEAR, first)
-    assert [word for word in ("Brest", "belle saison", "Noël", "disque") if word in read(app)] == ["disque"]
+    assert [word for word in ("Brest", "belle saison", "Noël", "disque") if word in read_pdf_text(app)] == ["disque"]
+
     with pytest.raises(UserError, match="ne peut pas être supprimé"):
         app.reports.delete_chapter(YEAR, "events")
 
 
 def test_a_chapter_changed_by_a_colleague_is_not_overwritten(app: Application) -> None:
-    write(app, "president", "De Basile")
+    write_chapter(app, "president", "De Basile")
     with pytest.raises(StaleRecordError):
         app.reports.save_chapter(SaveReportChapter(year=YEAR, key="president", text="De moi", over=("", "")))
 
@@ -117,52 +124,62 @@ def test_officers_are_named_unless_they_refuse_publication(app: Application) -> 
     with app.store.write("Sample") as unit:
         unit.get(Party, president).civility = "Mme"
         unit.add(Consent(party_id=treasurer, purpose=Purpose.PUBLICATION, given_on=app.today, withdrawn_on=app.today))
-    write(app, "president", "Merci à tous.")
-    text = read(app)
+    write_chapter(app, "president", "Merci à tous.")
+
+    text = read_pdf_text(app)
     assert "Le mot de la présidente Merci à tous." in text
     assert ("Présidente : Anne Allain" in text, "Briand" in text) == (True, False)
 
 
-def test_a_photo_is_reduced_cleaned_and_described(app: Application, tmp_path: Path) -> None:
+def test_a_photo_is_resized_stripped_of_its_metadata_and_captioned(app: Application, tmp_path: Path) -> None:
     add_photo(app, "president", tmp_path)
     (photo,) = app.reports.chapters(app.reports.report(YEAR))[0].photos
     with Image.open(io.BytesIO(photo.content)) as stored:
         assert (stored.width, dict(stored.getexif())) == (1400, {})
-    assert "Le chœur [au complet]" in read(app)
-    assert "Figure" in str(read_tagged_elements(render(app)))
-    (wrong := tmp_path / "notes.jpg").write_text("pas une photo")
+    assert "Le chœur [au complet]" in read_pdf_text(app)
+    assert "Figure" in str(read_tagged_elements(render_pdf(app)))
+
+
+def test_a_file_that_is_no_image_is_refused_as_a_photo(app: Application, tmp_path: Path) -> None:
+    wrong = tmp_path / "notes.jpg"
+    wrong.write_text("pas une photo")
     with pytest.raises(UserError, match="PNG ou JPEG"):
         app.reports.add_photo(YEAR, "president", wrong)
 
 
 def test_a_frozen_report_keeps_its_text_lists_and_photos(app: Application, tmp_path: Path) -> None:
-    write(app, "president", "Merci à tous.")
+    write_chapter(app, "president", "Merci à tous.")
     photo_id = add_photo(app, "events", tmp_path)
     app.reports.freeze(YEAR)
-    frozen = read(app)
-    for change in (lambda: write(app, "president", "Non."), lambda: app.reports.delete_photo(photo_id)):
+    frozen = read_pdf_text(app)
+
+    for change in (lambda: write_chapter(app, "president", "Non."), lambda: app.reports.delete_photo(photo_id)):
         with pytest.raises(ReportFrozenError):
             change()
-    hold(app, "Galette", date(2027, 1, 9))
+
+    add_events(app, "Galette", date(2027, 1, 9))
     app.reports.start_new_version(YEAR)
-    assert all(text in read(app) for text in ("Merci à tous.", "Galette", "Le chœur"))
-    write(app, "president", "Autre chose.")
-    assert read(app, number=1) == frozen
+    assert all(text in read_pdf_text(app) for text in ("Merci à tous.", "Galette", "Le chœur"))
+
+    write_chapter(app, "president", "Autre chose.")
+    assert read_pdf_text(app, number=1) == frozen
 
 
 def test_a_report_frozen_before_chapters_existed_prints_its_figures(app: Application) -> None:
     app.reports.freeze(YEAR)
     with app.store.write() as unit:
         unit.session.execute(delete(ReportChapter))
-    assert ("Événements tenus 33" in read(app), "Noël" in read(app)) == (True, False)
+    assert ("Événements tenus 33" in read_pdf_text(app), "Noël" in read_pdf_text(app)) == (True, False)
 
 
 def test_the_word_file_has_the_paragraphs_and_photos_of_the_pdf(app: Application, tmp_path: Path) -> None:
-    write(app, "president", "Merci à **tous**.")
+    write_chapter(app, "president", "Merci à **tous**.")
     add_photo(app, "president", tmp_path)
-    app.reports.write_docx(app.reports.report(YEAR), file := tmp_path / "rapport.docx")
+    file = tmp_path / "rapport.docx"
+    app.reports.write_docx(app.reports.report(YEAR), file)
+
     document = docx.Document(str(file))
-    printed = read(app)
+    printed = read_pdf_text(app)
     paragraphs = [collapse_spaces(paragraph.text) for paragraph in document.paragraphs]
     assert "Merci à tous." in paragraphs
     assert [text for text in paragraphs if text not in printed] == []

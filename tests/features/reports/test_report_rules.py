@@ -1,4 +1,4 @@
-"""The arithmetic and the words of a year's report."""
+"""Test the arithmetic of the annual report."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def test_shares_printed_together_add_up_to_a_hundred() -> None:
 
 
 @given(st.lists(st.integers(0, 10_000), min_size=1, max_size=40).filter(any))
-def test_no_share_is_a_tenth_away_from_its_value(values: list[int]) -> None:
+def test_each_share_is_within_one_per_mille_of_its_exact_value(values: list[int]) -> None:
     percentages = compute_per_mille_shares(values)
     whole = sum(values)
     assert sum(percentages) == 1000
@@ -44,5 +44,5 @@ def test_a_change_is_rounded_away_from_zero(value: int, before: int | None, expe
     assert compute_percent_change(value, before) == expected
 
 
-def test_comers_are_those_of_none_five_fifty_and_more() -> None:
+def test_attendance_brackets_start_at_0_1_6_and_51() -> None:
     assert [find_bracket_bound(count, ATTENDANCE_BRACKETS) for count in (0, 1, 5, 6, 50, 51)] == [0, 1, 1, 6, 6, 51]

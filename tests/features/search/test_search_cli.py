@@ -1,4 +1,4 @@
-"""The command ``search``."""
+"""Test the ``search`` command."""
 
 from __future__ import annotations
 
@@ -8,15 +8,21 @@ from pathlib import Path
 from tests.helpers.cli.runner import Run
 
 
-def test_words_are_found_by_group_and_nothing_is_no_failure(run: Run, demo: Path) -> None:
+def test_results_are_listed_by_group(run: Run, demo: Path) -> None:
     output = json.loads(run("--db", demo, "search", "relancer", "cotisations", "--most", 1, "--json").out)
     assert [answer["group"] for answer in output["answers"]] == list(output["counts"])
     assert output["answers"][0]["sentence"].startswith("Relancer les cotisations")
+
+
+def test_a_corrected_typo_is_announced_before_the_results(run: Run, demo: Path) -> None:
     lines = run("--db", demo, "search", "cotisatoins", "--in", "decisions").out.splitlines()
     assert [" ".join(lines[0].split()), lines[1][:9]] == [
         "Aucun résultat pour « cotisatoins ». Voici les résultats pour « cotisations ».",
         "Décisions",
     ]
+
+
+def test_a_search_without_a_result_is_no_error(run: Run, demo: Path) -> None:
     nothing = run("--db", demo, "search", "zzzyx")
     assert (nothing.code, "zzzyx" in nothing.out) == (0, True)
 

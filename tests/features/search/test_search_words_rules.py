@@ -1,4 +1,4 @@
-"""How a question is understood, and what is shown of a text that answers it."""
+"""Test how a query is parsed, and how the matching text is excerpted and highlighted."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ def _french() -> None:
     set_language("fr")
 
 
-def shown(text: str, typed: str) -> list[str]:
+def list_highlights(text: str, typed: str) -> list[str]:
     return [text[start:end] for start, end in highlight_matches(text, parse_search_query(typed)).marks]
 
 
-def test_figures_that_stand_apart_are_one_word() -> None:
+def test_digits_written_in_groups_make_one_token() -> None:
     text = "L’Œuvre doit 4\u202f200,00\u00a0€ et 12,50 € : 06 39 98 12 01 ou +33 5 36 49 77 10, en 2027 12 fois"
     assert " ".join(tokenize(text)) == "l oeuvre doit 4200 et 12c50 0639981201 ou 0536497710 en 2027 12 fois"
 
@@ -31,13 +31,13 @@ def test_figures_that_stand_apart_are_one_word() -> None:
 @pytest.mark.parametrize(
     "family", ["relance relancer relances relancees", "local locaux", "vote voter votants", "payer paie payait"]
 )
-def test_a_word_has_the_endings_of_its_family(family: str) -> None:
+def test_the_forms_of_a_word_cover_its_family(family: str) -> None:
     assert all(set(family.split()) <= generate_word_forms(word) for word in family.split())
     assert "votre" not in generate_word_forms("vote")
 
 
 @pytest.mark.parametrize("typed", ["tramontagne", "tramontne", "tramontame", "tramnotane"])
-def test_a_deposit_slip_is_one_letter(typed: str) -> None:
+def test_a_typo_differs_by_one_letter(typed: str) -> None:
     assert "tramontane" in generate_typos(typed)
     assert "tramontane" not in generate_typos(f"x{typed}")
 
@@ -45,7 +45,7 @@ def test_a_deposit_slip_is_one_letter(typed: str) -> None:
 @pytest.mark.parametrize("typed", ["06 39 98", "06.39.98", "+33 6 39 98", "+33 (0)6 39 98", "0033 6 39 98"])
 def test_a_number_is_the_same_however_it_is_dialled(typed: str) -> None:
     assert parse_search_query(typed).phone_digits == "063998"
-    assert shown("Rappeler au 06 39 98 12 01", typed) == ["06 39 98"]
+    assert list_highlights("Rappeler au 06 39 98 12 01", typed) == ["06 39 98"]
 
 
 @pytest.mark.parametrize(
@@ -60,12 +60,12 @@ def test_a_number_is_the_same_however_it_is_dialled(typed: str) -> None:
         ("12 voix", ()),
     ],
 )
-def test_a_day_is_one_that_exists(typed: str, day: tuple[str, ...]) -> None:
+def test_only_an_existing_day_is_parsed_as_a_date(typed: str, day: tuple[str, ...]) -> None:
     assert parse_search_query(typed).day == day
 
 
 def test_the_words_are_marked_as_they_are_written_and_so_are_their_synonyms() -> None:
-    assert shown("Les RELANCES de l’été, un rappel", "relancer ete") == ["RELANCES", "été", "rappel"]
+    assert list_highlights("Les RELANCES de l’été, un rappel", "relancer ete") == ["RELANCES", "été", "rappel"]
 
 
 def test_a_long_sentence_is_shown_from_a_little_before_the_word() -> None:
@@ -77,7 +77,7 @@ def test_a_long_sentence_is_shown_from_a_little_before_the_word() -> None:
     assert line.marks[0][0] < 45
 
 
-def test_a_title_and_the_number_of_an_item_end_no_sentence() -> None:
+def test_an_abbreviation_or_an_item_number_does_not_end_a_sentence() -> None:
     assert split_sentences("2. Budget\nM. Hamon parle (art. 14). Il propose.") == [
         "2. Budget",
         "M. Hamon parle (art. 14).",
@@ -85,7 +85,7 @@ def test_a_title_and_the_number_of_an_item_end_no_sentence() -> None:
     ]
 
 
-def test_minutes_are_read_without_their_marks_and_hours() -> None:
+def test_minutes_are_indexed_without_markdown_and_times() -> None:
     body = "Ouverture.\n\n[12 h 04]\n\n## 2. Budget\n\n- **Pour** : 3 \\* 2\n\n| a | b |\n|---|---|\n| c | d |"
     assert list(iter_plain_paragraphs(body)) == [
         ("", "Ouverture."),
@@ -96,10 +96,11 @@ def test_minutes_are_read_without_their_marks_and_hours() -> None:
 
 
 @given(st.text(), st.text('ab é1 20+,."/'))
-def test_marks_lie_in_their_text_in_order(text: str, typed: str) -> None:
-    ends = [end for mark in build_excerpt(f"{text} {typed}", parse_search_query(typed)).marks for end in mark]
-    assert ends == sorted(ends)
-    assert all(end >= 0 for end in ends)
+def test_highlights_are_in_order_and_within_the_excerpt(text: str, typed: str) -> None:
+    excerpt = build_excerpt(f"{text} {typed}", parse_search_query(typed))
+    bounds = [bound for mark in excerpt.marks for bound in mark]
+    assert bounds == sorted(bounds)
+    assert all(0 <= bound <= len(excerpt.text) for bound in bounds)
 
 
 def test_a_number_that_starts_with_two_zeros_is_also_sought_as_typed() -> None:

@@ -1,4 +1,4 @@
-"""Notes, tasks and files of a record, and its journal."""
+"""Test the notes, tasks and files of a record, and its journal."""
 
 from __future__ import annotations
 
@@ -36,18 +36,18 @@ def member(app: Application) -> int:
     return prepare(app)["Caillou"]
 
 
-def julien(app: Application, member: int) -> int:
+def add_julien(app: Application, member: int) -> int:
     contact = NewContact(first_name="Julien", last_name="Marchand", email="julien@caillou.example")
     app.members.add_contact(AddContact(organisation_id=member, contact=contact))
     return app.members.member(member).contacts[0].person_id
 
 
-def saved(folder: Path, name: str, content: bytes = b"%PDF plan") -> Path:
+def write_file(folder: Path, name: str, content: bytes = b"%PDF plan") -> Path:
     (folder / name).write_bytes(content)
     return folder / name
 
 
-def email(folder: Path, sender: str, text: str, *, kind: str = "plain") -> Path:
+def write_email(folder: Path, sender: str, text: str, *, kind: str = "plain") -> Path:
     message = EmailMessage()
     message["From"] = sender
     message["Subject"] = "Stand d’été"
@@ -55,22 +55,26 @@ def email(folder: Path, sender: str, text: str, *, kind: str = "plain") -> Path:
     message.set_content(text, subtype=kind, charset="iso-8859-1")
     message.add_attachment(b"logo", "image", "png", filename="logo.png", disposition="inline", cid="<logo>")
     message.add_attachment(b"%PDF devis", "application", "pdf", filename="devis été.pdf")
-    return saved(folder, "stand.eml", message.as_bytes())
+    return write_file(folder, "stand.eml", message.as_bytes())
 
 
-def test_a_call_and_its_task_are_one_step_with_hour_author_and_person(app: Application, member: int) -> None:
+def test_a_call_is_saved_with_its_task_author_and_contact_in_one_step(app: Application, member: int) -> None:
     task = SaveTask(text="Rappeler Julien Marchand", due_on=THURSDAY, assignee="Camille Morel")
-    call = AddNote(party_id=member, kind=NoteKind.CALL, person_id=julien(app, member), text=" Stand\n", tasks=(task,))
+    call = AddNote(
+        party_id=member, kind=NoteKind.CALL, person_id=add_julien(app, member), text=" Stand\n", tasks=(task,)
+    )
     assert_undoable(app, lambda: app.notes.add_note(call))
+
     record = app.overview.load_record(member)
     line = next(entry for entry in record.journal if entry.note)
     assert (line.title, line.detail, line.on) == ("Appel avec Julien Marchand", "Stand · Camille", TODAY)
     assert [(row.text, row.party, row.due_on) for row in record.tasks] == [(task.text, "Caillou & Fils", THURSDAY)]
+
     assert_undoable(app, lambda: app.notes.remove_note(line.note.id))
-    assert len(app.notes.tasks(member)) == 1, "what is to be done outlives the note that spoke of it"
+    assert len(app.notes.tasks(member)) == 1, "a task remains when its note is removed"
 
 
-def test_one_note_is_pinned_else_the_notes_that_a_list_brought(app: Application, member: int) -> None:
+def test_the_pinned_line_is_the_last_pinned_note_or_else_the_notes_field(app: Application, member: int) -> None:
     app.members.edit_member(EditMember(party_id=member, version=1, notes="Fax : illisible"))
     first, second = (app.notes.add_note(AddNote(party_id=member, text=text)) for text in ("Le matin", "Le soir"))
     seen = [app.overview.load_record(member).pinned_line.text]
@@ -80,7 +84,7 @@ def test_one_note_is_pinned_else_the_notes_that_a_list_brought(app: Application,
     assert seen == ["Fax : illisible", "Le soir", "Le matin", "Fax : illisible"]
 
 
-def test_what_a_colleague_corrected_meanwhile_is_not_written_over(app: Application, member: int) -> None:
+def test_a_note_or_task_edited_at_another_workstation_is_not_overwritten(app: Application, member: int) -> None:
     note = app.notes.add_note(AddNote(party_id=member, text="A"))
     task = app.notes.save_task(SaveTask(text="A"))
     with other_workstation(app) as other:
@@ -92,29 +96,34 @@ def test_what_a_colleague_corrected_meanwhile_is_not_written_over(app: Applicati
         app.notes.save_task(SaveTask(id=task, version=1, text="C"))
 
 
-def test_tasks_are_of_a_member_or_of_none_given_to_a_colleague_and_ticked(app: Application, member: int) -> None:
+def test_tasks_are_assigned_by_first_name_and_finished_only_once(app: Application, member: int) -> None:
     app.notes.save_task(SaveTask(text="Timbres", assignee="Baptiste Fournier"))
-    given = app.notes.save_task(SaveTask(text="Devis", party_id=member, due_on=THURSDAY, assignee="baptiste"))
+    quote_task = app.notes.save_task(SaveTask(text="Devis", party_id=member, due_on=THURSDAY, assignee="baptiste"))
     app.notes.save_task(SaveTask(text="Courrier", due_on=TODAY))
     assert [(row.text, row.assignee, row.is_assigned_to("Camille Morel")) for row in app.notes.tasks()] == [
         ("Courrier", "", True),
         ("Devis", "Baptiste Fournier", False),
         ("Timbres", "Baptiste Fournier", False),
     ]
-    assert_undoable(app, lambda: app.notes.finish_task(given))
+
+    assert_undoable(app, lambda: app.notes.finish_task(quote_task))
     last = app.history(limit=1)
-    app.notes.finish_task(given)
-    assert app.history(limit=1) == last, "ticked twice, it is done once"
+    app.notes.finish_task(quote_task)
+    assert app.history(limit=1) == last
+
     record = app.overview.load_record(member)
     assert (record.tasks, record.journal[0].title) == ((), "Devis")
 
 
-def test_nothing_empty_or_endless_is_noted_and_nothing_on_an_archived_record(app: Application, member: int) -> None:
+def test_an_empty_or_very_long_note_or_task_is_rejected(app: Application, member: int) -> None:
     for text in (" \n", "mot " * 6_000):
         with pytest.raises(ValidationError):
             AddNote(party_id=member, text=text)
         with pytest.raises(ValidationError):
             SaveTask(text=text)
+
+
+def test_an_archived_record_takes_no_note_or_task(app: Application, member: int) -> None:
     app.members.archive_members([member])
     with pytest.raises(ArchivedPartyError):
         app.notes.add_note(AddNote(party_id=member, text="A appelé"))
@@ -122,43 +131,49 @@ def test_nothing_empty_or_endless_is_noted_and_nothing_on_an_archived_record(app
         app.notes.save_task(SaveTask(party_id=member, text="Rappeler"))
 
 
-def test_a_member_goes_with_what_was_noted_and_that_is_said(app: Application, member: int, tmp_path: Path) -> None:
+def test_deleting_a_member_deletes_its_notes_tasks_and_files_with_a_notice(
+    app: Application, member: int, tmp_path: Path
+) -> None:
     task = SaveTask(text="Rappeler")
-    app.notes.add_note(AddNote(party_id=member, person_id=julien(app, member), text="Un stand", tasks=(task,)))
-    app.notes.attach_files(member, [saved(tmp_path, "plan.pdf")])
+    app.notes.add_note(AddNote(party_id=member, person_id=add_julien(app, member), text="Un stand", tasks=(task,)))
+    app.notes.attach_files(member, [write_file(tmp_path, "plan.pdf")])
     messages: list[str] = []
     app.changes.subscribe(lambda changes: messages.extend(changes.notices))
+
     assert_undoable(app, lambda: app.members.delete_members([member]))
     assert "1 note, 1 tâche et 1 fichier" in " ".join(messages)
     assert app.notes.tasks() == ()
 
 
-def test_a_file_is_kept_once_and_given_back_as_it_came(app: Application, member: int, tmp_path: Path) -> None:
-    plan = saved(tmp_path, "plan.pdf")
+def test_a_file_is_attached_only_once_and_read_back_unchanged(app: Application, member: int, tmp_path: Path) -> None:
+    plan = write_file(tmp_path, "plan.pdf")
     assert_undoable(app, lambda: app.notes.attach_files(member, [plan]))
+
     with pytest.raises(FileAlreadyAttachedError):
         app.notes.attach_files(member, [plan])
-    assert len(app.notes.attach_files(member, [plan, saved(tmp_path, "abîmé.eml", b"\0\xff rien")])) == 1
+    assert len(app.notes.attach_files(member, [plan, write_file(tmp_path, "abîmé.eml", b"\0\xff rien")])) == 1
+
     lines = [entry for entry in app.overview.load_record(member).journal if entry.topic is MemberTimelineTopic.FILES]
     assert [entry.title for entry in lines] == ["abîmé.eml", "plan.pdf"]
     assert app.notes.file_content(lines[1].files[0].id) == b"%PDF plan"
+
     assert_undoable(app, lambda: app.notes.remove_file(lines[1].files[0].id))
 
 
-def test_200_mb_are_refused_with_their_size_and_unread(
+def test_a_file_of_200_mb_is_refused_with_its_size_without_being_read(
     app: Application, member: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with (tmp_path / "film.mp4").open("wb") as film:
         film.truncate(200 * 1024 * 1024)
     monkeypatch.setattr("secretariat.db.attachments.read_user_file", pytest.fail)
     with pytest.raises(AttachmentTooLargeError, match=r"film\.mp4.*200\sMo.*25\sMo"):
-        app.notes.attach_files(member, [saved(tmp_path, "plan.pdf"), tmp_path / "film.mp4"])
+        app.notes.attach_files(member, [write_file(tmp_path, "plan.pdf"), tmp_path / "film.mp4"])
 
 
-def test_of_files_of_which_one_cannot_be_had_none_is_kept(app: Application, member: int, tmp_path: Path) -> None:
-    plan = saved(tmp_path, "plan.pdf")
+def test_no_file_is_attached_when_one_of_them_is_refused(app: Application, member: int, tmp_path: Path) -> None:
+    plan = write_file(tmp_path, "plan.pdf")
     before = dump_tables(app.store)
-    empty = saved(tmp_path, "a.pdf", b"")
+    empty = write_file(tmp_path, "a.pdf", b"")
     for wrong, message in (([tmp_path], "dossier"), ([empty], "vide"), ([plan] * 30, "31 fichiers")):
         with pytest.raises(UserError, match=message):
             app.notes.attach_files(member, [plan, *wrong])
@@ -167,29 +182,36 @@ def test_of_files_of_which_one_cannot_be_had_none_is_kept(app: Application, memb
     assert dump_tables(app.store) == before
 
 
-def test_an_email_is_a_line_of_its_day_with_its_files_and_offers_a_new_number(
+def test_an_attached_email_becomes_a_dated_note_with_its_files_and_suggests_a_new_phone_number(
     app: Application, member: int, tmp_path: Path
 ) -> None:
-    julien(app, member)
-    app.notes.attach_files(member, [email(tmp_path, "J. M. <Julien@caillou.example>", "Voilà.\n-- \n06 39 98 12 34")])
+    add_julien(app, member)
+    app.notes.attach_files(
+        member, [write_email(tmp_path, "J. M. <Julien@caillou.example>", "Voilà.\n-- \n06 39 98 12 34")]
+    )
+
     record = app.overview.load_record(member)
     line, attached = (entry for entry in record.journal if entry.files)
     assert (line.title, line.on, line.note.person) == ("Stand d’été", date(2027, 5, 28), "Julien Marchand")
     assert (line.text.split()[0], attached.title) == ("Voilà.", "devis été.pdf")
     assert (record.new_phone.number, record.new_phone.is_mobile) == ("+33639981234", True)
+
     app.members.edit_contact(EditContact(contact_id=record.new_phone.contact.id, mobile=record.new_phone.number))
     assert app.overview.load_record(member).new_phone is None
+
     assert_undoable(app, lambda: app.notes.remove_note(line.note.id))
     assert not any(entry.files for entry in app.overview.load_record(member).journal)
 
 
-def test_of_a_stranger_s_page_the_words_and_the_name_are_kept(app: Application, member: int, tmp_path: Path) -> None:
+def test_an_html_email_from_an_unknown_sender_is_stored_as_text_with_her_name(
+    app: Application, member: int, tmp_path: Path
+) -> None:
     page = "<style>p {color: red}</style><p>Bonjour &amp;\nmerci</p><script>alert(1)</script><div>Zoé\0</div>"
-    app.notes.attach_files(member, [email(tmp_path, "Zoé Roy <zoe@ailleurs.example>", page, kind="html")])
+    app.notes.attach_files(member, [write_email(tmp_path, "Zoé Roy <zoe@ailleurs.example>", page, kind="html")])
     assert app.notes.notes_of(member)[0].text == "Écrit par Zoé Roy <zoe@ailleurs.example>\n\nBonjour & merci\nZoé"
 
 
-def test_the_journal_joins_all_the_latest_first_and_the_changes_of_a_day_in_one_line(
+def test_the_journal_lists_the_latest_first_and_groups_the_changes_of_one_day(
     app: Application, clock: FixedClock
 ) -> None:
     member = prepare_with_dues(app)["Caillou"]
@@ -198,6 +220,7 @@ def test_the_journal_joins_all_the_latest_first_and_the_changes_of_a_day_in_one_
     app.dues.record_payment(RecordPayment(party_id=member, amount=Decimal(300), paid_on=TODAY + timedelta(days=1)))
     for version, city in enumerate(("Niort", "Poitiers"), 1):
         app.members.edit_member(EditMember(party_id=member, version=version, city=city))
+
     changes, payment, exchange, *others = app.overview.load_record(member).journal
     assert (changes.topic, changes.text.count("Ville"), changes.title) == (None, 2, "Fiche modifiée")
     assert (payment.topic, payment.route) == (MemberTimelineTopic.MONEY, PaymentRoute(app.dues.payments()[0].id))

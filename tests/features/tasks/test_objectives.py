@@ -1,4 +1,4 @@
-"""Tasks with an objective, a term, a state and a progress note."""
+"""Test tasks with an objective, a term, a state and a progress note."""
 
 from __future__ import annotations
 
@@ -31,12 +31,15 @@ def test_an_objective_is_renamed_and_removed_without_losing_its_tasks(app: Appli
     for title in ("Grandir", "Durer"):
         app.notes.save_task(SaveTask(text="Salon", objective=title))
     first, _second = app.notes.objectives()
+
     with pytest.raises(ValidationError, match="autre objectif"):
         app.notes.edit_objective(EditObjective(id=first.id, title="durer"))
     with pytest.raises(ValidationError):
         EditObjective(id=first.id, title=" ")
+
     assert_undoable(app, lambda: app.notes.edit_objective(EditObjective(id=first.id, title="Croître")))
     assert [task.objective for task in app.notes.tasks()] == ["Croître", "Durer"]
+
     assert_undoable(app, lambda: app.notes.remove_objective(first.id))
     assert [task.objective for task in app.notes.tasks()] == ["", "Durer"]
 
@@ -45,10 +48,12 @@ def test_a_closed_task_keeps_its_closing_time_when_its_progress_is_noted(app: Ap
     command = SaveTask(text="Salon", state=TaskState.DROPPED)
     command = replace(command, id=app.notes.save_task(command))
     closed_at = clock.now()
+
     clock.instant += timedelta(days=3)
     app.notes.save_task(replace(command, progress="Trois inscrits."))
     (task,) = app.notes.tasks(done=True)
     assert (task.state, task.done_at, task.progress_on) == (TaskState.DROPPED, closed_at, date(2027, 6, 4))
+
     app.notes.finish_task(task.id, done=False)
     app.notes.finish_task(task.id)
     assert app.notes.tasks(done=True)[0].state is TaskState.DONE

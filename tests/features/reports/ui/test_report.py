@@ -1,4 +1,4 @@
-"""The activity report in the window, by the keyboard."""
+"""Test the page of the annual report."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from tests.helpers.ui.windows import preview_shown, settle
 pytestmark = pytest.mark.leaves_home
 
 
-def shown(window: MainWindow) -> ReportPage:
+def get_report_page(window: MainWindow) -> ReportPage:
     settle(window)
     page = window.current_page()
     assert isinstance(page, ReportPage)
@@ -40,10 +40,10 @@ def shown(window: MainWindow) -> ReportPage:
 def page(demo_window: MainWindow) -> ReportPage:
     """Open the report on its figures."""
     demo_window.go_to(YearReportRoute())
-    page = shown(demo_window)
+    page = get_report_page(demo_window)
     page.head.views.choose("figures")
     page.cards.tiles["members"].setFocus()
-    return shown(demo_window)
+    return get_report_page(demo_window)
 
 
 def choose(menu: QMenu, prefix: str) -> None:
@@ -51,17 +51,23 @@ def choose(menu: QMenu, prefix: str) -> None:
     menu.deleteLater()
 
 
-def test_it_is_reached_from_its_sub_tab_and_from_the_agenda(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_report_opens_from_its_tab_and_from_the_agenda_of_an_assembly(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     demo_window.show_page("report")
-    assert shown(demo_window).detail is not None
+    assert get_report_page(demo_window).detail is not None
+
     app = get_app(demo_window)
-    held = next(row for row in app.meetings.meetings() if "AGO" in row.reference and row.is_past)
-    demo_window.go_to(MeetingRoute(held.id))
+    past_assembly = next(row for row in app.meetings.meetings() if "AGO" in row.reference and row.is_past)
+    demo_window.go_to(MeetingRoute(past_assembly.id))
     settle(demo_window)
-    item = next(row for row in app.meetings.detail(held.id).agenda if row.subject is AgendaSubject.ACTIVITY)
+    item = next(row for row in app.meetings.detail(past_assembly.id).agenda if row.subject is AgendaSubject.ACTIVITY)
     choose(demo_window.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le rapport d’activité")  # type: ignore[attr-defined]
-    head = shown(demo_window).head
-    assert (head.title.text(), head.pill.text.split()[0]) == (f"Rapport d’activité {held.held_on.year - 1}", "Approuvé")
+    head = get_report_page(demo_window).head
+    assert (head.title.text(), head.pill.text.split()[0]) == (
+        f"Rapport d’activité {past_assembly.held_on.year - 1}",
+        "Approuvé",
+    )
 
 
 def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
@@ -70,12 +76,15 @@ def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
     assert page.detail is not None
     kinds = page.detail.report.get_card_figures(ReportCard.KINDS)
     lines = page.cards.cards[ReportCard.KINDS].lines
+
     user.press(*["Tab"] * 6, "Return", "Down")
     assert (page.key, lines.hasFocus()) == (kinds[1].key, True)
     assert page.panel.table is not None
     assert sum(row.value for row in page.panel.table.shown_rows()) == kinds[1].value
+
     user.press("Return", "Esc")
     assert (page.panel.isVisible(), lines.hasFocus()) == (False, True)
+
     user.press("Return", "Return", "Return")
     assert isinstance(demo_window.current_page(), EventsPage)
 
@@ -91,9 +100,13 @@ def test_escape_keeps_the_typed_sentence(page: ReportPage, user: SimulatedUser) 
     assert card.sentence.pencil.hasFocus()
 
 
-def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, user: SimulatedUser) -> None:
+def test_a_sentence_is_saved_discarded_validated_protected_from_conflicts_and_reset(
+    page: ReportPage, user: SimulatedUser
+) -> None:
     card = page.cards.cards[ReportCard.KINDS]
     proposed = card.sentence.text_label.text()
+
+    # Save one text, then discard a second edit.
     card.lines.setFocus()
     user.press("F2", "Ctrl+A")
     user.type("Oui")
@@ -101,6 +114,8 @@ def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, 
     user.type(" non")
     user.press("Tab", "Tab", "Space")  # « Effacer la saisie »
     assert (card.sentence.text_label.text(), card.sentence.pencil.hasFocus()) == ("Oui", True)
+
+    # A text that is too long is refused. Leaving the field saves a valid one.
     user.press("F2")
     card.sentence.field.text.setPlainText("a" * 601)
     user.press("Return")
@@ -109,70 +124,81 @@ def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, 
     user.click(page.cards.tiles["jobs"])
     assert page.detail is not None
     assert page.detail.report.sentences[ReportCard.KINDS] == ("Oui !", True)
+
+    # After a colleague's edit, her text is shown and ours is kept to be saved again.
     card.sentence.start_editing()
     user.type("!")
-    theirs = SaveReportSentence(year=page.detail.report.year, card=ReportCard.KINDS, text="De Basile")
-    page.context.opened.reports.save_sentence(theirs)
+    concurrent_edit = SaveReportSentence(year=page.detail.report.year, card=ReportCard.KINDS, text="De Basile")
+    page.context.opened.reports.save_sentence(concurrent_edit)
     user.press("Return")
     user.click(page.cards.tiles["jobs"])
     assert (card.sentence.text_label.text(), card.sentence.field.foot.isVisible()) == ("De Basile", True)
     card.sentence.start_editing()
     user.press("Return")
     assert card.sentence.text_label.text() == "Oui !!"
+
+    # Go back to the proposed sentence.
     card.sentence.start_editing()
     user.press("Tab", "Space")
     assert card.sentence.text_label.text() == proposed
 
 
-def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
+def test_an_attached_report_is_frozen_shows_later_changes_and_gets_a_new_version(
     demo_window: MainWindow, page: ReportPage, user: SimulatedUser
 ) -> None:
     app = get_app(demo_window)
     head = page.head
     demo_window.context.ask = lambda *_question, **_options: True
+
     user.double_click(head.attach_button)
     assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Finalisé", False)
     assert [document.title for document in app.meetings.detail(assembly(app)).documents if document.digest] == [
         "Rapport d’activité"
     ]
+
     assert page.detail is not None
     events = page.cards.tiles["events"].figure.whole_text()
     app.events.cancel_event(page.detail.lines["events"][0].lead_id or 0)
     user.wait()
     assert page.cards.tiles["events"].figure.whole_text() == events
+
     user.click(head.changed)
     demo_window.resize(911, 512)
     walk(demo_window)
     user.click(page.cards.tiles["events"])
     assert f"{int(events) - 1}." in page.panel.today.text()
+
     choose(page.build_more_menu(page.detail), "Créer une nouvelle version")
     user.wait()
     assert (head.pill.text, page.cards.tiles["events"].figure.whole_text()) == ("Brouillon", str(int(events) - 1))
     walk(demo_window)
+
     choose(page.build_years_menu(page.detail), "Version 1")
     user.wait()
     assert page.cards.tiles["events"].figure.whole_text() == events
 
 
-def _export(page: ReportPage, choice: str) -> None:
+def export(page: ReportPage, choice: str) -> None:
     assert page.detail is not None
     menu = page.build_export_menu(page.detail)
     next(action for action in menu.actions() if action.text() == choice).trigger()
 
 
-def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
+def test_the_page_exports_previews_changes_year_and_writes_to_members_who_never_came(
     demo_window: MainWindow, page: ReportPage, tmp_path: Path
 ) -> None:
     demo_window.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
-    _export(page, "Les chiffres, pour Excel")
+    export(page, "Les chiffres, pour Excel")
     page.show_pdf()
     settle(demo_window)
     preview_shown().reject()
     assert (tmp_path / "bilan.xlsx").is_file()
+
     page.show_year(get_app(demo_window).today.year - 6)
     settle(demo_window)
     assert page.cards.empty.isVisible()
     assert {tile.figure.whole_text() for tile in page.cards.tiles.values()} == {NOTHING}
+
     page.show_year(get_app(demo_window).today.year - 1)
     settle(demo_window)
     page.cards.cards[ReportCard.COMERS].link.click()
@@ -188,12 +214,13 @@ def test_the_tile_of_the_hours_stays_only_in_a_frozen_report_while_volunteering_
     app.association.set_feature_enabled("volunteering", False)
     settle(demo_window)
     demo_window.go_to(YearReportRoute())
-    page = shown(demo_window)
+    page = get_report_page(demo_window)
     page.head.views.choose("figures")
     hours = page.findChild(ReportCardGrid).tiles["hours"]
     hours.click()
     assert hours.isVisible()
     assert not page.findChild(DrillDownPanel).open_button.isVisible()
+
     app.reports.start_new_version(year)
     settle(demo_window)
     assert not hours.isVisible()
@@ -203,21 +230,24 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
     demo_window.go_to(YearReportRoute())
-    page = shown(demo_window)
+    page = get_report_page(demo_window)
     Image.new("RGB", (90, 60)).save(tmp_path / "photo.png")
     demo_window.context.ask_open = lambda *_args: tmp_path / "photo.png"
     demo_window.context.ask_save = lambda *_args: tmp_path / "rapport.docx"
+
     user.click(page.editor.add_button)
     user.type("Cap")
     user.press("Return")
     user.type("Oui")
+
     user.click(page.editor.photo_button)
     (line,) = page.editor.photo_lines.values()
     user.click(line.caption)
     user.type("Vue")
+
     page.editor.text.setFocus()
     user.type(" !")
-    _export(page, "Le rapport, pour Word")
+    export(page, "Le rapport, pour Word")
     settle(demo_window)
     paragraphs = [paragraph.text for paragraph in docx.Document(str(tmp_path / "rapport.docx")).paragraphs]
     assert paragraphs[paragraphs.index("Cap") :][:4] == ["Cap", "Oui !", "", "Vue"]
@@ -226,7 +256,7 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
 
 def test_a_chapter_is_left_out_of_the_report_with_its_check_box(demo_window: MainWindow) -> None:
     demo_window.go_to(YearReportRoute())
-    shown(demo_window).editor.included.click()
+    get_report_page(demo_window).editor.included.click()
     settle(demo_window)
     service = get_app(demo_window).reports
     first_chapter = service.chapters(service.report(service.reporting_year()))[0]
@@ -235,7 +265,7 @@ def test_a_chapter_is_left_out_of_the_report_with_its_check_box(demo_window: Mai
 
 def test_the_text_of_a_chapter_does_not_look_read_only(demo_window: MainWindow) -> None:
     demo_window.go_to(YearReportRoute())
-    image = shown(demo_window).editor.text.grab().toImage()
+    image = get_report_page(demo_window).editor.text.grab().toImage()
     assert image.pixelColor(image.width() // 2, image.height() - 4) == demo_window.context.theme.color("surface")
 
 
@@ -243,14 +273,16 @@ def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     demo_window.go_to(YearReportRoute())
-    editor = shown(demo_window).editor
+    editor = get_report_page(demo_window).editor
     service = get_app(demo_window).reports
     report = service.report(service.reporting_year())
+
     editor.text.selectAll()
     editor.text.insertPlainText("De moi")
     service.save_chapter(SaveReportChapter(year=report.year, key="president", text="De Basile"))
     editor.save_pending()
     settle(demo_window)
     assert (editor.text.markdown(), service.chapters(report)[0].text) == ("De moi", "De Basile")
+
     user.click(editor.keep_button)
     assert (editor.conflict_bar.isVisible(), service.chapters(report)[0].text) == (False, "De moi")

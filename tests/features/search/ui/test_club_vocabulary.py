@@ -1,4 +1,4 @@
-"""The global search and the help of an association of persons."""
+"""Test the global search and the help of an association of persons."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def club(window: MainWindow, home: Path) -> MainWindow:
     return window
 
 
-def test_asking_who_has_not_paid_counts_and_opens_those_who_owe(club: MainWindow) -> None:
+def test_asking_who_has_not_paid_gives_the_count_and_opens_the_dues_page(club: MainWindow) -> None:
     club.find_everywhere("qui n’a pas payé")
     settle(club)
     hit = club.search_palette.results_view.hits[0]

@@ -1,4 +1,4 @@
-"""A name that was mistyped finds the nearest ones in every search of the window, and they are said to be that."""
+"""Test that every search of the window suggests the nearest names for a mistyped one, and says so."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def typo(demo_window: MainWindow) -> tuple[str, str]:
     raise AssertionError("the demonstration has no long name")
 
 
-def offered(page: QWidget) -> list[QPushButton]:
+def find_suggestion_buttons(page: QWidget) -> list[QPushButton]:
     """Return the link buttons below « Noms proches »."""
     heads = [
         widget
@@ -52,10 +52,12 @@ def test_a_list_without_a_result_offers_the_nearest_names(
     settle(demo_window)
     page = demo_window.current_page()
     search = page.search_field()  # type: ignore[attr-defined]
+
     user.type(typed, into=search)
-    names = offered(page)
+    names = find_suggestion_buttons(page)
     assert name in [widget.text() for widget in names]
     assert_no_cut_text(page)
+
     user.click(next(widget for widget in names if widget.text() == name))
     assert search.text() == name
     assert not [
@@ -63,7 +65,7 @@ def test_a_list_without_a_result_offers_the_nearest_names(
     ]
 
 
-def test_the_search_over_everything_says_that_a_name_is_only_near(
+def test_the_global_search_says_when_it_corrected_a_name(
     demo_window: MainWindow, user: SimulatedUser, typo: tuple[str, str]
 ) -> None:
     typed, name = typo
@@ -74,21 +76,23 @@ def test_the_search_over_everything_says_that_a_name_is_only_near(
     assert name in [hit.title.text for hit in palette.results_view.hits]
     assert palette.message.isVisible()
     assert palette.message.text().startswith(f"Aucun résultat pour «\u00a0{typed}\u00a0». Voici")
+
     demo_window.find_everywhere(name)
     assert (palette.results_view.hits[0].title.text, palette.message.isVisible()) == (name, False)
 
 
-def test_a_member_is_found_by_somebody_who_belongs_to_it_and_nobody_is_said(
+def test_the_payer_picker_finds_a_member_by_its_contact_and_says_when_nobody_matches(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    """One knows people, not firms: « gaillard » found nobody, and nothing said so."""
     assert demo_window.context.app is not None
     payer = next(row for row in demo_window.context.app.dues.payers() if row.people)
     person = payer.people[0]
     field = build_payer_picker()
     field.set_choices(map(describe_payer, demo_window.context.app.dues.payers()))
+
     field.insert(person)
     assert field.suggestions.stringList()[0] == f"{person} — {payer.name} · {payer.number}"
+
     field.insert("xyzxyzxyz")
     assert field.suggestions.stringList() == ["Aucune personne trouvée"]
     assert not field.suggestions.flags(field.suggestions.index(0))

@@ -1,4 +1,4 @@
-"""A feature that is switched off is absent from the global search."""
+"""Test that a feature that is switched off is absent from the global search."""
 
 from __future__ import annotations
 
@@ -22,12 +22,14 @@ def test_switching_a_feature_off_removes_its_results_and_commands_at_once(demo_w
     assert titles(palette, SearchGroup.WORKS)
     assert titles(palette, SearchGroup.ACTIONS)
     palette.hide()
+
     app.association.set_feature_enabled("charters", False)
     settle(demo_window)
     demo_window.find_everywhere()
     assert demo_window.search_palette is not None
     before_indexing = demo_window.search_palette.controller.build_results("charte", None).counts
     assert not before_indexing.keys() & {SearchGroup.WORKS, SearchGroup.ACTIONS}
+
     palette = ask(demo_window, "charte")
     assert not titles(palette, SearchGroup.WORKS)
     assert not titles(palette, SearchGroup.ACTIONS)

@@ -1,4 +1,4 @@
-"""Sixty everyday questions: the right answer is among the first three at least 57 times.
+"""Test sixty everyday questions: the right answer must be among the first three at least 57 times.
 
 With ``SECRETARIAT_PROOFS=full`` they are typed at a person's speed on 5 000 members and twenty years of minutes.
 """
@@ -34,6 +34,7 @@ def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Pat
     settle(window)
     user.press("Ctrl+K")
     palette = window.search_palette
+
     missed = {}
     assert palette is not None
     for question, answer in QUESTIONS:
@@ -43,41 +44,52 @@ def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Pat
         first = [" ".join(f"{hit.title.text} / {hit.detail.text}".split()) for hit in palette.results_view.hits[:3]]
         if not any(answer in result for result in first):
             missed[question] = first
+
     print(f"{len(QUESTIONS) - len(missed)} of {len(QUESTIONS)}", *missed.items(), sep="\n")
     assert len(set(QUESTIONS)) == 60
     assert len(missed) <= 3, missed
 
 
-def test_what_is_left_out_to_answer_quickly_changes_nothing(
-    window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """Neither the groups that are not asked, nor the pieces that are not painted again."""
+def open_small_archive(window: MainWindow, home: Path) -> None:
+    """Open a generated file of 80 members, and wait until the palette has searched it once."""
     file = home / "archive.secretariat"
     write_archive(file, members=80, years=1)
     window.open_target(str(file))
     settle(window)
     window.find_everywhere("khelifi")
     settle(window)
+
+
+def test_partial_repainting_of_the_results_looks_like_a_full_repaint(window: MainWindow, home: Path) -> None:
+    open_small_archive(window, home)
     palette = window.search_palette
-    search = window.context.opened.search
     assert palette is not None
+
     for text in ("06 39 98", "relancer", "caillou fils"):
         for length in range(1, len(text) + 1):
             palette.field.setText(text[:length])
             QApplication.sendPostedEvents()
             palette.results_view.step(length % 2)
             QApplication.sendPostedEvents()
+
             view = palette.results_view.viewport()
             corner = view.mapTo(window, QPoint())
             shown = window.screen().grabWindow(window.winId(), corner.x(), corner.y(), view.width(), view.height())
             assert shown.toImage().convertToFormat(RGB) == view.grab().toImage().convertToFormat(RGB), text[:length]
-    begun = [text[:length] for text, _answer in QUESTIONS for length in range(len(text), 0, -3)]
-    quickly = [search.search_index(text) for text in begun]
 
-    def everything(words: SearchVocabulary, asked: SearchQuery) -> QueryCoverage:
+
+def test_skipping_the_groups_that_cannot_match_changes_no_result(
+    window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    open_small_archive(window, home)
+    search = window.context.opened.search
+    prefixes = [text[:length] for text, _answer in QUESTIONS for length in range(len(text), 0, -3)]
+    with_skipping = [search.search_index(text) for text in prefixes]
+
+    def cover_all_groups(words: SearchVocabulary, query: SearchQuery) -> QueryCoverage:
         return QueryCoverage(
-            words.frequencies.keys(), [term.text for term in asked.typed], SearchGroup, SearchGroup, SearchGroup
+            words.frequencies.keys(), [term.text for term in query.typed], SearchGroup, SearchGroup, SearchGroup
         )
 
-    monkeypatch.setattr(SearchVocabulary, "compute_coverage", everything)
-    assert [search.search_index(text) for text in begun] == quickly
+    monkeypatch.setattr(SearchVocabulary, "compute_coverage", cover_all_groups)
+    assert [search.search_index(text) for text in prefixes] == with_skipping
