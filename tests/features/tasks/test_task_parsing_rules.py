@@ -1,4 +1,4 @@
-"""The tasks that a note speaks of, and the numbers of a signature. Today is Tuesday 1 June 2027."""
+"""Test extracting tasks from a note, and phone numbers from a signature. Today is Tuesday 1 June 2027."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ TODAY = date(2027, 6, 1)
         ("dès le 2/7", "07-02"),
     ],
 )
-def test_a_day_is_read_as_people_say_it(phrase: str, day: str) -> None:
+def test_a_due_date_is_parsed_from_everyday_phrases(phrase: str, day: str) -> None:
     assert split_due_date(f"Rappeler {phrase}", TODAY) == ("Rappeler", date.fromisoformat(f"2027-{day}"))
 
 
@@ -74,7 +74,7 @@ def test_a_day_is_read_as_people_say_it(phrase: str, day: str) -> None:
         "le PV de jeudi",
     ],
 )
-def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(phrase: str) -> None:
+def test_an_impossible_past_or_unrelated_date_is_no_due_date(phrase: str) -> None:
     assert split_due_date(f"Réserver {phrase}", TODAY) == (f"Réserver {phrase}", None)
 
 
@@ -103,7 +103,7 @@ def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(phra
         "Envoyer le reçu",
     ],
 )
-def test_figures_that_are_not_the_day_of_a_task_stay_in_its_text(text: str) -> None:
+def test_numbers_that_are_no_due_date_stay_in_the_text(text: str) -> None:
     assert split_due_date(text, TODAY) == (text, None)
     for day in ("demain", "le 2", "avant le 2/6"):
         assert split_due_date(f"{text} {day}", TODAY) == (text, date(2027, 6, 2))
@@ -137,10 +137,9 @@ def test_an_hour_or_a_place_may_follow_a_day() -> None:
         ("Ne pas oublier de réserver la salle", [("Réserver la salle", None)]),
     ],
 )
-def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | None]]) -> None:
-    assert extract_tasks(note, TODAY, "Julien") == tuple(
-        ParsedTask(text, day and date(2027, 6, day)) for text, day in tasks
-    )
+def test_an_action_verb_in_a_note_gives_a_task(note: str, tasks: list[tuple[str, int | None]]) -> None:
+    expected = tuple(ParsedTask(text, date(2027, 6, day) if day else None) for text, day in tasks)
+    assert extract_tasks(note, TODAY, "Julien") == expected
 
 
 @pytest.mark.parametrize(
@@ -165,7 +164,7 @@ def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | No
         "Rendez-vous très utile",
     ],
 )
-def test_what_the_other_will_do_or_nobody_is_to_do_makes_none(note: str) -> None:
+def test_the_callers_promises_and_negated_actions_give_no_task(note: str) -> None:
     assert extract_tasks(note, TODAY, "Julien") == ()
 
 
@@ -174,14 +173,17 @@ _WORDS = "rappeler lui envoyer à le 31 0 99 29/02 février jeudi dans ans fin m
 
 @settings(max_examples=150)
 @given(st.lists(st.sampled_from(_WORDS.split()), max_size=9), st.dates(date(2026, 1, 1), date(2030, 1, 1)))
-def test_whatever_is_typed_gives_tasks_that_can_be_recorded_and_none_that_is_late(words: list[str], on: date) -> None:
+def test_any_text_gives_only_valid_tasks_that_are_not_already_late(words: list[str], on: date) -> None:
     for task in extract_tasks(" ".join(["rappeler", *words]), on, "Julien " * 40):
         assert (SaveTask(text=task.text, due_on=task.due_on).due_on or on) >= on
 
 
-def test_a_task_is_said_with_its_day() -> None:
+def test_the_preview_of_a_task_gives_its_due_date() -> None:
     sentence = format_task_preview(ParsedTask("Rappeler Julien Marchand", date(2027, 6, 3)), TODAY)
     assert sentence == "À faire jeudi 3 juin\u00a0: rappeler Julien Marchand"
+
+
+def test_a_near_due_date_is_written_relative_to_today() -> None:
     days = (date(2027, 5, 31), TODAY, date(2027, 6, 3), date(2027, 6, 8), None)
     assert [format_task_due_date(day, TODAY) for day in days] == ["hier", "aujourd’hui", "jeudi", "8\u00a0juin", ""]
 
@@ -192,7 +194,7 @@ def test_a_colleague_is_known_by_a_first_name_that_only_one_has() -> None:
     assert matches == ["Baptiste Fournier", "Léa Roy", "", "", ""]
 
 
-def test_a_signature_gives_its_numbers_but_not_its_fax_nor_those_of_what_it_quotes() -> None:
+def test_a_signature_gives_its_phone_numbers_but_not_a_fax_or_a_quoted_number() -> None:
     text = (
         "Merci.\nJulien\nTél. 04.73.00.00.47 – Fax : 04 73 00 00 48\n+33 (0)6 39 98 12 34\nSIRET 812 045 678 00011\n\n"
         "Le 3 mai 2027, Camille a écrit :\n> 05 36 49 00 00"

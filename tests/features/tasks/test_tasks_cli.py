@@ -1,4 +1,4 @@
-"""The commands on tasks and notes."""
+"""Test the ``tasks`` and ``notes`` commands."""
 
 from __future__ import annotations
 
@@ -9,22 +9,28 @@ from pathlib import Path
 from tests.helpers.cli.runner import Run
 
 
-def test_tasks_are_added_listed_given_and_ticked(run: Run, demo: Path) -> None:
+def test_tasks_are_added_assigned_listed_and_finished(run: Run, demo: Path) -> None:
     tasks = partial(run, "--db", demo, "tasks")
-    mine = json.loads(tasks("add", "Réserver la salle dans 10 jours", "--json").out)
-    assert (mine["text"], bool(mine["due_on"])) == ("Réserver la salle", True)
+    own_task = json.loads(tasks("add", "Réserver la salle dans 10 jours", "--json").out)
+    assert (own_task["text"], bool(own_task["due_on"])) == ("Réserver la salle", True)
+
     assert tasks("add", "Relire le bail", "--for", "Léa Roy", "--member", "0001").code == 0
     assert "Relire le bail" not in tasks().out
     assert [task["assignee"] for task in json.loads(tasks("--all", "--member", "0001", "--json").out)] == ["Léa Roy"]
-    assert "Réserver la salle" in tasks("done", mine["id"]).out
-    assert [task["id"] for task in json.loads(tasks("--done", "--json").out)] == [mine["id"]]
-    again = tasks("remove", mine["id"])
-    assert (again.code, "tasks --all" in again.err) == (1, True)
+
+    assert "Réserver la salle" in tasks("done", own_task["id"]).out
+    assert [task["id"] for task in json.loads(tasks("--done", "--json").out)] == [own_task["id"]]
+
+    removal = tasks("remove", own_task["id"])
+    assert (removal.code, "tasks --all" in removal.err) == (1, True)
 
 
-def test_a_note_makes_its_task_and_stands_in_the_journal_with_a_file(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_a_note_creates_its_task_and_appears_in_the_journal_with_an_attached_file(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
     notes = partial(run, "--db", demo, "notes")
     assert "À faire" in notes("add", "0001", "Un stand. Rappeler jeudi", "--kind", "call").out
+
     (tmp_path / "plan.pdf").write_bytes(b"%PDF")
     assert json.loads(notes("keep", "0001", tmp_path / "plan.pdf", "--json").out) == {"kept": 1}
     assert {"plan.pdf", "Appel"} <= {entry["title"] for entry in json.loads(notes("journal", "0001", "--json").out)}

@@ -1,10 +1,11 @@
-"""Time given: its worth at the rate of its day, hours recorded from attendance, the sheets and the annex."""
+"""Test volunteer hours: their value at the rate of their day, hours from attendance, the sheets and the annex."""
 
 from __future__ import annotations
 
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from pathlib import Path
+from typing import Any
 
 import pytest
 from hypothesis import given
@@ -45,18 +46,24 @@ from tests.helpers.tables import assert_undoable
 pytestmark = pytest.mark.both_databases
 
 
-def give(app: Application, who: int, *lines: tuple[date, float]) -> None:
+def add_hours(app: Application, person_id: int, *lines: tuple[date, float]) -> None:
     for on, hours in lines:
         app.service(VolunteeringService).save_hours(
-            SaveHours(person_id=who, given_on=on, minutes=int(hours * 60), task="Salon")
+            SaveHours(person_id=person_id, given_on=on, minutes=int(hours * 60), task="Salon")
         )
 
 
-def read(file: Path) -> str:
+def read_pdf_text(file: Path) -> str:
     return " ".join(extract_pdf_text(file.read_bytes()).split())
 
 
-def board_of(app: Application, present: int, *, ends: time | None = time(14)) -> None:
+def build_hours_table(app: Application) -> Any:
+    """Return the table of volunteer hours in the accounts of 2026."""
+    accounts = app.closing.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31)))
+    return build_accounting_tables(accounts)[AccountingDocumentKind.HOURS]
+
+
+def create_board_meeting(app: Application, present: int, *, ends: time | None = time(14)) -> None:
     """Create a closed board meeting with ``present`` attendees, one excused member and one guest."""
     board = create_board(app)
     firm = company(app, "Abeille")
@@ -64,6 +71,7 @@ def board_of(app: Application, present: int, *, ends: time | None = time(14)) ->
     app.committees.save_mandate(
         SaveMandate(body_id=board, person_id=people[1], organisation_id=firm, starts_on=date(2026, 6, 1))
     )
+
     meeting = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 3, 9), starts=time(12), ends=ends, body_id=board)
     )
@@ -71,35 +79,37 @@ def board_of(app: Application, present: int, *, ends: time | None = time(14)) ->
         unit.get(Meeting, meeting).state = MeetingState.CLOSED
         status_by_rank = {0: AttendanceStatus.EXCUSED, 2: AttendanceStatus.REMOTE}
         for rank, party_id in enumerate([*people, None]):
-            how = status_by_rank.get(rank, AttendanceStatus.PRESENT)
-            unit.add(Attendance(meeting_id=meeting, party_id=party_id, name="N", presence=how))
+            presence = status_by_rank.get(rank, AttendanceStatus.PRESENT)
+            unit.add(Attendance(meeting_id=meeting, party_id=party_id, name="N", presence=presence))
 
 
 @pytest.mark.parametrize(("ends", "lasted", "minutes"), [(time(14), 50, 45), (None, 92, 90), (time(14), 1, 0)])
-def test_a_meeting_lasted_what_its_minutes_say(app: Application, ends: time | None, lasted: int, minutes: int) -> None:
-    board_of(app, 3, ends=ends)
+def test_the_length_of_a_live_meeting_is_its_real_duration_to_the_quarter_hour(
+    app: Application, ends: time | None, lasted: int, minutes: int
+) -> None:
+    create_board_meeting(app, 3, ends=ends)
     opened = datetime(2027, 3, 9, 11, 10, tzinfo=UTC)
     with app.store.write("Sat") as unit:
         unit.add(LiveMeeting(meeting_id=1, opened_at=opened, closed_at=opened + timedelta(minutes=lasted)))
     assert [occasion.minutes for occasion in app.service(VolunteeringService).occasions(2027)] == [minutes]
 
 
-def test_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:
+def test_the_annex_and_the_accounts_value_hours_as_both_expense_and_income(app: Application, tmp_path: Path) -> None:
     create_board(app)
-    give(app, person(app, "Ali Zeller"), (date(2026, 3, 10), 100))
+    add_hours(app, person(app, "Ali Zeller"), (date(2026, 3, 10), 100))
+
     app.service(VolunteeringService).print_hours_annex(tmp_path / "a.pdf", 2026)
-    text = read(tmp_path / "a.pdf")
+    text = read_pdf_text(tmp_path / "a.pdf")
     assert "864000 Personnel bénévole 1 202,00 € 875000 Bénévolat 1 202,00 €" in text
     assert "Zeller" not in text
-    table = build_accounting_tables(app.closing.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
-        AccountingDocumentKind.HOURS
-    ]
+
+    table = build_hours_table(app)
     assert table.build_totals_row()[-2:] == (Decimal("1202.00"), Decimal("1202.00"))
 
 
 def test_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
     create_board(app)
-    give(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
+    add_hours(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
     year = app.service(VolunteeringService).hours_year(2026)
     assert [str(entry.worth) for entry in year.entries] == ["125.10", "738.60", "480.80"]
     assert (sum_volunteer_hours(year.entries).worth, sum_volunteer_hours(year.entries).fte) == (
@@ -111,37 +121,43 @@ def test_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
 
 
 def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: Application) -> None:
+    service = app.service(VolunteeringService)
     create_board(app)
-    give(app, person(app, "Ali Zeller"), (date(2026, 2, 1), 1), (date(2026, 12, 5), 1), (date(2027, 1, 5), 1))
-    assert "Vérifiez" in format_rate_warning(app.service(VolunteeringService).hours_year(2027))
+    add_hours(app, person(app, "Ali Zeller"), (date(2026, 2, 1), 1), (date(2026, 12, 5), 1), (date(2027, 1, 5), 1))
+    assert "Vérifiez" in format_rate_warning(service.hours_year(2027))
+
     since = date(2026, 3, 1)
-    assert_undoable(
-        app, lambda: app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76")))
-    )
-    assert [str(entry.worth) for entry in app.service(VolunteeringService).hours(2026)] == ["15.76", "12.02"]
-    assert format_rate_warning(app.service(VolunteeringService).hours_year(2027)) == ""
-    app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=None))
-    assert [str(entry.worth) for entry in app.service(VolunteeringService).hours(2026)] == ["12.51", "12.02"]
+    assert_undoable(app, lambda: service.set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76"))))
+    assert [str(entry.worth) for entry in service.hours(2026)] == ["15.76", "12.02"]
+    assert format_rate_warning(service.hours_year(2027)) == ""
+
+    service.set_hour_rate(SetHourRate(since=since, amount=None))
+    assert [str(entry.worth) for entry in service.hours(2026)] == ["12.51", "12.02"]
     with pytest.raises(ValidationError):
-        app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=None))
+        service.set_hour_rate(SetHourRate(since=since, amount=None))
+
+
+def test_a_rate_needs_a_date_and_a_positive_amount() -> None:
     with pytest.raises(ValidationError) as refused:
         SetHourRate(since=None, amount=Decimal(0))
     assert set(refused.value.errors) == {"since", "amount"}
 
 
-def test_in_francs_hours_have_no_worth_until_a_rate_in_whole_francs_is_set(app: Application) -> None:
+def test_in_francs_hours_have_no_value_until_a_rate_in_whole_francs_is_set(app: Application) -> None:
+    service = app.service(VolunteeringService)
     app.association.create_association(CreateAssociation(name="Lagon", city="Nouméa", currency="XPF"))
-    give(app, person(app, "Ali Zeller"), (date(2026, 3, 1), 0.25))
-    assert sum_volunteer_hours(app.service(VolunteeringService).hours(2026)) == (15, 0, 15)
-    assert "manque un taux" in format_rate_warning(app.service(VolunteeringService).hours_year(2026))
+    add_hours(app, person(app, "Ali Zeller"), (date(2026, 3, 1), 0.25))
+    assert sum_volunteer_hours(service.hours(2026)) == (15, 0, 15)
+    assert "manque un taux" in format_rate_warning(service.hours_year(2026))
+
     with pytest.raises(ValidationError):
-        app.service(VolunteeringService).set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
-    app.service(VolunteeringService).set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))
-    assert sum_volunteer_hours(app.service(VolunteeringService).hours(2026)) == (15, 248, 0)
+        service.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
+    service.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))
+    assert sum_volunteer_hours(service.hours(2026)) == (15, 248, 0)
 
 
 @given(st.integers(1, 6000), st.integers(1, 20_000))
-def test_a_line_is_within_half_a_cent_and_a_length_within_half_a_step(minutes: int, cents: int) -> None:
+def test_values_are_rounded_to_the_cent_and_durations_to_the_quarter_hour(minutes: int, cents: int) -> None:
     worth = compute_time_value(minutes, VolunteerRate(date.min, Decimal(cents) / 100), EUR)
     assert worth is not None
     assert abs(worth * 6000 - minutes * cents) <= 30
@@ -149,38 +165,41 @@ def test_a_line_is_within_half_a_cent_and_a_length_within_half_a_step(minutes: i
 
 
 def test_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
-    board_of(app, 11)
-    (occasion,) = app.service(VolunteeringService).occasions(2027)
-    assert assert_undoable(app, lambda: app.service(VolunteeringService).record_hours(2027, {occasion.key})) == 22 * 60
-    assert ("Abeille", 120) in [
-        (entry.name, entry.minutes) for entry in app.service(VolunteeringService).hours_year(2027).sums
-    ]
-    app.service(VolunteeringService).remove_hours(app.service(VolunteeringService).hours(2027)[0].id)
-    assert app.service(VolunteeringService).occasions(2027) == ()
+    service = app.service(VolunteeringService)
+    create_board_meeting(app, 11)
+    (occasion,) = service.occasions(2027)
+    assert assert_undoable(app, lambda: service.record_hours(2027, {occasion.key})) == 22 * 60
+    assert ("Abeille", 120) in [(entry.name, entry.minutes) for entry in service.hours_year(2027).sums]
+
+    service.remove_hours(service.hours(2027)[0].id)
+    assert service.occasions(2027) == ()
     with pytest.raises(NoHoursToRecordError):
-        app.service(VolunteeringService).record_hours(2027, {occasion.key})
+        service.record_hours(2027, {occasion.key})
 
 
-def test_who_has_a_line_typed_for_the_sitting_is_not_counted_twice(app: Application) -> None:
-    board_of(app, 3)
-    (occasion,) = app.service(VolunteeringService).occasions(2027)
-    app.service(VolunteeringService).save_hours(
+def test_an_attendee_whose_hours_were_already_entered_is_not_counted_twice(app: Application) -> None:
+    service = app.service(VolunteeringService)
+    create_board_meeting(app, 3)
+    (occasion,) = service.occasions(2027)
+    service.save_hours(
         SaveHours(person_id=occasion.people[0][0], given_on=occasion.on, minutes=30, body_id=occasion.body_id)
     )
-    assert app.service(VolunteeringService).record_hours(2027, {occasion.key}) == 2 * 120
+    assert service.record_hours(2027, {occasion.key}) == 2 * 120
 
 
 def test_no_length_is_guessed_for_a_meeting_without_an_end(app: Application) -> None:
-    board_of(app, 2, ends=None)
-    (occasion,) = app.service(VolunteeringService).occasions(2027)
+    service = app.service(VolunteeringService)
+    create_board_meeting(app, 2, ends=None)
+    (occasion,) = service.occasions(2027)
     with pytest.raises(NoHoursToRecordError):
-        app.service(VolunteeringService).record_hours(2027, {occasion.key})
-    assert app.service(VolunteeringService).record_hours(2027, {occasion.key}, 90) == 2 * 90
-    assert not app.service(VolunteeringService).occasions(2027)
+        service.record_hours(2027, {occasion.key})
+
+    assert service.record_hours(2027, {occasion.key}, 90) == 2 * 90
+    assert not service.occasions(2027)
 
 
 @pytest.mark.parametrize(("kind", "count"), [(CommitteeKind.CLUB, 1), (CommitteeKind.COMMISSION, 2)])
-def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
+def test_every_attendee_of_a_commission_counts_but_only_the_leader_of_a_club(
     app: Application, kind: CommitteeKind, count: int
 ) -> None:
     create_board(app)
@@ -193,6 +212,7 @@ def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
     event = app.events.create_event(
         CreateEvent(title="Crise", starts_on=day, starts=time(9), ends_on=day, ends=time(10, 25), body_id=body)
     )
+
     with app.store.write("Came") as unit:
         for person_id in (*people, None):
             unit.add(
@@ -205,63 +225,68 @@ def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
                     state=RegistrationState.PRESENT,
                 )
             )
+
     (occasion,) = app.service(VolunteeringService).occasions(2027)
     assert (occasion.minutes, [person_id for person_id, _firm in occasion.people]) == (90, people[:count])
 
 
 def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application, tmp_path: Path) -> None:
+    service = app.service(VolunteeringService)
     create_board(app)
     file = tmp_path / "a.pdf"
     ali = person(app, "Ali Zeller")
     with pytest.raises(NoHoursError):
-        app.service(VolunteeringService).print_hours(file, 2026)
+        service.print_hours(file, 2026)
     with pytest.raises(NoHoursError):
-        app.service(VolunteeringService).print_hours_annex(file, 2026)
-    give(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
-    give(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
-    assert app.service(VolunteeringService).print_hours(file, 2026) == 2
+        service.print_hours_annex(file, 2026)
+
+    add_hours(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
+    add_hours(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
+    assert service.print_hours(file, 2026) == 2
     assert (
         "J’atteste avoir donné gratuitement à l’association 46 heures entre le 1er janvier 2026 et le "
         "31 décembre 2026, selon le détail ci-dessus."
-    ) in read(file)
-    assert "02/03/2026 Salon 2 h 30" in read(file)
-    assert app.service(VolunteeringService).print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
-    assert "Arvenne atteste que Ali Zeller" not in read(file)
-    assert "Ali Zeller a effectué" in read(file)
+    ) in read_pdf_text(file)
+    assert "02/03/2026 Salon 2 h 30" in read_pdf_text(file)
+
+    assert service.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
+    assert "Arvenne atteste que Ali Zeller" not in read_pdf_text(file)
+    assert "Ali Zeller a effectué" in read_pdf_text(file)
 
 
 def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Path) -> None:
     create_board(app)
     with app.store.write("Sample") as unit:
-        own = unit.get(Association, 1)
-        own.year_kind = MembershipYearKind.FIXED
-        own.year_start_month = 9
-    give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
+        association = unit.get(Association, 1)
+        association.year_kind = MembershipYearKind.FIXED
+        association.year_start_month = 9
+    add_hours(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
     for year in (2026, 2027):  # the one that begins in 2027 has not begun
-        app.service(VolunteeringService).print_hours_annex(file := tmp_path / "a.pdf", year)
-        assert ("bénévolat en 2026-2027" in read(file), "7 heures" in read(file)) == (True, True)
+        file = tmp_path / "a.pdf"
+        app.service(VolunteeringService).print_hours_annex(file, year)
+        assert ("bénévolat en 2026-2027" in read_pdf_text(file), "7 heures" in read_pdf_text(file)) == (True, True)
 
 
-def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp_path: Path) -> None:
+def test_the_annex_rounds_once_for_all_the_hours_at_one_rate(app: Application, tmp_path: Path) -> None:
     create_board(app)
-    give(app, person(app, "Ali Zeller"), *((date(2026, 6, day), 13.25) for day in range(1, 14)))
+    add_hours(app, person(app, "Ali Zeller"), *((date(2026, 6, day), 13.25) for day in range(1, 14)))
+
     app.service(VolunteeringService).print_hours_annex(tmp_path / "a.pdf", 2026)
-    text = read(tmp_path / "a.pdf")
+    text = read_pdf_text(tmp_path / "a.pdf")
     assert "12,31 € 172 h 15 2 120,40 €" in text
     assert "Total 172 h 15 2 120,40 €" in text
-    table = build_accounting_tables(app.closing.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
-        AccountingDocumentKind.HOURS
-    ]
+
+    table = build_hours_table(app)
     assert table.build_totals_row()[-1] == Decimal("2120.40")
 
 
 def test_the_annex_follows_the_closing_date_and_the_list_the_season(app: Application, tmp_path: Path) -> None:
     create_board(app)
-    give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
+    add_hours(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
     app.closing.set_closing_date(SetClosingDate(month=8, transition=None))
 
     service = app.service(VolunteeringService)
     service.print_hours_annex(tmp_path / "a.pdf", 2026)
 
-    assert "7 heures" in read(tmp_path / "a.pdf")
+    assert "7 heures" in read_pdf_text(tmp_path / "a.pdf")
     assert sum(row.minutes for row in service.hours_year(2026).entries) == 103 * 60

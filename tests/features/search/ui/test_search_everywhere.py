@@ -19,8 +19,11 @@ from secretariat.features.meetings.routes import (
     DecisionsRoute,
     LiveMeetingRoute,
 )
+from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.members.commands import AddMember, EditMember
+from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import State
+from secretariat.features.search.ui.palette import SearchPalette
 from secretariat.hookspecs.palette import PALETTE_COMMANDS
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.startup.ui.main_window import MainWindow

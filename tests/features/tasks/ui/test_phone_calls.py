@@ -1,4 +1,4 @@
-"""Somebody is calling: what is needed is in sight, in the caller's words, and the next call loses nothing."""
+"""Test what a user does during a phone call: finding a record or an action, and taking notes."""
 
 from __future__ import annotations
 
@@ -27,14 +27,16 @@ from tests.helpers.ui.windows import settle, until
 pytestmark = pytest.mark.leaves_home
 
 
-def shown_member(window: MainWindow) -> int:
+def show_active_member(window: MainWindow) -> int:
     row = next(member for member in get_app(window).overview.rows() if member.state is State.ACTIVE and member.email)
     window.go_to(MemberRoute(row.id))
     settle(window)
     return row.id
 
 
-def test_a_prospect_is_typed_on_the_first_screen_and_called_so(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_a_prospect_is_entered_without_scrolling_and_is_labelled_as_a_prospect(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     demo_window.go_to(NewMemberRoute(phone="04 65 71 00 99", is_prospect=True))
     settle(demo_window)
     page = demo_window.current_page()
@@ -42,53 +44,71 @@ def test_a_prospect_is_typed_on_the_first_screen_and_called_so(demo_window: Main
     assert (editor.title.text(), editor.record.text()) == ("Nouveau prospect", "Créer le prospect")
     for key in ("name", "phone", "rep_last_name", "notes"):
         assert not editor.form.fields[key].control.visibleRegion().isEmpty(), key
+
     user.type("Lumen")
     editor.form.fields["rep_last_name"].control.setText("Roy")
     user.press("Ctrl+Return")
     settle(demo_window)
+
     row = page.view.current_row()
     assert (row.name, row.state, row.phone) == ("Lumen", State.PROSPECT, "+33465710099")
     assert [contact.last_name for contact in page.app.members.member(row.id).contacts] == ["Roy"]
     assert "Prospect Lumen ajouté" in [label.text() for label in demo_window.overlay.notice.findChildren(QLabel)]
     assert " candidats et 1 prospect" in " ".join(format_print_summary(page.view.shown_rows())[0].split())
     assert cell_values.format_dues_cell(row, "EUR") == "adhésion non demandée"
-    assert page.view.visualRect(page.view.currentIndex()).bottom() < page.view.height() * 2 / 3, "not under the message"
+    row_bottom = page.view.visualRect(page.view.currentIndex()).bottom()
+    assert row_bottom < page.view.height() * 2 / 3, "the notice does not cover the new row"
+
     page.go_to(ApplicantsRoute())
     settle(demo_window)
     assert {member.state for member in page.view.shown_rows()} == {State.CANDIDATE}
 
 
-def test_the_record_in_hand_answers_the_words_of_users(
-    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
-) -> None:
+def test_without_a_record_a_search_for_death_offers_both_actions(demo_window: MainWindow) -> None:
     assert titles(ask(demo_window, "deces"), SearchGroup.ACTIONS) == [
         "Décès d’un contact",
         "Changer l’état d’un adhérent",
     ]
-    demo_window.search_palette.dismiss()
-    party_id = shown_member(demo_window)
+
+
+def test_a_search_for_a_departure_opens_the_state_form_with_no_state_chosen(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    app = get_app(demo_window)
+    show_active_member(demo_window)
     for text in ("demission", "radier"):
         assert ask(demo_window, text).results_view.hits[0].title.text == "Changer l’état", text
+
     user.press("Return")
     state = QApplication.activeModalWidget().form.fields["state"].control
-    assert (state.value(), state.hasFocus()) == (None, True), "nothing grave is chosen for the user"
-    before = get_app(demo_window).history()
+    assert (state.value(), state.hasFocus()) == (None, True)
+
+    before = app.history()
     user.press("Ctrl+Return")
-    assert (QApplication.activeModalWidget().form.invalid_keys(), get_app(demo_window).history()) == (
-        ("state",),
-        before,
-    )
+    assert QApplication.activeModalWidget().form.invalid_keys() == ("state",)
+    assert app.history() == before
     user.press("Escape")
-    (file := tmp_path / "plan.txt").write_text("Stand 12", encoding="utf-8")
+
+
+def test_a_file_is_attached_to_the_shown_record_from_the_search(
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
+) -> None:
+    party_id = show_active_member(demo_window)
+    file = tmp_path / "plan.txt"
+    file.write_text("Stand 12", encoding="utf-8")
     demo_window.context.ask_open = lambda *_args: file
+
     ask(demo_window, "joindre")
     user.press("Return")
     settle(demo_window)
+
     journal = get_app(demo_window).overview.load_record(party_id).journal
     assert "plan.txt" in [attachment.name for line in journal for attachment in line.files]
 
 
-def test_a_death_at_a_firm_is_that_of_a_contact(demo_window: MainWindow, user: SimulatedUser, qtbot: Any) -> None:
+def test_on_a_firm_a_search_for_death_records_the_death_of_its_contact(
+    demo_window: MainWindow, user: SimulatedUser, qtbot: Any
+) -> None:
     app = get_app(demo_window)
     firm = next(
         member for member in app.overview.rows() if member.kind is PartyKind.ORGANISATION and member.representative
@@ -96,24 +116,26 @@ def test_a_death_at_a_firm_is_that_of_a_contact(demo_window: MainWindow, user: S
     demo_window.go_to(MemberRoute(firm.id))
     page = demo_window.current_page()
     until(demo_window, lambda: page.member is not None and page.member.detail.id == firm.id, qtbot)
-    she = next(contact for contact in page.member.detail.contacts if contact.is_present(app.today))
+    contact_person = next(contact for contact in page.member.detail.contacts if contact.is_present(app.today))
+
     for text in ("mort", "deces"):
         action_titles = titles(ask(demo_window, text), SearchGroup.ACTIONS)
         assert (action_titles[0], "Changer l’état" in action_titles) == (
-            f"Décès d’un contact\xa0: {she.name}",
+            f"Décès d’un contact\xa0: {contact_person.name}",
             False,
         )
+
     user.press("Return")
     until(demo_window, lambda: QApplication.activeModalWidget() is not None, qtbot)
     user.press("Ctrl+Return")
-    until(demo_window, lambda: app.history(limit=1)[0].label == f"Décès de {she.name} enregistré", qtbot)
-    assert she.id not in [
+    until(demo_window, lambda: app.history(limit=1)[0].label == f"Décès de {contact_person.name} enregistré", qtbot)
+    assert contact_person.id not in [
         contact.id for contact in app.members.member(firm.id).contacts if contact.is_present(app.today)
     ]
 
 
 @pytest.mark.parametrize("is_wanted", [True, False])
-def test_what_is_promised_in_the_notes_of_a_record_is_a_task(
+def test_tasks_in_the_notes_field_are_created_once_unless_dismissed(
     demo_window: MainWindow, qtbot: Any, is_wanted: bool
 ) -> None:
     demo_window.go_to(NewMemberRoute(is_prospect=True))
@@ -132,44 +154,57 @@ def test_what_is_promised_in_the_notes_of_a_record_is_a_task(
         until(demo_window, lambda: not page.editing.is_open and page.view.current_row().name == "Lumen", qtbot)
         return sorted(task.text for task in app.overview.load_record(page.view.current_row().id).tasks)
 
-    assert record("Rappeler mercredi") == ["Rappeler Lumen"] * is_wanted
+    assert record("Rappeler mercredi") == (["Rappeler Lumen"] if is_wanted else [])
+
     page.edit_record()
-    assert record("Rappeler mercredi. Envoyer le plan demain") == ["Envoyer le plan", "Rappeler Lumen"] * is_wanted
+    tasks = record("Rappeler mercredi. Envoyer le plan demain")
+    assert tasks == (["Envoyer le plan", "Rappeler Lumen"] if is_wanted else [])
 
 
-def test_no_passage_scrolls_above_an_empty_panel(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_search_preview_does_not_scroll_while_its_height_is_capped(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     palette = ask(demo_window, "demission")
+    assert palette.results_view.hits
+
     for _hit in palette.results_view.hits:
         text = palette.preview.text
-        assert not text.isVisible() or text.height() < text.maximumHeight() or not text.verticalScrollBar().maximum()
+        if text.isVisible() and text.height() >= text.maximumHeight():
+            assert not text.verticalScrollBar().maximum()
         user.press("Down")
 
 
-def test_the_next_call_loses_neither_a_form_nor_the_call_before(demo_window: MainWindow, user: SimulatedUser) -> None:
-    first = shown_member(demo_window)
+def test_the_search_keeps_an_open_form_as_a_draft_and_leaving_an_unsaved_call_gives_a_notice(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    first = show_active_member(demo_window)
     page = demo_window.current_page()
     page.actions_.record_headcount()
     user.wait()
     user.type("37")
+
     user.press("Ctrl+K")
     assert (QApplication.activeModalWidget(), demo_window.search_palette.isVisible()) == (None, True)
     assert f"headcount:{first}" in demo_window.context.drafts.names()
     demo_window.search_palette.dismiss()
+
     demo_window.go_to(LogCallRoute(first))
     demo_window.activateWindow()
     user.wait()
     user.type("Rappeler jeudi")
+
     demo_window.go_to(MemberRoute(next(row.id for row in page.view.shown_rows() if row.id != first)))
     settle(demo_window)
     assert any("pas encore enregistrée" in label.text() for label in demo_window.overlay.notice.findChildren(QLabel))
 
 
-def test_a_click_on_an_address_writes_to_that_address(demo_window: MainWindow) -> None:
+def test_clicking_an_email_address_writes_by_email_even_to_a_postal_member(demo_window: MainWindow) -> None:
     app = get_app(demo_window)
-    party_id = shown_member(demo_window)
+    party_id = show_active_member(demo_window)
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, channel=Channel.PAPER))
     settle(demo_window)
+
     demo_window.current_page().inspector._mail.click()
     settle(demo_window)
     composer = demo_window.current_page()
@@ -178,7 +213,7 @@ def test_a_click_on_an_address_writes_to_that_address(demo_window: MainWindow) -
     ]
 
 
-def test_checks_tell_that_a_shared_address_gets_one_email(demo_window: MainWindow) -> None:
+def test_the_composer_says_that_a_shared_address_gets_one_email(demo_window: MainWindow) -> None:
     app = get_app(demo_window)
     ids = tuple(
         app.members.add_member(
@@ -191,6 +226,7 @@ def test_checks_tell_that_a_shared_address_gets_one_email(demo_window: MainWindo
         )
         for name in ("Zinc", "Plomb")
     )
+
     for chosen, expected in (
         (ids, "1 adresse partagée par plusieurs adhérents recevra un seul e-mail"),
         (ids[:1], "Un message par personne"),
@@ -200,31 +236,38 @@ def test_checks_tell_that_a_shared_address_gets_one_email(demo_window: MainWindo
         assert demo_window.current_page().options.duplicates_check.text.text() == expected
 
 
-def test_an_ampersand_in_the_title_of_a_field_is_no_mark_of_a_key(demo_window: MainWindow) -> None:
-    assert [FieldRow(text, QLabel(), parent=demo_window).title.buddy() is None for text in ("R&D", "Nom")] == [
-        True,
-        False,
-    ]
+def test_an_ampersand_in_the_title_of_a_field_is_no_shortcut(demo_window: MainWindow) -> None:
+    # Qt only reads an ampersand as a shortcut in a label that has a buddy.
+    assert FieldRow("R&D", QLabel(), parent=demo_window).title.buddy() is None
+    assert FieldRow("Nom", QLabel(), parent=demo_window).title.buddy() is not None
 
 
-def test_one_who_is_registered_does_not_hide_his_namesakes(demo_window: MainWindow) -> None:
+@pytest.fixture
+def event_panel(demo_window: MainWindow) -> Any:
+    """Show a future event that has several registrations, and return its panel."""
     app = get_app(demo_window)
     coming = app.events.rows(app.today, app.today.replace(year=app.today.year + 1, day=1))
-    demo_window.go_to(
-        EventRoute(next(event.id for event in coming if event.starts_on > app.today and event.counts.taken > 1))
-    )
+    event_id = next(event.id for event in coming if event.starts_on > app.today and event.counts.taken > 1)
+    demo_window.go_to(EventRoute(event_id))
     settle(demo_window)
-    door = demo_window.current_page().panel.check_in
-    assert not door.namesake_hint.isVisible()
-    door.field.setText(door.model.rows[0].name)
-    assert door.namesake_hint.isVisible()
-    assert (
-        ask(demo_window, "helloasso").results_view.hits[0].detail.text
-        == demo_window.current_page().panel.detail.row.title
-    )
+    return demo_window.current_page().panel
 
 
-def test_who_clicks_the_section_of_one_person_types_the_name(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_typing_a_registered_name_at_check_in_shows_the_hint_for_namesakes(event_panel: Any) -> None:
+    check_in = event_panel.check_in
+    assert not check_in.namesake_hint.isVisible()
+
+    check_in.field.setText(check_in.model.rows[0].name)
+    assert check_in.namesake_hint.isVisible()
+
+
+def test_the_search_offers_an_import_for_the_shown_event(demo_window: MainWindow, event_panel: Any) -> None:
+    assert ask(demo_window, "helloasso").results_view.hits[0].detail.text == event_panel.detail.row.title
+
+
+def test_clicking_the_people_section_of_personal_data_focuses_its_search(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     demo_window.go_to(DataRequestsRoute())
     user.wait()
     dialog = QApplication.activeModalWidget()

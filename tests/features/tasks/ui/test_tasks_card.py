@@ -1,4 +1,4 @@
-"""The tasks on the dashboard, grouped by objective or by term."""
+"""Test the tasks on the home page, grouped by objective or by term."""
 
 from __future__ import annotations
 
@@ -22,11 +22,13 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(demo_window: MainWindow) 
     assert "Salon du numérique" in [line.task.text for line in first.list.lines()]
     assert first.count.text == "4 tâches"
     assert all(line.progress.isVisible() == bool(line.task.progress) for line in first.list.lines())
+
     next(line for line in first.list.lines() if line.task.progress).edit()
     settle(demo_window)
     (dialog,) = demo_window.findChildren(FormDialog)
     assert not dialog.form.fields["progress"].control.visibleRegion().isEmpty()
     dialog.reject()
+
     card.grouping.set_value("term")
     card.scope.set_value("done")
     settle(demo_window)

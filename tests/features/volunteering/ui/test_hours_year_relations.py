@@ -1,4 +1,4 @@
-"""Through the window: hours noted in one click, the ties between voters."""
+"""Test recording volunteer hours from attendance, and the links between voters, in the window."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.helpers.ui.windows import preview_shown, settle
 pytestmark = [pytest.mark.leaves_home, pytest.mark.usefixtures("no_stray_windows")]
 
 
-def page_at(window: MainWindow, route: Any) -> Any:
+def open_page(window: MainWindow, route: Any) -> Any:
     window.go_to(route)
     settle(window)
     return window.current_page()
@@ -36,52 +36,58 @@ def choose(window: MainWindow, menu: Any, text: str) -> None:
     settle(window)
 
 
-def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
+def test_one_click_records_the_hours_from_attendance_and_the_annex_is_printed(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     app = get_app(demo_window)
-    hours = page_at(demo_window, VolunteerHoursRoute()).hours
+    hours = open_page(demo_window, VolunteerHoursRoute()).hours
     year = app.today.year
     waiting = app.service(VolunteeringService).occasions(year)
     before = len(app.service(VolunteeringService).hours(year))
     if not waiting:
         pytest.skip("in the first days of a year nothing was held yet")
+
     user.click(hours.add)
     assert not hours.proposal.isVisible(), "its button could be taken for the form’s"
     user.press("Esc")
     assert hours.proposal.isVisible()
+
     user.click(hours.proposal.record_all_button)
     settle(demo_window)
     assert len(hours.model.rows) == before + sum(len(proposal.people) for proposal in waiting if proposal.minutes)
     assert hours.proposal.isVisible() == any(not proposal.minutes for proposal in waiting), "no length is guessed"
+
     user.click(hours.documents_button)
     choose(demo_window, QApplication.activePopupWidget(), "Annexe")
     assert "864000" in texts(preview_shown()._content)[0]
     preview_shown().reject()
 
 
-def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(
+def test_the_links_between_voters_are_opened_from_an_assembly_and_printed(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = page_at(demo_window, MeetingRoute(assembly(get_app(demo_window))))
+    page = open_page(demo_window, MeetingRoute(assembly(get_app(demo_window))))
     assert not page.view.quorum.tool_link.isVisible()
+
     page.view.quorum.compute.click()
     assert page.view.quorum.tool_link.isVisible()
+
     page.view.quorum.tool_link.click()
     settle(demo_window)
     (dialog,) = demo_window.findChildren(RelatedVotersDialog)
     assert any("Même groupe déclaré" in widget.text() for widget in dialog.findChildren(QLabel))
+
     user.click(dialog.print_button)
     settle(demo_window)
     assert "Groupe A : 3 adhérents" in flat(texts(preview_shown()._content)[0])
     preview_shown().reject()
 
 
-def test_a_threshold_reached_is_a_point_to_check_that_opens_the_links(demo_window: MainWindow) -> None:
+def test_a_reached_threshold_shows_an_alert_that_opens_the_links(demo_window: MainWindow) -> None:
     service = get_app(demo_window).service(RelatedMembersService)
     limits = SetRelatedMembersLimits(group_percent=100, newcomers_percent=100, days=1, sponsored=50, proxies=50)
     service.set_limits(limits)
-    card = page_at(demo_window, MeetingRoute(assembly(get_app(demo_window)))).view.rules
+    card = open_page(demo_window, MeetingRoute(assembly(get_app(demo_window)))).view.rules
     assert not card.tool_link.isVisible()
 
     service.set_limits(replace(limits, group_percent=1))

@@ -1,4 +1,4 @@
-"""Commissions, clubs and volunteer hours on screen."""
+"""Test the page of commissions, clubs and volunteer hours."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -39,6 +39,7 @@ def test_hours_are_typed_and_summed_by_member(page: VolunteeringPage, app: Appli
     editor = page.hours_editor
     editor.person.setText("abeille")
     editor.form.restore_draft({"minutes": "2 h 30", "task": "Mise sous pli"})
+
     editor.submit()
     settle()
     assert [line.row.name for line in page.hours.sums.shown_rows()] == ["Abeille Data"]
@@ -54,6 +55,7 @@ def test_hours_are_given_to_an_event_on_its_day(page: VolunteeringPage, app: App
     )
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     settle()
+
     page.parts.choose("hours")
     page.hours.add.click()
     editor = page.hours_editor
@@ -62,10 +64,12 @@ def test_hours_are_given_to_an_event_on_its_day(page: VolunteeringPage, app: App
     editor.event_field.activated.emit(editor.event_field.currentIndex())
     editor.form.restore_draft({"minutes": "8 h"})
     assert_no_cut_text(page, allow_elided=True)
+
     editor.submit()
     settle()
     (entry,) = app.service(VolunteeringService).hours(2027)
     assert (entry.event, entry.given_on, entry.body_id) == ("Salon du numérique", day, None)
+
     page.hours.entry_requested.emit(entry)
     assert editor.event_field.value() == event
     editor.form.set_values({"body_id": body})
@@ -82,6 +86,7 @@ def test_a_group_is_open_to_every_member_or_by_admission(
     app.committees.save_committee(SaveCommittee(name="Commission Label", kind=CommitteeKind.COMMISSION))
     settle()
     assert "Ouverte à tout adhérent" in page.group.about.text()
+
     page.group.edit.click()
     editor = page.committee_editor
     assert not editor.joining.isHidden()
@@ -89,26 +94,32 @@ def test_a_group_is_open_to_every_member_or_by_admission(
     editor.form.set_values({"is_by_admission": True})
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
+
     editor.submit()
     settle()
     assert [body.name for body in app.committees.committees() if body.is_by_admission] == ["Commission Label"]
     assert "Sur candidature" in page.group.about.text()
+
     app.undo()
     settle()
     assert "Sur candidature" not in page.group.about.text()
 
 
-def test_who_joins_a_club_is_a_member(page: VolunteeringPage, app: Application, settle: Settle) -> None:
+def test_a_person_added_to_a_club_gets_the_title_of_member(
+    page: VolunteeringPage, app: Application, settle: Settle
+) -> None:
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
     settle()
     assert not page.add.isVisible()
+
     page.group.person.setFocus()
     QTest.keyClicks(page.group.person, "abeille")
     QTest.keyClick(page.group.person, Qt.Key.Key_Return)
     settle()
     (mandate,) = app.committees.mandates(club)
     assert (mandate.title, mandate.organisation, page.group.person.text()) == ("Membre", "Abeille Data", "")
+
     page.group.mandate_requested.emit(mandate.id)
     editor = page.mandate_editor
     assert (editor.body.value(), editor.function.currentText()) == (club, "Membre")
@@ -125,7 +136,7 @@ def test_every_part_fits_a_small_window(page: VolunteeringPage, app: Application
 
 
 @pytest.mark.parametrize("is_on", [True, False])
-def test_meetings_offer_commissions_only_if_they_are_followed(
+def test_meetings_offer_commissions_only_while_volunteering_is_on(
     context: UiContext, app: Application, sample: MeetingSample, settle: Settle, is_on: bool
 ) -> None:
     club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
