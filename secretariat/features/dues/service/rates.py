@@ -82,7 +82,6 @@ class RateActions(BaseService):
                     _add_rate_line(unit, scale.id, category.id, rate)
                     unit.touch(scale)
             return category.id
-            return category.id
 
     def current_season(self) -> SeasonDraft:
         """Load the running season with its rates."""
