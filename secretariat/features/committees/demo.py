@@ -98,7 +98,8 @@ def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, c
         since = _compute_term_start(lot, elected_on)
         if lot != ELECTED_LOT:
             # A third of the board leaves at the next assembly, so no mandate may expire earlier.
-            until = coming_on if since.year + TERM_YEARS == coming_on.year else _compute_term_end(since)
+            ends_at_next_assembly = since.year + TERM_YEARS == coming_on.year
+            until = coming_on if ends_at_next_assembly else _compute_term_end(since)
             _save_mandate(
                 app,
                 board.id,

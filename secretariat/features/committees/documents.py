@@ -73,7 +73,8 @@ def write_officers(
         for part in document.parts:
             for index, cells in enumerate(part.rows):
                 # Any row may start a page, where somebody who left must not pass for an officer.
-                title = break_lines(part.title, _TABLE_FONT_SIZE, wide, Face.REGULAR if index else Face.SEMIBOLD)
+                face = Face.SEMIBOLD if index == 0 else Face.REGULAR
+                title = break_lines(part.title, _TABLE_FONT_SIZE, wide, face)
                 rows += layout.build_row((title, *cells))
         if rows:
             blocks.append(Block(tuple(rows), header=header))

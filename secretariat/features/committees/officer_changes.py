@@ -11,19 +11,16 @@ from typing import Any
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.core.text_normalization import is_same_name
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.new_mandates import build_mandate, build_rest_of_term, format_stored_title
 from secretariat.features.committees.queries.mandates import (
-    find_committee_by_kind,
-    find_committee_by_name,
-    get_office_rank,
     load_committee_mandates,
     load_mandate_rows,
 )
@@ -46,10 +43,7 @@ from secretariat.features.committees.rules import (
     parse_offices,
 )
 from secretariat.features.committees.terms import is_term_due, select_last_known
-from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
-from secretariat.features.members.mutations.find_or_create_persons import build_person_values
-from secretariat.features.members.rules.name_parsing import split_full_name
 
 # Nobody is their own deputy: winning one office of a group gives up the others.
 _EXCLUSIVE_OFFICES = (
@@ -57,10 +51,6 @@ _EXCLUSIVE_OFFICES = (
     {MandateFunction.TREASURER, MandateFunction.DEPUTY_TREASURER},
     {MandateFunction.SECRETARY, MandateFunction.DEPUTY_SECRETARY},
 )
-
-
-class CommitteeNameTakenError(UserError):
-    """Raised when another committee has the same name."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,81 +86,6 @@ class CommitteeRenewal:
     leaving_ids: Collection[int]
     staying_ids: Collection[int]
     keeps_terms: bool  # a change of office continues the running term
-
-
-def resolve_committee(unit: WriteUnit, choice: int | CommitteeKind) -> Committee:
-    """Return the committee with an id, or the one of a kind as :func:`get_or_create_committee` does.
-
-    Raises ``CommitteeNameTakenError`` if the committee to create has the name of another.
-    """
-    if isinstance(choice, CommitteeKind):
-        return get_or_create_committee(unit, choice)
-    return unit.get(Committee, choice)
-
-
-def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
-    """Return the first committee of a kind, or create one named after the kind.
-
-    Raises ``CommitteeNameTakenError`` if a committee of another kind has that name.
-    """
-    if committee := find_committee_by_kind(unit.session, kind):
-        return committee
-
-    name = _(kind.label)
-    if other := find_committee_by_name(unit.session, name):
-        raise CommitteeNameTakenError(
-            N_(
-                "“{name}” already exists with the kind “{kind}”. "
-                "Change its kind or its name in Meetings › Officers and board."
-            ),
-            name=name,
-            kind=_(other.kind.label),
-        )
-
-    return unit.add(Committee(kind=kind, name=name))
-
-
-def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
-    """Add a person who is not a member and is known only by name."""
-    name = split_full_name(full_name)
-    contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
-    values = build_person_values(0, contact)
-    del values["id"]
-    return unit.add(Party(**values))
-
-
-def resolve_officers(
-    unit: WriteUnit, officers: Iterable[tuple[MandateFunction, int | str]]
-) -> dict[int, list[MandateFunction]]:
-    """Return the offices of each person id, both in order of rank. A person given by name is added once."""
-    new_ids: dict[str, int] = {}
-    offices_by_person: dict[int, list[MandateFunction]] = {}
-    for office, person in sorted(officers, key=get_office_rank):
-        if isinstance(person, str):
-            key = name_key(person)
-            if key not in new_ids:
-                new_ids[key] = add_person_by_name(unit, person).id
-            person_id = new_ids[key]
-        else:
-            person_id = person
-
-        offices = offices_by_person.setdefault(person_id, [])
-        is_implied = office is MandateFunction.MEMBER and bool(offices)
-        if office not in offices and not is_implied:
-            offices.append(office)
-    return offices_by_person
-
-
-def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date | None:
-    """Return the first date after ``after`` on which the person's next mandate starts, or another takes the office."""
-    offices = expand_presidency(_get_offices(mandate) & SINGLE_OFFICES)
-    starts = []
-    for other in load_committee_mandates(unit.session, mandate.body_id):
-        if other.starts_on <= after or other.id == mandate.id:
-            continue
-        if other.person_id == mandate.person_id or offices & _get_offices(other):
-            starts.append(other.starts_on)
-    return min(starts, default=None)
 
 
 def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
@@ -281,7 +196,10 @@ def _find_signature(unit: WriteUnit, signatory: Mapping[str, Any]) -> str | None
 
 
 class _Seating:
-    """Apply one election to offices, and collect its ``changes``."""
+    """Apply one election to offices, and collect its ``changes``.
+
+    Creating an instance already writes: it adds the bureau if that is missing, and confirms the terms that are due.
+    """
 
     def __init__(self, unit: WriteUnit, renewal: CommitteeRenewal) -> None:
         day = renewal.day
@@ -290,12 +208,7 @@ class _Seating:
         self._renewal = renewal
         self._day = day
 
-        # The offices of those who enter the bureau. The president of a commission is no officer of the association.
-        self._elected_offices = {
-            person_id: person.offices
-            for person_id, person in renewal.elected.items()
-            if body.kind is CommitteeKind.BUREAU or (body.kind is CommitteeKind.BOARD and person.offices)
-        }
+        self._elected_offices = _select_bureau_entrants(renewal)
         self._filled_offices = expand_presidency(set().union(*self._elected_offices.values()))
         self._filled_offices.discard(MandateFunction.MEMBER)
 
@@ -307,21 +220,19 @@ class _Seating:
 
         self.changes: dict[str, Any] = {
             "day": day.isoformat(),
-            "last_id": unit.session.scalar(select(func.max(Mandate.id))) or 0,
+            "last_id": unit.session.scalar(select(func.max(Mandate.id))) or 0,  # tells which mandates came later
             "added": [],
             "updated": [],
             "added_signatories": [],
             "removed_signatories": [],
         }
 
+        # Confirming a term changes who is in office, so it comes before reading the rows.
         self._confirm_due_terms()
         self._rows = {row.id: row for row in load_mandate_rows(unit.session, day)}
-        self._held_before = [row for row in self._mandates if row.starts_on < day and self._rows[row.id].is_sitting]
-        self._former_mandates = {
-            (mandate.person_id, frozenset(_get_offices(mandate))): mandate
-            for mandate in self._mandates
-            if self._rows[mandate.id].is_sitting
-        }
+        sitting = [mandate for mandate in self._mandates if self._rows[mandate.id].is_sitting]
+        self._held_before = [mandate for mandate in sitting if mandate.starts_on < day]
+        self._former_mandates = {(mandate.person_id, frozenset(_get_offices(mandate))): mandate for mandate in sitting}
 
     def _resolve_bureau_id(self) -> int | None:
         """Return the id of the bureau, which is created if it is missing and somebody enters it."""
@@ -341,7 +252,7 @@ class _Seating:
         for row in select_last_known(load_mandate_rows(self._unit.session, eve), eve):
             if row.id not in mandates or row.person_id not in named_ids or not is_term_due(row, self._day):
                 continue
-            if (row.confirmed_on or date.min) >= self._day:
+            if row.confirmed_on is not None and row.confirmed_on >= self._day:
                 continue
 
             # Offices given to others with their seats on the board say nothing about this person's office.
@@ -403,7 +314,7 @@ class _Seating:
         person_ids = dict.fromkeys((*self._elected_offices, *(mandate.person_id for mandate in running)))
 
         for person_id in person_ids:
-            won = self._renewal.elected.get(person_id, ElectedPerson())
+            won = self._get_winnings(person_id)
             enters_bureau = person_id in self._elected_offices
             mandates = [mandate for mandate in running if mandate.person_id == person_id]
             held = _collect_offices(mandates)
@@ -441,6 +352,10 @@ class _Seating:
                 )
                 self._add(seat, set())
 
+    def _get_winnings(self, person_id: int) -> ElectedPerson:
+        """Return what a person won, which is empty if she was not elected."""
+        return self._renewal.elected.get(person_id, ElectedPerson())
+
     def _is_running(self, mandate: Mandate) -> bool:
         """Return whether a mandate runs past the election, given the changes made so far."""
         if mandate.ended_on is not None:
@@ -471,7 +386,7 @@ class _Seating:
         """Change a mandate that starts at the election; end an older one, and continue it under the new offices."""
         is_bureau = mandate.body_id == self._bureau_id
         is_elected = mandate.person_id in self._elected_offices
-        won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
+        won = self._get_winnings(mandate.person_id)
         is_same = _get_offices(mandate) == offices
         if won.sets_title and (is_elected or not is_bureau):
             _offices, other_title = parse_offices(mandate.title)
@@ -481,12 +396,13 @@ class _Seating:
             if not is_same:
                 self._update(mandate, **self._build_office_values(mandate, offices))
             return
-        if is_same and not (is_bureau and is_elected):
+        is_elected_to_bureau = is_bureau and is_elected
+        if is_same and not is_elected_to_bureau:
             return
 
         has_term_left = mandate.planned_end_on is not None and not is_term_due(self._rows[mandate.id], self._day)
         continues_term = self._renewal.keeps_terms and has_term_left and not is_same
-        if is_bureau and is_elected and not continues_term:
+        if is_elected_to_bureau and not continues_term:
             following = self._build_bureau_mandate(mandate.person_id, mandate.organisation_id)
         else:
             following = build_rest_of_term(mandate, self._day)
@@ -515,7 +431,7 @@ class _Seating:
 
     def _build_office_values(self, mandate: Mandate, offices: set[MandateFunction]) -> dict[str, Any]:
         """Return the function, title and power of signature for some offices. A person elected again keeps hers."""
-        won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
+        won = self._get_winnings(mandate.person_id)
         ranked = sorted(offices, key=PROTOCOL_ORDER.__getitem__) or [MandateFunction.MEMBER]
         civility = self._unit.get(Party, mandate.person_id).civility
         usual_title = format_stored_title(ranked, civility)
@@ -591,6 +507,28 @@ def end_at_successor(unit: WriteUnit, mandate: Mandate, after: date) -> None:
     start = find_successor_start(unit, mandate, after)
     if start is not None and start < (get_mandate_end(mandate.planned_end_on, mandate.ended_on) or date.max):
         mandate.ended_on = start
+
+
+def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date | None:
+    """Return the first date after ``after`` on which the person's next mandate starts, or another takes the office."""
+    offices = expand_presidency(_get_offices(mandate) & SINGLE_OFFICES)
+    starts = []
+    for other in load_committee_mandates(unit.session, mandate.body_id):
+        if other.starts_on <= after or other.id == mandate.id:
+            continue
+        if other.person_id == mandate.person_id or offices & _get_offices(other):
+            starts.append(other.starts_on)
+    return min(starts, default=None)
+
+
+def _select_bureau_entrants(renewal: CommitteeRenewal) -> dict[int, Sequence[MandateFunction]]:
+    """Return the offices of those who enter the bureau. A commission's president is no officer of the association."""
+    kind = renewal.body.kind
+    return {
+        person_id: person.offices
+        for person_id, person in renewal.elected.items()
+        if kind is CommitteeKind.BUREAU or (kind is CommitteeKind.BOARD and person.offices)
+    }
 
 
 def _get_offices(mandate: Mandate) -> set[MandateFunction]:

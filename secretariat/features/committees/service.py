@@ -30,15 +30,14 @@ from secretariat.features.committees.commands import (
 from secretariat.features.committees.documents import write_officers
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.committees.models import Committee, Declaration, Mandate
-from secretariat.features.committees.new_mandates import build_mandate
-from secretariat.features.committees.officer_changes import (
+from secretariat.features.committees.mutations import (
     CommitteeNameTakenError,
     add_person_by_name,
-    add_president_as_signatory,
-    find_successor_start,
     get_or_create_committee,
     resolve_officers,
 )
+from secretariat.features.committees.new_mandates import build_mandate
+from secretariat.features.committees.officer_changes import add_president_as_signatory, find_successor_start
 from secretariat.features.committees.queries import composition, officers
 from secretariat.features.committees.queries.composition import load_committee_statutes
 from secretariat.features.committees.queries.mandates import (
@@ -49,9 +48,9 @@ from secretariat.features.committees.queries.mandates import (
     load_committee_mandates,
     load_committee_rows,
     load_mandate_rows,
-    load_person_choices,
-    propose_officers,
 )
+from secretariat.features.committees.queries.officer_proposals import propose_officers
+from secretariat.features.committees.queries.person_choices import load_person_choices
 from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,

@@ -23,8 +23,8 @@ from secretariat.features.association.base_service import query_method
 from secretariat.features.association.queries import load_association_detail, load_stationery
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
+from secretariat.features.committees.mutations import add_person_by_name
 from secretariat.features.committees.new_mandates import build_mandate
-from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
 from secretariat.features.mail.models import Message

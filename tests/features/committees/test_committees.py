@@ -13,7 +13,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
-from secretariat.features.committees.officer_changes import CommitteeNameTakenError
+from secretariat.features.committees.mutations import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.committees.service import (
     CommitteeInUseError,

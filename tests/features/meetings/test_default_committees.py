@@ -5,7 +5,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee
-from secretariat.features.committees.officer_changes import CommitteeNameTakenError
+from secretariat.features.committees.mutations import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.voting.commands import SaveElection

@@ -13,7 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.models import Mandate
-from secretariat.features.committees.officer_changes import add_person_by_name
+from secretariat.features.committees.mutations import add_person_by_name
 from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveMinutes

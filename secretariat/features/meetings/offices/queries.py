@@ -14,7 +14,8 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries.mandates import has_mandates, load_mandate_rows, load_person_choices
+from secretariat.features.committees.queries.mandates import has_mandates, load_mandate_rows
+from secretariat.features.committees.queries.person_choices import load_person_choices
 from secretariat.features.committees.rules import GOVERNING_KINDS, PROTOCOL_ORDER, CommitteeKind, MandateFunction
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Candidate, Election

@@ -18,10 +18,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_statutes_on
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.officer_changes import (
-    add_person_by_name,
-    resolve_committee,
-)
+from secretariat.features.committees.mutations import add_person_by_name, resolve_committee
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,

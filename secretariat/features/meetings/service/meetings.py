@@ -20,7 +20,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.committees.officer_changes import get_or_create_committee
+from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes

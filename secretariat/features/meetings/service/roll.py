@@ -17,7 +17,7 @@ from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.officer_changes import add_person_by_name
+from secretariat.features.committees.mutations import add_person_by_name
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.models.meetings import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.mutations import (

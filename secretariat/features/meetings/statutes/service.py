@@ -20,7 +20,7 @@ from secretariat.features.association.models import StatuteParameter, StatuteTex
 from secretariat.features.association.queries import load_today
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.association.save_statute_rules import save_statute_rules
-from secretariat.features.committees.officer_changes import get_or_create_committee
+from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Resolution

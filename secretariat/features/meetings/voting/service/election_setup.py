@@ -13,7 +13,7 @@ from secretariat.core.text_normalization import collapse_spaces, is_same_name
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.officer_changes import resolve_committee
+from secretariat.features.committees.mutations import resolve_committee
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
