@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 
@@ -95,6 +95,15 @@ def propose_headcount_columns(table: ParsedTable) -> ColumnProposal:
     return proposal
 
 
+class _SortedLines(NamedTuple):
+    """Hold the lines of a table according to whether they name exactly one member and give a whole number."""
+
+    answers_by_party: dict[int, list[_Answer]]
+    to_review: list[_Answer]
+    left_out: defaultdict[str, list[str]]
+    """The labels of the lines that are not imported, by reason."""
+
+
 def parse_headcount_answers(
     table: ParsedTable, members: Iterable[PayerRow], former: FormerIdentities, pointed: PointedColumns
 ) -> HeadcountAnswers:
@@ -108,11 +117,32 @@ def parse_headcount_answers(
         .point_at(pointed)
         .require(["headcount"], ["name", "number"], sure=["headcount"])
     )
-    index = _MemberIndex(members, former)
+    answers_by_party, to_review, left_out = _sort_lines(table, keys, _MemberIndex(members, former))
+    if not answers_by_party and not to_review:
+        raise NoHeadcountsError(N_("This file contains no headcount. Check that it is the right file."))
 
+    counts = {}
+    for party_id, answers in answers_by_party.items():
+        headcounts = {answer.headcount for answer in answers if answer.headcount is not None}
+        if len(headcounts) == 1:
+            counts[party_id] = headcounts.pop()
+        else:
+            to_review += answers
+            left_out[N_("Two different headcounts are given for: {names}.")].append(answers[0].label)
+
+    to_review.sort(key=lambda answer: answer.line)
+    return HeadcountAnswers(
+        counts=counts,
+        unknown=tuple(_build_unmatched_row(answer) for answer in to_review),
+        warnings=(*table.warnings, *_describe_left_out(left_out)),
+    )
+
+
+def _sort_lines(table: ParsedTable, keys: Sequence[str], index: _MemberIndex) -> _SortedLines:
+    """Find the member and the headcount of each line. ``keys`` gives the field of each column."""
     answers_by_party: defaultdict[int, list[_Answer]] = defaultdict(list)
     to_review: list[_Answer] = []
-    left_out: defaultdict[str, list[str]] = defaultdict(list)  # labels by reason
+    left_out: defaultdict[str, list[str]] = defaultdict(list)
     for line, texts in table.rows:
         cells = dict(zip(keys, texts, strict=True))
         name = cells.get("name", "")
@@ -135,28 +165,12 @@ def parse_headcount_answers(
             numbered_ids = index.find_by_number(number)
             party_ids = named_ids & numbered_ids if name else numbered_ids
         if len(party_ids) == 1 and count is not None:
-            answers_by_party[next(iter(party_ids))].append(_Answer(line, label, count))
+            (party_id,) = party_ids
+            answers_by_party[party_id].append(_Answer(line, label, count))
         else:
             to_review.append(_Answer(line, label, count))
             left_out[_explain_refusal(count, named_ids, party_ids)].append(label)
-
-    if not answers_by_party and not to_review:
-        raise NoHeadcountsError(N_("This file contains no headcount. Check that it is the right file."))
-
-    counts = {}
-    for party_id, answers in answers_by_party.items():
-        if len({answer.headcount for answer in answers}) == 1:
-            counts[party_id] = answers[0].headcount or 0
-        else:
-            to_review += answers
-            left_out[N_("Two different headcounts are given for: {names}.")].append(answers[0].label)
-
-    to_review.sort(key=lambda answer: answer.line)
-    return HeadcountAnswers(
-        counts=counts,
-        unknown=tuple(_build_unmatched_row(answer) for answer in to_review),
-        warnings=(*table.warnings, *_describe_left_out(left_out)),
-    )
+    return _SortedLines(answers_by_party, to_review, left_out)
 
 
 def _build_unmatched_row(answer: _Answer) -> DueHeadcountRow:

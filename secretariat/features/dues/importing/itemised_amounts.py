@@ -10,16 +10,15 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import normalize, split_words
-from secretariat.features.dues.importing.payment_columns import (
-    DATE_PATTERN,
-    DuesColumns,
+from secretariat.features.dues.importing.column_years import DATE_PATTERN, expand_short_years
+from secretariat.features.dues.importing.dues_entries import (
+    NO_SEASON,
     ParsedDuesEntry,
     describe_means,
-    expand_short_years,
-    is_exemption,
-    is_payment_remark,
     read_answered_status,
 )
+from secretariat.features.dues.importing.payment_cells import is_exemption, is_payment_remark
+from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.dues.importing.planned_dates import PlannedDates, remove_date_words
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.amount_cells import (
@@ -107,8 +106,8 @@ class ItemisedAmounts:
             return self._columns.find_year("")
 
         year = self._columns.find_year(expand_short_years(header))
-        is_second_half = _FROM_FIRST_YEAR.findall(header) == [str(self._year + 1)]
-        return self._year if is_second_half and not year else year
+        is_second_half = _FROM_FIRST_YEAR.findall(header) == [str(self._year + 1)]  # « 2027 » in 2026-2027
+        return self._year if is_second_half and year == NO_SEASON else year
 
     @property
     def is_used(self) -> bool:
@@ -294,16 +293,27 @@ class ItemisedAmounts:
             return
 
         for written in amounts:
-            if not (written.amount or is_tick(cell)):
-                continue
-            paid = replace(entry, amount=self._round(written.amount) or None, cheque_number=written.cheque_number)
-            paid = replace(paid, paid_on=self._columns.parse_date_cell(written.day))
-            paid = describe_means(paid, written.means, is_means=True)
-            paid = describe_means(paid, written.words)
-            paid = describe_means(paid, name.removeprefix("dont "), is_means=self._is_voucher(index))
-            paid = replace(paid, is_in_voucher_column=self._is_voucher(index))
-            paid = self._add_details(paid, cells, self._list_details(index))
-            yield self._add_planned_date(paid, written, cells, index)
+            if written.amount or is_tick(cell):
+                yield self._describe_payment(entry, written, name, cells, index)
+
+    def _describe_payment(
+        self, entry: ParsedDuesEntry, written: WrittenAmount, column_name: str, cells: Sequence[str], index: int
+    ) -> ParsedDuesEntry:
+        """Complete an entry with one amount of a cell, and with its means and dates; the first means found is kept."""
+        is_voucher = self._is_voucher(index)
+        paid = replace(
+            entry,
+            amount=self._round(written.amount) or None,
+            cheque_number=written.cheque_number,
+            paid_on=self._columns.cell_parser.parse_date_cell(written.day),
+            is_in_voucher_column=is_voucher,
+        )
+
+        paid = describe_means(paid, written.means, is_means=True)
+        paid = describe_means(paid, written.words)
+        paid = describe_means(paid, column_name.removeprefix("dont "), is_means=is_voucher)
+        paid = self._add_details(paid, cells, self._list_details(index))
+        return self._add_planned_date(paid, written, cells, index)
 
     def _add_planned_date(
         self, entry: ParsedDuesEntry, written: WrittenAmount, cells: Sequence[str], index: int
@@ -311,7 +321,7 @@ class ItemisedAmounts:
         """Date a payment from its cell, else from the cells that describe it, else from the title of its column."""
         if entry.year != self._year:
             return entry
-        if self._dates.is_too_early(self._columns.parse_payment_date(written.day)):
+        if self._dates.is_too_early(self._columns.cell_parser.parse_payment_date(written.day)):
             text = f"{format_money(written.amount, self._currency)} {written.day}"
             return replace(entry, is_paid=False, columns=(), unclear=text)
 
@@ -351,7 +361,7 @@ class ItemisedAmounts:
             is_number = cell.isdecimal() and "ch" in normalize(self._headers[index])
             if is_number and entry.method in (PaymentMethod.CHEQUE, PaymentMethod.UNKNOWN) and not entry.other_means:
                 entry = replace(entry, method=PaymentMethod.CHEQUE, cheque_number=entry.cheque_number or cell)
-            elif day := self._columns.parse_date_cell(cell):
+            elif day := self._columns.cell_parser.parse_date_cell(cell):
                 entry = replace(entry, paid_on=entry.paid_on or day)
             elif not (is_blank(cell) or is_tick(cell) or DATE_PATTERN.fullmatch(cell)):
                 entry = describe_means(entry, cell, is_means=True)

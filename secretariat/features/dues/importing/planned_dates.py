@@ -7,7 +7,8 @@ from datetime import date
 from secretariat.core.date_parsing import DateTense, add_months, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.importing.payment_columns import EARLY_RENEWAL, ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.payment_columns import EARLY_RENEWAL
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 _MONTH = re.compile(

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.features.dues.importing.payment_columns import ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 

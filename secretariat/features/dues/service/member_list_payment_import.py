@@ -21,7 +21,7 @@ from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_today
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.importing.payment_columns import PAYMENT_CHOICES, ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import PAYMENT_CHOICES, ParsedDuesEntry
 from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.rates import (
     find_open_next_season,

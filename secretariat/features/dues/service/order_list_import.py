@@ -15,7 +15,8 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.payment_columns import DuesColumns, ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
 from secretariat.features.dues.queries.rates import load_season
@@ -412,6 +413,6 @@ class OrderListImporter(DuesPaymentImporter):
 def _list_late_seasons(session: Session, source: ListedDuesSource, columns: OrderColumns) -> list[MembershipPeriod]:
     if load_member_kind(session) is not MemberKind.PERSONS:
         return []
-    parser = DuesColumns(source.table, source.keys, (), load_currency(session), source.today, None, None)
+    parser = DuesColumns(source.table, source.keys, (), load_currency(session), source.today).cell_parser
     days = (parser.parse_payment_date(columns.get_cell(row.cells, "day")) for row in source.table.rows)
     return list_late_seasons(session, source.today, [day for day in days if day])

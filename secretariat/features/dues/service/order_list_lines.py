@@ -7,7 +7,7 @@ from itertools import chain
 
 from sqlalchemy import select
 
-from secretariat.features.dues.importing.payment_columns import ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,

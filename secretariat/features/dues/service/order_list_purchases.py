@@ -7,7 +7,7 @@ from functools import cached_property
 from sqlalchemy import func, select
 
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.importing.payment_columns import ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.season_prices import load_season_terms

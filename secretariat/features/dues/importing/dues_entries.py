@@ -1,0 +1,99 @@
+"""Describe what one line of an imported list says about the dues of a season."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import N_
+from secretariat.features.dues.importing.payment_cells import (
+    parse_method_cell,
+)
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.rules.means_names import find_common_means
+from secretariat.importing.values import ValueAnswers, ValueChoice, check_answer, read_choice
+
+NO_SEASON = 0
+"""The ``year`` of an entry or a column that is about no season that can take payments."""
+
+PAID_CHOICE = "paid"
+_UNPAID_CHOICE = "unpaid"
+EXEMPT_CHOICE = "exempt"
+PAYMENT_CHOICES = (
+    ValueChoice(PAID_CHOICE, N_("Paid in full")),
+    ValueChoice(_UNPAID_CHOICE, N_("Not paid")),
+    ValueChoice(EXEMPT_CHOICE, N_("Nothing to pay")),
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParsedDuesEntry:
+    """Hold the payment that one imported line reports for a season; no ``amount`` means paid in full.
+
+    ``columns`` are the source columns. ``year`` is the season's starting year, or ``NO_SEASON``. ``unclear`` is a
+    cell that could not be parsed; the dues then count as unpaid, unless it was only the date.
+    """
+
+    columns: tuple[int, ...]
+    year: int
+    is_paid: bool
+    is_exempt: bool = False
+    unknown_columns: tuple[int, ...] = ()
+    """Columns whose cell says neither paid nor unpaid, whether or not the user has explained it."""
+    unclear: str = ""
+    amount: Decimal | None = None
+    paid_on: date | None = None
+    method: PaymentMethod = PaymentMethod.UNKNOWN
+    cheque_number: str = ""
+    is_in_voucher_column: bool = False
+    other_means: str = ""
+    """The cell that gives a means other than the usual ones, such as « Pass’Sport »."""
+    part: int | None = None
+    """The rank of this payment on its line, in a list that can give several."""
+    says_paid: bool | None = None
+    """The yes or no that is written under a title such as « Payé »; None if there is neither."""
+    returned: str = ""
+    """The cell that says that the money went back, such as « rejeté »."""
+    planned_on: date | None = None
+    """When the money was, or is, to be cashed; the first day of the month if the list gives only that."""
+    is_held: bool = False
+    """Whether it is a cheque to deposit from ``planned_on``."""
+
+    @property
+    def received_on(self) -> date | None:
+        """Return the date to record, exact or not; None if the list gives none."""
+        return self.paid_on if self.is_held else self.paid_on or self.planned_on
+
+
+def read_answered_status(index: int, cell: str, year: int, answers: ValueAnswers) -> ParsedDuesEntry:
+    """Return what the user says that a cell means for the season that starts in ``year``; unpaid until then.
+
+    Raises ``UserError`` for an unknown answer.
+    """
+    choice = read_choice(index, cell, PAYMENT_CHOICES, answers)
+    check_answer(choice, PAYMENT_CHOICES)
+    return ParsedDuesEntry(
+        columns=(index,),
+        year=year,
+        is_paid=choice == PAID_CHOICE,
+        is_exempt=choice == EXEMPT_CHOICE,
+        unknown_columns=(index,),
+    )
+
+
+def describe_means(entry: ParsedDuesEntry, text: str, *, is_means: bool = False) -> ParsedDuesEntry:
+    """Give a payment the means that a text names, unless it has one. With ``is_means``, any name is taken."""
+    if not text or entry.other_means or entry.method is not PaymentMethod.UNKNOWN:
+        return entry
+
+    value = parse_method_cell(re.sub(r"(?<=[a-z])\d$", "", text))
+    if isinstance(value, tuple):
+        method, cheque_number = value
+        return replace(entry, method=method, cheque_number=str(cheque_number))
+    if isinstance(value, PaymentMethod):
+        return replace(entry, method=value)
+    if value and (is_means or find_common_means(text)):
+        return replace(entry, other_means=text)
+    return entry
