@@ -11,7 +11,13 @@ from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus, Ballot
+from secretariat.features.meetings.rules.states import (
+    FIRST_CONVOCATION,
+    SECOND_CONVOCATION,
+    AssemblyPart,
+    AttendanceStatus,
+    Ballot,
+)
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 
 VENUE_FIELDS = ("starts", "room", *LOCATION_FACTS)
@@ -40,7 +46,7 @@ class SaveMeeting:
     city: str = ""
     video_link: str = ""
     video_opens: time | None = None
-    rank: int = 1
+    rank: int = FIRST_CONVOCATION
     convened_by: str = ""
     candidacy_text: str = ""
     candidacies_due_on: date | None = None
@@ -58,7 +64,7 @@ class SaveMeeting:
         else:
             self._check_duration(check, self.held_on)
             self._check_deadlines(check, self.held_on)
-        if self.rank not in (1, 2):
+        if self.rank not in (FIRST_CONVOCATION, SECOND_CONVOCATION):
             check.add_error("rank", N_("Specify whether this is the first or the second convocation."))
         check.check_years()
         check.finish()
@@ -152,8 +158,8 @@ class RecordPresence:
     def __post_init__(self) -> None:
         if self.party_id is None and not self.name.strip():
             raise ValidationError({"name": UserError(N_("Enter the name of the person who attended."))})
-        holder = self.holder_id or self.holder_attendance_id
-        if self.presence is AttendanceStatus.REPRESENTED and None in (self.party_id, holder):
+        has_holder = (self.holder_id or self.holder_attendance_id) is not None
+        if self.presence is AttendanceStatus.REPRESENTED and (self.party_id is None or not has_holder):
             raise ValidationError({"holder_id": UserError(N_("Specify who represents this member."))})
 
 

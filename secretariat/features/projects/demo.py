@@ -20,7 +20,7 @@ from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
+from secretariat.features.meetings.demo.simulator import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.members.rules.members import State
 from secretariat.features.projects import FEATURE

@@ -34,7 +34,7 @@ from secretariat.features.events.rules.events import EventKind, RegistrationStat
 from secretariat.features.ledger.demo import clear_demo_transactions, create_demo_book
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
+from secretariat.features.meetings.demo.simulator import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.demo.statutes import iter_customary_statutes
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.rules.states import AttendanceStatus

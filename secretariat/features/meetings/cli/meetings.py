@@ -1,4 +1,4 @@
-"""Define the meeting commands: meetings list, show, planning, ics; convocations, attendance-sheet, minutes."""
+"""Define the ``meetings`` subcommands, which show meetings and their deadlines and record a convocation."""
 
 from __future__ import annotations
 
@@ -9,11 +9,12 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
-from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
+from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time, format_long_date, format_short_date, format_time
+from secretariat.features.meetings.cli.documents import add_document_commands
+from secretariat.features.meetings.cli.roll import format_exclusion_reasons, serialize_roll_entry
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.text import (
@@ -24,13 +25,8 @@ from secretariat.features.meetings.planning.text import (
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.cli import Subparsers
-
-
-class MinutesAlreadyStartedError(UserError):
-    """Raised when a generated draft would overwrite existing minutes."""
 
 
 def add_commands(commands: Subparsers) -> None:
@@ -56,20 +52,7 @@ def add_commands(commands: Subparsers) -> None:
     calendar.add_argument("reference", metavar="REF")
     calendar.add_argument("target", metavar="TARGET.ics")
 
-    convocations = add_command(
-        commands, "convocations", write_convocations_pdf, _("print the convocations of a meeting")
-    )
-    convocations.add_argument("--preview", action="store_true", help=_("print without recording them as issued"))
-    attendance_parser = add_command(
-        commands, "attendance-sheet", print_attendance_sheet, _("print the attendance sheet of a meeting")
-    )
-    minutes = add_command(commands, "minutes", print_minutes, _("print the minutes of a meeting"))
-    minutes.add_argument(
-        "--draft", action="store_true", help=_("first draft the minutes from the recorded information")
-    )
-    for parser in (convocations, attendance_parser, minutes):
-        parser.add_argument("reference", metavar="REF")
-        parser.add_argument("target", metavar="TARGET.pdf|docx" if parser is minutes else "TARGET.pdf")
+    add_document_commands(commands)
 
 
 def list_meetings(context: CommandContext, arguments: Namespace) -> None:
@@ -111,22 +94,6 @@ def list_meetings(context: CommandContext, arguments: Namespace) -> None:
 def _compute_start_time(meeting: MeetingRow | MeetingDetail, zone: ZoneInfo) -> datetime | date:
     """Return the start of a meeting, or only its day if the hour is unknown."""
     return meeting.held_on if meeting.starts is None else datetime.combine(meeting.held_on, meeting.starts, zone)
-
-
-def format_exclusion_reasons(entry: RollEntry) -> str:
-    """Join the reasons why a member on the electoral roll cannot vote."""
-    return ", ".join(_(message, **values) for message, values in entry.reasons)
-
-
-def serialize_roll_entry(entry: RollEntry) -> dict[str, Any]:
-    """Convert an entry of the electoral roll to a dict for JSON output."""
-    return {
-        "number": entry.number,
-        "name": entry.name,
-        "may_vote": entry.may_vote,
-        "votes": entry.votes,
-        "reasons": [_(message, **values) for message, values in entry.reasons],
-    }
 
 
 def show_meeting(context: CommandContext, arguments: Namespace) -> None:
@@ -182,56 +149,6 @@ def record_convocation(context: CommandContext, arguments: Namespace) -> None:
         )
     )
     echo(_("Convocation recorded"))
-
-
-def write_convocations_pdf(context: CommandContext, arguments: Namespace) -> None:
-    """Write a meeting's convocations as a PDF and, unless previewing, record them as issued."""
-    from secretariat.features.meetings.convocation_printing import print_convocations
-
-    target = check_document_path(arguments.target, ending=".pdf")
-    printed = print_convocations(
-        context.app, arguments.reference, target, record=not arguments.preview, progress=ConsoleProgress()
-    )
-    echo(ngettext("{count} convocation: {file}", "{count} convocations: {file}", printed.count, file=target))
-    for name, reason in printed.left_out:
-        echo_error(_("Not printed: {name} ({reason})", name=name, reason=reason))
-
-
-def print_attendance_sheet(context: CommandContext, arguments: Namespace) -> None:
-    """Write a meeting's attendance sheet as a PDF."""
-    target = check_document_path(arguments.target, ending=".pdf")
-    pages = context.app.print_attendance_sheet(arguments.reference, target, progress=ConsoleProgress())
-    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
-
-
-def print_minutes(context: CommandContext, arguments: Namespace) -> None:
-    """Write a meeting's minutes as a PDF or a Word document, generating their text first with ``--draft``."""
-    is_word = arguments.target.lower().endswith(".docx")
-    target = check_document_path(arguments.target, ending=".docx" if is_word else ".pdf")
-
-    if arguments.draft:
-        _write_draft(context, context.app.meetings.find(arguments.reference))
-
-    if is_word:
-        context.app.minute_book.export_minutes_docx(context.app.meetings.find(arguments.reference), target)
-        echo(_("“{name}” saved", name=target))
-        return
-
-    pages = context.app.print_minutes(arguments.reference, target, progress=ConsoleProgress())
-    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
-
-
-def _write_draft(context: CommandContext, meeting_id: int) -> None:
-    """Generate the minutes from the meeting's records. Existing text is never replaced."""
-    minutes = context.app.meetings.minutes(meeting_id)
-    if minutes.body.strip():
-        raise MinutesAlreadyStartedError(
-            N_("The minutes of this meeting have already been started. Print them without --draft.")
-        )
-
-    context.app.minutes.begin_minutes(meeting_id)
-    for message, values in context.app.minutes.missing_content(meeting_id):
-        echo_error(_("The minutes are incomplete. Missing: {what}.", what=_(message, **values)))
 
 
 def show_planning(context: CommandContext, arguments: Namespace) -> None:

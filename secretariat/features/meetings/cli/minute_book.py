@@ -1,4 +1,4 @@
-"""Define the ``register`` commands, which finish, correct and verify minutes in the minute book."""
+"""Define the ``register`` commands, which keep, print and verify the minute book."""
 
 from __future__ import annotations
 
@@ -121,8 +121,8 @@ def correct_minutes(context: CommandContext, arguments: Namespace) -> None:
     book = context.app.minute_book
     meeting_id = context.app.meetings.find(arguments.reference)
     book.correct(meeting_id)
-    last = book.approval(meeting_id).documents[-1]
-    echo(_("This correction will be version {number}.", number=last.version_number + 1))
+    last_version = book.approval(meeting_id).documents[-1]
+    echo(_("This correction will be version {number}.", number=last_version.version_number + 1))
 
 
 def approve_minutes(context: CommandContext, arguments: Namespace) -> None:

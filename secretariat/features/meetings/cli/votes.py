@@ -1,37 +1,31 @@
-"""Define the ``resolutions``, ``elections`` and ``offices`` commands: voting methods, results and paper ballots."""
+"""Define the ``resolutions`` and ``elections`` commands: voting methods, results and paper ballots."""
 
 from __future__ import annotations
 
 from argparse import Namespace
-from dataclasses import asdict
 from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.text_normalization import is_same_name
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.cli.general_assembly import parse_resolution_numbers
-from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.cli.arguments import add_meeting_group, parse_resolution_numbers
+from secretariat.features.meetings.cli.offices import add_office_commands
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.hookspecs.cli import Subparsers
-
-_OFFICES = tuple(office for office in MandateFunction if office is not MandateFunction.LEADER)
 
 
 def add_commands(commands: Subparsers) -> None:
     """Register the ``resolutions``, ``elections`` and ``offices`` subcommands."""
     _add_resolution_commands(commands)
     _add_election_commands(commands)
-    _add_office_commands(commands)
+    add_office_commands(commands)
 
 
 def _add_resolution_commands(commands: Subparsers) -> None:
-    actions = _add_meeting_group(commands, "resolutions", _("manage the resolutions of a meeting"))
+    actions = add_meeting_group(commands, "resolutions", _("manage the resolutions of a meeting"))
     add_command(actions, "list", list_resolutions, _("list the result of each resolution"), has_json=True)
 
     ballots_parser = add_command(actions, "ballots", print_resolution_ballots, _("print the ballots"))
@@ -40,7 +34,7 @@ def _add_resolution_commands(commands: Subparsers) -> None:
 
 
 def _add_election_commands(commands: Subparsers) -> None:
-    actions = _add_meeting_group(commands, "elections", _("manage the elections of a meeting"))
+    actions = add_meeting_group(commands, "elections", _("manage the elections of a meeting"))
     add_command(
         actions, "list", list_elections, _("list the voting method and result of each resolution"), has_json=True
     )
@@ -53,93 +47,6 @@ def _add_election_commands(commands: Subparsers) -> None:
     ballots_parser = add_command(actions, "ballots", print_election_ballots, _("print the ballots"))
     ballots_parser.add_argument("number", type=int, metavar="N")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
-
-
-def _add_office_commands(commands: Subparsers) -> None:
-    actions = _add_meeting_group(commands, "offices", _("manage the election of officers"))
-    add_command(actions, "list", list_offices, _("list the people elected and their offices"), has_json=True)
-
-    elect_parser = add_command(actions, "elect", elect_officers, _("record or correct the election"))
-    for office in _OFFICES:
-        option = "--" + office.value.replace("_", "-")
-        elect_parser.add_argument(option, dest=office.value, action="append", default=[], metavar="NAME")
-    elect_parser.add_argument("--unanimous", action="store_true", help=_("the vote was unanimous"))
-    elect_parser.add_argument("--for", dest="for_count", type=int, metavar="N")
-    elect_parser.add_argument("--against", dest="against_count", type=int, metavar="N")
-    elect_parser.add_argument("--abstention", dest="abstention_count", type=int, metavar="N")
-    elect_parser.add_argument("--by-board", action="store_true", help=_("the board voted, during an assembly"))
-    elect_parser.add_argument("--accepted", action="store_true", help=_("the people elected accept their offices"))
-
-    add_command(actions, "remove", remove_offices, _("remove the election and restore the mandates"))
-
-
-def _load_office_elections(context: CommandContext, meeting_id: int) -> list[ElectionRow]:
-    bureau_ids = {body.id for body in context.app.committees.committees() if body.kind is CommitteeKind.BUREAU}
-    return [row for row in context.app.voting.elections(meeting_id) if row.stated and row.body_id in bureau_ids]
-
-
-def list_offices(context: CommandContext, arguments: Namespace) -> None:
-    """Print the elections of a meeting that were entered as a result."""
-    meeting_id = context.app.meetings.find(arguments.reference)
-    if arguments.json:
-        echo_json([asdict(election) for election in context.app.voting.elections(meeting_id) if election.stated])
-        return
-    for statement in context.app.minutes.election_statements(meeting_id).values():
-        echo(statement)
-
-
-def elect_officers(context: CommandContext, arguments: Namespace) -> None:
-    """Record a meeting's election to offices, in place of its first one if there is any.
-
-    Raises ``UserError`` if a name matches nobody, or several people.
-    """
-    meeting_id = context.app.meetings.find(arguments.reference)
-    people = context.app.committees.person_choices()
-
-    def find_person(name: str) -> int:
-        person_ids = {person.person_id for person in people if is_same_name(person.name, name)}
-        if len(person_ids) != 1:
-            raise UserError(N_("“{name}” matches nobody or several people. Give the first and last name."), name=name)
-        return person_ids.pop()
-
-    offices: dict[int, list[MandateFunction]] = {}
-    for office in _OFFICES:
-        for name in getattr(arguments, office.value):
-            offices.setdefault(find_person(name), []).append(office)
-
-    command = TypeUpElection(
-        meeting_id=meeting_id,
-        body_id=CommitteeKind.BUREAU,
-        election_id=next((row.id for row in _load_office_elections(context, meeting_id)), None),
-        candidates=tuple(StatedCandidate(person=person_id, offices=tuple(won)) for person_id, won in offices.items()),
-        is_by_board=arguments.by_board,
-        stated=StatedResult(is_unanimous=arguments.unanimous),
-        for_count=arguments.for_count,
-        against_count=arguments.against_count,
-        abstention_count=arguments.abstention_count,
-        is_accepted=arguments.accepted,
-    )
-
-    election_id = context.app.minutes.type_up_election(command)
-    echo(context.app.minutes.election_statements(meeting_id)[election_id])
-
-
-def remove_offices(context: CommandContext, arguments: Namespace) -> None:
-    """Remove a meeting's latest election to offices.
-
-    Raises ``UserError`` if the meeting has none.
-    """
-    elections = _load_office_elections(context, context.app.meetings.find(arguments.reference))
-    if not elections:
-        raise UserError(N_("No officer was elected at this meeting."))
-    context.app.minutes.drop_result(elections[-1].meeting_id, None, election_id=elections[-1].id)
-    echo(_("Election of officers removed"))
-
-
-def _add_meeting_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:
-    parser = commands.add_parser(name, help=help_text)
-    parser.add_argument("reference", metavar="REF")
-    return parser.add_subparsers(dest="action", required=True)
 
 
 def _load_resolutions(context: CommandContext, arguments: Namespace) -> tuple[ResolutionRow, ...]:

@@ -20,7 +20,7 @@ def take_decision_reference(unit: WriteUnit, meeting: Meeting) -> str:
 
 
 def delete_decision(unit: WriteUnit, decision: MeetingDecision) -> None:
-    """Delete a decision with its task."""
+    """Delete a decision, and its task unless another row refers to that task."""
     if task := find_record_by(unit.session, Task.decision_id, decision.id):
         task.decision_id = None
         unit.session.flush()

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, time, timedelta
 from random import Random
-from typing import Any
+from typing import TypedDict
 
 from secretariat.application import Application
 from secretariat.core.working_days import next_working_day
@@ -25,19 +24,27 @@ from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
+from secretariat.features.meetings.demo.board_simulation import record_older_board_meeting, simulate_board_meeting
 from secretariat.features.meetings.demo.simulation import (
-    LiveMeetingSimulator,
     prepare_next_assembly,
-    record_older_board_meeting,
     simulate_assembly,
-    simulate_board_meeting,
     simulate_older_assembly,
 )
+from secretariat.features.meetings.demo.simulator import LiveMeetingSimulator
 from secretariat.features.meetings.rows import MeetingRow
+from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, SECOND_CONVOCATION
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
 _BOARD_MEETING_COUNT = 4
+
+
+class _AddressFields(TypedDict):
+    """Hold the fields of ``SaveMeeting`` that give the address."""
+
+    street: str
+    postcode: str
+    city: str
 
 
 def create_older_meetings(demo: DemoContext) -> None:
@@ -53,8 +60,8 @@ def create_older_meetings(demo: DemoContext) -> None:
     create_demo_mandates(app, board, held_on, compute_next_assembly_date(today))
     if demo.is_full:
         older_on = compute_past_assembly_date(profile, today, report_year - 1)
-        older = replace(_build_assembly(board, address, older_on, president="", rank=1), with_typical_agenda=False)
-        simulate_older_assembly(_create_meeting(app, older), demo.random, board)
+        older = _build_assembly(board, address, older_on, president="", rank=FIRST_CONVOCATION)
+        simulate_older_assembly(_create_meeting(app, replace(older, with_typical_agenda=False)), demo.random, board)
     _record_boards(app, demo.random, board, address, [day for day in _list_quarterly_dates(demo) if day < held_on])
 
 
@@ -62,15 +69,15 @@ def prepare_last_assembly(demo: DemoContext) -> None:
     """Create the last assembly as a draft, to which other features may attach documents."""
     app = demo.app
     held_on = compute_past_assembly_date(demo.profile, demo.today, compute_report_year(demo.today))
-    rank = 1 if demo.member_count <= _MAX_MEMBERS_FOR_QUORUM else 2
-    past = _create_meeting(
+    rank = FIRST_CONVOCATION if demo.member_count <= _MAX_MEMBERS_FOR_QUORUM else SECOND_CONVOCATION
+    last_assembly = _create_meeting(
         app, _build_assembly(demo.board, _build_address(demo), held_on, demo.board.people[0].name, rank)
     )
 
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
         app.meetings.save_document(
             SaveDocument(
-                meeting_id=past.meeting_id,
+                meeting_id=last_assembly.meeting_id,
                 title=title,
                 content=build_placeholder_pdf(app, title),
                 file_name=f"{title}.pdf",
@@ -96,22 +103,22 @@ def create_latest_meetings(demo: DemoContext) -> None:
     random = demo.random
     held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
 
-    past = LiveMeetingSimulator(app=app, meeting_id=find_last_assembly(app).id, held_on=held_on, zone=app.zone)
-    simulate_assembly(past, random, board, held_on - timedelta(days=22))
+    last_assembly = LiveMeetingSimulator(app=app, meeting_id=find_last_assembly(app).id, held_on=held_on, zone=app.zone)
+    simulate_assembly(last_assembly, random, board, held_on - timedelta(days=22))
     appoint_bureau_and_co_opt(app, board, today, held_on)
 
     _record_boards(app, random, board, address, [day for day in _list_quarterly_dates(demo) if day > held_on])
-    _hold_boards(app, random, board, address, compute_board_dates(profile, today), past.meeting_id)
+    _hold_boards(app, random, board, address, compute_board_dates(profile, today), last_assembly.meeting_id)
 
     _plan_next_assembly(demo, address)
     _plan_next_committee_meetings(demo, address)
 
 
-def _plan_next_assembly(demo: DemoContext, address: Mapping[str, Any]) -> None:
+def _plan_next_assembly(demo: DemoContext, address: _AddressFields) -> None:
     app = demo.app
     held_on = compute_next_assembly_date(demo.today)
     president = demo.board.people[0].name
-    meeting_id = app.meetings.save_meeting(_build_assembly(demo.board, address, held_on, president, rank=1))
+    meeting_id = app.meetings.save_meeting(_build_assembly(demo.board, address, held_on, president, FIRST_CONVOCATION))
 
     # Drop the item on powers for formalities, so that the convocation (eleven items) fits on one page.
     formalities = app.meetings.detail(meeting_id).agenda[-2]
@@ -122,7 +129,7 @@ def _plan_next_assembly(demo: DemoContext, address: Mapping[str, Any]) -> None:
     prepare_next_assembly(app, demo.board, meeting_id, demo.today)
 
 
-def _plan_next_committee_meetings(demo: DemoContext, address: Mapping[str, Any]) -> None:
+def _plan_next_committee_meetings(demo: DemoContext, address: _AddressFields) -> None:
     app = demo.app
     profile = demo.profile
     today = demo.today
@@ -164,7 +171,7 @@ def _find_board_date(profile: DemoProfile, near: date) -> date:
     return next_working_day(find_next_thursday(near) - timedelta(days=2), profile.territory.value)
 
 
-def _build_address(demo: DemoContext) -> dict[str, Any]:
+def _build_address(demo: DemoContext) -> _AddressFields:
     street = f"2, {demo.profile.localize('allée des Tilleuls')}"
     return {"street": street, "postcode": demo.profile.postcode, "city": demo.profile.city}
 
@@ -181,7 +188,7 @@ def _list_quarterly_dates(demo: DemoContext) -> list[date]:
 
 
 def _record_boards(
-    app: Application, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date]
+    app: Application, random: Random, board: DemoBoard, address: _AddressFields, days: list[date]
 ) -> None:
     for day in days:
         meeting = replace(_build_board_meeting(board, address, day), with_typical_agenda=False)
@@ -189,14 +196,14 @@ def _record_boards(
 
 
 def _hold_boards(
-    app: Application, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date], assembly_id: int
+    app: Application, random: Random, board: DemoBoard, address: _AddressFields, days: list[date], assembly_id: int
 ) -> None:
     """Simulate four board meetings, seven weeks apart.
 
     Each approves the previous minutes; the first approves those of the assembly.
     """
     previous_id = assembly_id
-    for rank, day in enumerate(days):
+    for index, day in enumerate(days):
         app.minute_book.finish(
             previous_id,
             app.meetings.detail(previous_id).held_on + timedelta(days=7),
@@ -205,20 +212,18 @@ def _hold_boards(
 
         meeting = _create_meeting(app, _build_board_meeting(board, address, day))
         meeting_id = meeting.meeting_id
-        simulate_board_meeting(meeting, random, board, rank)
+        simulate_board_meeting(meeting, random, board, index)
 
         if previous_id == assembly_id:  # board minutes are approved by a vote at the next meeting
             app.minute_book.approve(previous_id, meeting_id)
         previous_id = meeting_id
 
-        if rank == 1:
+        if index == 1:  # after the second meeting, one of the tasks that the decisions left is done
             tasks = [task for task in app.notes.tasks() if task.meeting_id is not None]
             app.notes.finish_task(tasks[-1].id)
 
 
-def _build_assembly(
-    board: DemoBoard, address: Mapping[str, Any], held_on: date, president: str, rank: int
-) -> SaveMeeting:
+def _build_assembly(board: DemoBoard, address: _AddressFields, held_on: date, president: str, rank: int) -> SaveMeeting:
     return SaveMeeting(
         kind=MeetingKind.ORDINARY,
         held_on=held_on,
@@ -239,7 +244,7 @@ def _build_assembly(
     )
 
 
-def _build_board_meeting(board: DemoBoard, address: Mapping[str, Any], held_on: date) -> SaveMeeting:
+def _build_board_meeting(board: DemoBoard, address: _AddressFields, held_on: date) -> SaveMeeting:
     return SaveMeeting(
         kind=MeetingKind.BOARD,
         held_on=held_on,

@@ -1,56 +1,33 @@
-"""Simulate the demo meetings: check-ins, proxies, votes, an election and minutes."""
+"""Simulate the demo assemblies: check-ins, proxies, resolutions and the board's election."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from random import Random
-from typing import Any
-from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import ELECTED_LOT, TERM_YEARS
 from secretariat.features.committees.demo_board import DemoBoard
-from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
-from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.committees.rows import CommitteePersonChoice
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.demo.simulator import SECRETARY, LiveMeetingSimulator, enter_in_minute_book
 from secretariat.features.meetings.live_meeting.commands import (
-    MeetingCheckIn,
     MeetingCheckOut,
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text, guess_subject
 from secretariat.features.meetings.rules.presence import ParticipationMode
-from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
-from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound, SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.members.rules.members import Channel
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.voting.commands import RecordRound, SaveCandidate, SaveElection
 
 ASSEMBLY_NOTES = (
     "La coprésidence salue les adhérents présents, en salle et à distance, et remercie l’équipe bénévole : un "
     "club très suivi, un salon réussi, et un réseau qui n’a jamais compté autant d’organisations.",
     "Un adhérent demande que les ateliers aient lieu aussi le matin : le bureau en prend note.",
-)
-BOARD_NOTES = (
-    "Les candidatures reçues depuis la dernière réunion sont examinées ; deux dossiers incomplets sont reportés.",
-    "Le programme du trimestre est arrêté.",
-    "La trésorière rappelle les cotisations en retard.",
-)
-# (text, days until due); two per board meeting, earliest meeting first.
-DECISIONS = (
-    ("Renouveler la convention de financement", 45),
-    ("Relancer les cotisations en retard de plus de soixante jours", 20),
-    ("Choisir le lieu de l’assemblée générale", 40),
-    ("Rédiger la charte des clubs", 200),
-    ("Mettre à jour la page des adhérents du site", 15),
-    ("Étudier une offre de formation mutualisée", 150),
-    ("Préparer l’appel à candidatures au conseil", 30),
-    ("Demander trois devis pour l’impression de l’annuaire", 12),
 )
 FORMER_AGENDA = (
     "Rapport moral",
@@ -58,22 +35,7 @@ FORMER_AGENDA = (
     "Quitus au conseil d’administration",
     "Budget prévisionnel",
 )
-# The board's topic in each quarter, and the template of its minutes.
-QUARTERLY_TOPICS = (
-    "le budget de l’année",
-    "les comptes de l’exercice",
-    "les demandes de subvention",
-    "le programme à venir",
-)
-SHORT_MINUTES = """Convoqué par e-mail, le conseil se réunit à 12 h. Le quorum est atteint.
 
-Ordre du jour : les demandes d’adhésion ; {subject}.
-
-Le conseil admet les candidats dont le dossier est complet, puis examine {subject}, sans objection.
-
-La séance est levée à 14 h."""
-
-SECRETARY = "Camille Morel"
 _OBJECTIVES_NOTE = (
     "Le rapport moral soumet au vote trois objectifs\u00a0: faire travailler les adhérents ensemble, aider les"
     " entreprises à grandir et à recruter, rendre la filière plus sobre."
@@ -84,68 +46,10 @@ _MAX_PROXIES = 8
 _MAX_EXCUSED = 9
 # (votes against, abstentions) of each resolution of the assembly.
 _DISSENT = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LiveMeetingSimulator:
-    """Run one demo meeting, with times in the association's time zone."""
-
-    app: Application
-    meeting_id: int
-    held_on: date
-    zone: ZoneInfo
-
-    def time_at(self, hour: int, minute: int) -> datetime:
-        """Return the aware datetime of this time on the meeting's date."""
-        return datetime.combine(self.held_on, time(hour, minute), tzinfo=self.zone)
-
-    def check_in(
-        self, party_ids: Sequence[int], first: datetime, mode: ParticipationMode = ParticipationMode.ROOM
-    ) -> None:
-        """Check the parties in, three per minute from ``first``."""
-        arrivals = [
-            MeetingCheckIn(
-                meeting_id=self.meeting_id, party_id=party_id, mode=mode, at=first + timedelta(minutes=rank // 3)
-            )
-            for rank, party_id in enumerate(party_ids)
-        ]
-        self.app.live_meeting.check_in_all(self.meeting_id, arrivals)
-
-    def excuse(self, party_ids: Sequence[int]) -> None:
-        """Record the parties as excused."""
-        excused = RecordPresence(meeting_id=self.meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
-        self.app.meetings.record_presences(tuple(party_ids), excused)
-
-    def vote(self, resolution_id: int, at: datetime, against: int = 0, abstentions: int = 0, votes: int = 0) -> int:
-        """Record a show of hands and return the number of votes present.
-
-        All votes are in favour except ``against`` and ``abstentions``, each capped at a quarter. With ``votes`` 0, the
-        votes present are counted.
-        """
-        voting = self.app.voting
-        voting.open_vote(resolution_id, at)
-        votes = votes or voting.vote_detail(resolution_id).votes_present
-
-        against = min(against, votes // 4)
-        abstentions = min(abstentions, votes // 4)
-        tally = VoteTally(for_count=votes - against - abstentions, against_count=against, abstention_count=abstentions)
-
-        voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=(GroupTally(tally=tally),)))
-        voting.proclaim(resolution_id, at + timedelta(minutes=1))
-        return votes
-
-    def write_minutes(self, chaired_by: str) -> None:
-        """Generate the minutes from the facts, with the way of the convocation."""
-        self.app.meetings.save_minutes(
-            SaveMinutes(meeting_id=self.meeting_id, body="", chaired_by=chaired_by, secretary=SECRETARY)
-        )
-
-        sent_on = self.app.meetings.detail(self.meeting_id).convened_on
-        assert sent_on is not None
-        self.app.minutes.record_external_convocation(
-            RecordExternalConvocation(meeting_id=self.meeting_id, sent_on=sent_on, channel=Channel.EMAIL)
-        )
-        self.app.minutes.begin_minutes(self.meeting_id)
+# The resolutions, counted from 0, after which a member leaves.
+_DEPARTURE_RANK = 2
+_DEPARTURE_WITH_PROXY_RANK = 4
+_OUTGOING_LOT = 1  # counted from 0, like ``ELECTED_LOT``; an election counts its lot from 1
 
 
 def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, convened_on: date) -> None:
@@ -216,74 +120,21 @@ def _record_absences(meeting: LiveMeetingSimulator, absent_ids: list[int], holde
 
 def _simulate_resolutions(meeting: LiveMeetingSimulator, resolution_ids: Sequence[int], in_room_ids: list[int]) -> None:
     """Vote on the resolutions. A member leaves after the third, and another, who gives a proxy, after the fifth."""
-    votes = 0
+    votes: int | None = None
     for rank, resolution_id in enumerate(resolution_ids):
         against, abstentions = _DISSENT[rank % len(_DISSENT)]
         opened_at = meeting.time_at(18, 50) + timedelta(minutes=7 * rank)
         votes = meeting.vote(resolution_id, opened_at, against, abstentions, votes)
 
-        if rank in (2, 4):
+        if rank in (_DEPARTURE_RANK, _DEPARTURE_WITH_PROXY_RANK):
             departure = MeetingCheckOut(
                 meeting_id=meeting.meeting_id,
                 party_id=in_room_ids[-3 - rank],
-                holder_id=in_room_ids[-4 - rank] if rank == 4 else None,
+                holder_id=in_room_ids[-4 - rank] if rank == _DEPARTURE_WITH_PROXY_RANK else None,
                 at=opened_at + timedelta(minutes=4),
             )
             meeting.app.live_meeting.check_out(departure)
-            votes = 0  # the next vote counts those present again
-
-
-def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, rank: int) -> None:
-    """Simulate a board meeting with a few absences, a proxy, votes and two decisions to follow up."""
-    app = meeting.app
-    meeting_id = meeting.meeting_id
-    resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
-    app.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
-
-    member_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries]
-    chair_id = board.people[0].person_id
-    absent = random.sample([member_id for member_id in member_ids if member_id != chair_id], k=5)
-    present = [member_id for member_id in member_ids if member_id not in absent]
-    app.proxies.record(
-        RecordProxy(
-            meeting_id=meeting_id,
-            giver_id=absent[0],
-            holder_id=present[-1],
-            dated_on=meeting.held_on - timedelta(days=1),
-            received_at=meeting.time_at(9, 30) - timedelta(days=1),
-        )
-    )
-    meeting.excuse([absent[1]])
-
-    meeting.check_in(present, meeting.time_at(11, 52))
-    app.live_meeting.open_meeting(
-        OpenLiveMeeting(
-            meeting_id=meeting_id,
-            chair_id=chair_id,
-            chaired_by=board.people[0].name,
-            secretary=SECRETARY,
-            at=meeting.time_at(12, 4),
-        )
-    )
-    app.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=BOARD_NOTES[rank % len(BOARD_NOTES)]))
-
-    for position, resolution_id in enumerate(resolutions):
-        meeting.vote(
-            resolution_id, meeting.time_at(12, 20) + timedelta(minutes=15 * position), abstentions=(rank + position) % 2
-        )
-
-    for position, (text, days) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
-        app.decisions.save_decision(
-            SaveDecision(
-                meeting_id=meeting_id,
-                text=text,
-                person_id=board.people[(rank * 3 + position) % len(board.people)].person_id,
-                due_on=meeting.held_on + timedelta(days=days),
-            )
-        )
-
-    app.live_meeting.close_meeting(meeting_id, meeting.time_at(13, 50))
-    meeting.write_minutes(board.people[0].name)
+            votes = None  # the next vote counts those present again
 
 
 def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
@@ -304,47 +155,20 @@ def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board
         OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair, secretary=SECRETARY, at=meeting.time_at(18, 35))
     )
 
-    votes = 0
+    votes: int | None = None
     for rank, resolution_id in enumerate(resolutions):
         votes = meeting.vote(resolution_id, meeting.time_at(19, 15 * rank), abstentions=rank, votes=votes)
 
     app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 5))
     meeting.write_minutes(chair)
-    _finish_minutes(meeting)
-
-
-def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
-    """Record a board meeting's attendance and brief minutes, without any vote."""
-    meetings = meeting.app.meetings
-    meeting_id = meeting.meeting_id
-    chair = board.people[0]
-    meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
-
-    others = [entry.party_id for entry in meetings.roll(meeting_id).entries if entry.party_id != chair.person_id]
-    meeting.check_in((chair.person_id, *random.sample(others, k=random.randint(9, 12))), meeting.time_at(11, 52))
-    meeting.app.live_meeting.open_meeting(
-        OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair.name, secretary=SECRETARY, at=meeting.time_at(12, 0))
-    )
-    meeting.app.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
-
-    text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[(meeting.held_on.month - 1) // 3])
-    meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
-    _finish_minutes(meeting)
-
-
-def _finish_minutes(meeting: LiveMeetingSimulator) -> None:
-    """Finish the minutes and record their approval."""
-    meeting.app.minute_book.finish(
-        meeting.meeting_id, meeting.held_on + timedelta(days=7), place=meeting.app.association.detail().city
-    )
-    meeting.app.minute_book.approve(meeting.meeting_id, on=meeting.held_on + timedelta(days=28))
+    enter_in_minute_book(meeting)
 
 
 def prepare_next_assembly(app: Application, board: DemoBoard, meeting_id: int, today: date) -> None:
     """Add resolutions, the election of the outgoing third and the first proxies to the next assembly."""
     detail = app.meetings.detail(meeting_id)
     agenda_item_id = next((row.id for row in detail.agenda if row.ballot is Ballot.SECRET), None)
-    outgoing = board.get_lot_members(1)
+    outgoing = board.get_lot_members(_OUTGOING_LOT)
     election_id = app.voting.save_election(
         SaveElection(
             meeting_id=meeting_id,
@@ -352,7 +176,7 @@ def prepare_next_assembly(app: Application, board: DemoBoard, meeting_id: int, t
             seats=len(outgoing),
             title="Élection au conseil d’administration",
             agenda_item_id=agenda_item_id,
-            lot=2,
+            lot=_OUTGOING_LOT + 1,
         )
     )
     for rank, person in enumerate((*outgoing[:3], *board.others[-4:])):
@@ -391,8 +215,8 @@ def _prepare_election(meeting: LiveMeetingSimulator, board: DemoBoard, convened_
     ]
 
 
-def _add_candidate(app: Application, election_id: int, person: Any, on: date) -> int:
-    candidate_id: int = app.voting.save_candidate(
+def _add_candidate(app: Application, election_id: int, person: CommitteePersonChoice, on: date) -> int:
+    return app.voting.save_candidate(
         SaveCandidate(
             election_id=election_id,
             person_id=person.person_id,
@@ -401,7 +225,6 @@ def _add_candidate(app: Application, election_id: int, person: Any, on: date) ->
             statement="Je souhaite faire avancer la mutualisation entre adhérents.",
         )
     )
-    return candidate_id
 
 
 def _simulate_election(meeting: LiveMeetingSimulator, election_id: int, candidates: list[int], at: datetime) -> None:

@@ -56,6 +56,10 @@ class DocumentState(enum.StrEnum):
     EXPECTED = "expected"
 
 
+# The values of a meeting's ``rank``.
+FIRST_CONVOCATION = 1
+SECOND_CONVOCATION = 2
+
 LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
 SERIES = {
     MeetingKind.ORDINARY: "AGO",
