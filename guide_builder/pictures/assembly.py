@@ -8,7 +8,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, SendConvocationRoute
 from secretariat.features.meetings.rules.states import MinutesState
-from secretariat.features.meetings.ui.documents_checks_deadlines_cards import MeetingDeadlinesCard
+from secretariat.features.meetings.ui.deadlines_card import MeetingDeadlinesCard
 from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.print_dialogs import open_prefecture_pack_dialog

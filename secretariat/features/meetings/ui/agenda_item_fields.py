@@ -47,7 +47,7 @@ class AgendaItemFields(QObject):
     def __init__(self, context: UiContext, form: FormWidget, presenter: QLineEdit) -> None:
         super().__init__(form)
         self._context = context
-        self._meeting_id = 0
+        self._meeting_id = 0  # set by ``prepare``, before the form is shown
         self._kind = MeetingKind.ORDINARY
         self._elections_are_secret = False
         self._item: AgendaRow | None = None
@@ -164,7 +164,8 @@ class AgendaItemFields(QObject):
         """Replace a standard text when the user changes the subject or ballot; keep a custom text."""
         typed = self._text.toPlainText()
         is_user_change = self._subject.hasFocus() or self._ballot.hasFocus()
-        if is_user_change and typed and not omit_standard_text(typed):
+        is_standard_text = bool(typed) and omit_standard_text(typed) == ""
+        if is_user_change and is_standard_text:
             self._insert_standard_text()
         self._update_hints()
 

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence, QMouseEvent
-from PySide6.QtWidgets import QCheckBox, QTableView, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -17,7 +15,6 @@ from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
-from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import (
@@ -30,9 +27,17 @@ from secretariat.features.meetings.minutes.rules.attendance_text import format_a
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, TotalsFormData
 from secretariat.features.meetings.rules.presence import QuorumCount
-from secretariat.features.meetings.rules.proxies import VOID_STATUSES
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
+from secretariat.features.meetings.ui.attendance_table import (
+    PRESENCE_KEYS,
+    AttendanceTable,
+    AttendanceTableRow,
+    build_attendance_columns,
+    has_void_proxy,
+    is_attending,
+    takes_part,
+)
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.outdated_roll_strip import OutdatedRollStrip
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
@@ -59,103 +64,26 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.name_picker import NamePicker, PersonNameEdit
 from secretariat.ui.widgets.notice_bar import ResultStrip
-from secretariat.ui.widgets.table_checkable import CheckableTableView
-from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
-
-class _PillStyle(NamedTuple):
-    tone: Tone
-    sign: str
-
-
-_PRESENCE_STYLES = {
-    AttendanceStatus.PRESENT: _PillStyle("ok", "done"),
-    AttendanceStatus.REMOTE: _PillStyle("info", "done"),
-    AttendanceStatus.REPRESENTED: _PillStyle("plum", "part"),
-    AttendanceStatus.EXCUSED: _PillStyle("neutral", "none"),
-    AttendanceStatus.ABSENT: _PillStyle("neutral", "none"),
-}
-_PRESENCE_KEYS = {
-    Qt.Key.Key_P: AttendanceStatus.PRESENT,
-    Qt.Key.Key_D: AttendanceStatus.REMOTE,
-    Qt.Key.Key_R: AttendanceStatus.REPRESENTED,
-    Qt.Key.Key_E: AttendanceStatus.EXCUSED,
-    Qt.Key.Key_A: AttendanceStatus.ABSENT,
-}
+_EXPECTED_CHIP = "all"
+_ATTENDING_CHIP = "attending"
+_MISSING_CHIP = "missing"
 _MAX_REASONS_SHOWN = 2
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _AttendanceTableRow:
-    id: str
-    row: MeetingAttendanceRow
-    search_key: str
+def _has_unfinished_minutes(detail: MeetingDetail) -> bool:
+    return detail.minutes_state not in LOCKED_MINUTES
 
 
-def _is_attending(line: _AttendanceTableRow) -> bool:
-    return line.row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+def _has_minutes_to_write(detail: MeetingDetail) -> bool:
+    """Return whether the day of the meeting has come, and its minutes are not finished."""
+    return detail.held_on <= detail.today and _has_unfinished_minutes(detail)
 
 
-def _has_void_proxy(line: _AttendanceTableRow) -> bool:
-    return line.row.proxy is not None and line.row.proxy.standing in VOID_STATUSES
-
-
-def _takes_part(line: _AttendanceTableRow) -> bool:
-    return _is_attending(line) or line.row.proxy is not None
-
-
-def _get_style(line: _AttendanceTableRow) -> _PillStyle:
-    if _has_void_proxy(line) or (line.row.proxy is not None and line.row.proxy.waived):
-        return _PillStyle("warn", "act")
-    return _PRESENCE_STYLES[line.row.presence] if line.row.presence else _PillStyle("neutral", "wait")
-
-
-def _format_presence(line: _AttendanceTableRow) -> str:
-    if _has_void_proxy(line):
-        return _("Proxy not counted")
-    if line.row.proxy is not None and not line.row.proxy.counts:
-        return _("Proxy given to {name}", name=line.row.represented_by)
-    if line.row.presence is None:
-        return _("Not recorded")
-    if line.row.presence is AttendanceStatus.REPRESENTED:
-        return _("Represented by {name}", name=line.row.represented_by)
-    return _(PRESENCE_LABELS[line.row.presence])
-
-
-def _build_columns() -> tuple[TableColumn, ...]:
-    return (
-        checkbox_column(_is_attending),
-        TableColumn(
-            key="number",
-            title=lambda: pgettext("column", "No."),
-            text=lambda line: line.row.number,
-            width=76,
-            kind="muted",
-        ),
-        TableColumn(
-            key="name",
-            title=lambda: _("Person"),
-            text=lambda line: line.row.name,
-            kind="two_lines",
-            width=260,
-            stretch=2,
-            second=lambda line: line.row.organisation or line.row.title or line.row.no_vote_reason,
-            sort=lambda line: line.row.sort_key,
-        ),
-        TableColumn(
-            key="votes", title=lambda: _("Votes"), text=lambda line: str(line.row.votes), kind="number", width=72
-        ),
-        TableColumn(
-            key="presence",
-            title=lambda: _("Presence"),
-            text=_format_presence,
-            kind="pill",
-            width=280,
-            tone=lambda line: _get_style(line).tone,
-            sign=lambda line: _get_style(line).sign,
-        ),
-    )
+class _Committee(NamedTuple):
+    kind: CommitteeKind
+    body_id: int
 
 
 class AttendanceView(MeetingSubview, ScanHandler):
@@ -167,7 +95,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context = context
         self._app = context.opened
-        self._meeting_id = 0
+        self._meeting_id = 0  # set by ``open_meeting``, before the view is shown
         self.next_button = button(_("Continue to the minutes"), "primary", icon="right")
         self.totals_button = button(_("Enter the totals…"), on=self._edit_totals)
         super().__init__(_("Attendance"), self.totals_button, self.next_button, parent=parent)
@@ -180,14 +108,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
         set_accepts_scans(self.search)
         self.chips = ChipBar()
         for key, text in (
-            ("all", pgettext("attendance", "Expected")),
-            ("attending", _("Attending")),
-            ("missing", _("Not recorded yet")),
+            (_EXPECTED_CHIP, pgettext("attendance", "Expected")),
+            (_ATTENDING_CHIP, _("Attending")),
+            (_MISSING_CHIP, _("Not recorded yet")),
         ):
             self.chips.add_state(key, text)
 
-        self.model = RowTableModel(_build_columns())
-        self.table = _AttendanceTable(self.model)
+        self.model = RowTableModel(build_attendance_columns())
+        self.table = AttendanceTable(self.model)
         card = wrap_in_card(self.table)
 
         self.holder: NamePicker[MeetingAttendanceRow] = NamePicker(hint=_("Name of the holder"))
@@ -222,7 +150,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.no_vote_strip.add_action(action)
 
         tools = row((self.search, 9), 8, self.chips, None, self.tick_all)
-        self._committee: tuple[CommitteeKind, int] | None = None  # its kind and id, while its minutes are unfinished
+        self._committee: _Committee | None = None  # None for an assembly, and once the minutes are finished
         self._build_strips()
 
         # The proxy strip comes and goes while people are ticked: below the list, it moves no row.
@@ -247,7 +175,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         marks = FlowLayout(spacing=6)
         marks.addWidget(label(_("Mark the selection as:"), "small"))
 
-        for letter, presence in _PRESENCE_KEYS.items():
+        for letter, presence in PRESENCE_KEYS.items():
             mark_button = button(_(PRESENCE_LABELS[presence]), compact=True, on=partial(self.mark_selected, presence))
             mark = wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4))
             marks.addWidget(mark)
@@ -265,8 +193,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
 
         self.totals_strip = ResultStrip("info", "")
-        self.clear_totals = button(_("Delete the totals"), compact=True, on=self._clear_totals)
-        self.totals_strip.add_action(self.clear_totals)
+        self.clear_totals_button = button(_("Delete the totals"), compact=True, on=self._clear_totals)
+        self.totals_strip.add_action(self.clear_totals_button)
 
         self.roll_strip = OutdatedRollStrip(self._context, self)
         self.proxy_strip = VoidProxyStrip(self._context)
@@ -299,12 +227,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._meeting_id = detail.id
         self.roll_strip.open_meeting(detail.id)
 
-        has_minutes_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
+        has_minutes_to_write = _has_minutes_to_write(detail)
         self._may_admit = has_minutes_to_write and detail.state is not MeetingState.OPEN
         self.next_button.setVisible(has_minutes_to_write)
         self._remote_mark.setVisible(detail.shows_remote or self._context.member_kind.has_organisations)
-        is_committee = detail.kind not in ASSEMBLIES and detail.minutes_state not in LOCKED_MINUTES
-        self._committee = (CommitteeKind(detail.kind.value), detail.body_id) if is_committee else None
+        self._committee = None
+        if detail.kind not in ASSEMBLIES and _has_unfinished_minutes(detail):
+            self._committee = _Committee(CommitteeKind(detail.kind.value), detail.body_id)
         self.header.set_texts(_("Attendance"), detail.title)
 
         def load(app: Application) -> tuple[MeetingDetail, tuple[MeetingAttendanceRow, ...], QuorumCount]:
@@ -346,15 +275,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     def _show_totals(self, detail: MeetingDetail) -> None:
         """Show an assembly's totals, and the choices that remain open until its minutes are finished."""
-        is_unfinished = detail.minutes_state not in LOCKED_MINUTES
-        has_minutes_to_write = detail.kind in ASSEMBLIES and detail.held_on <= detail.today and is_unfinished
-        self.totals_button.setVisible(has_minutes_to_write and not detail.statutes.votes_by_college)
+        is_assembly_to_write_up = detail.kind in ASSEMBLIES and _has_minutes_to_write(detail)
+        self.totals_button.setVisible(is_assembly_to_write_up and not detail.statutes.votes_by_college)
         self.totals_button.setText(_("Edit the totals…") if detail.totals else _("Enter the totals…"))
         self.totals_strip.set_result("info", format_attendance_totals(detail.totals) if detail.totals else "")
-        self.clear_totals.setVisible(is_unfinished)
+        self.clear_totals_button.setVisible(_has_unfinished_minutes(detail))
         self.chips.setVisible(detail.totals is None)
 
-        self.lists_names.setVisible(has_minutes_to_write)
+        self.lists_names.setVisible(is_assembly_to_write_up)
         self.lists_names.setChecked(detail.lists_attendees)
 
     def select_member(self, party_id: int) -> None:
@@ -363,7 +291,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         def select() -> None:
             self.search.clear()
             self.model.set_search("")
-            self.chips.choose("all")
+            self.chips.choose(_EXPECTED_CHIP)
             for line in self.model.rows:
                 if line.row.party_id == party_id:
                     self.table.select_id(line.id)
@@ -403,7 +331,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _show_void_proxy(self) -> None:
         """Explain why the selected member's proxy is not counted, or else the first such proxy."""
         lines = (self.table.current_row(), *self.model.rows)
-        giver = next((line.row for line in lines if line is not None and _has_void_proxy(line)), None)
+        giver = next((line.row for line in lines if line is not None and has_void_proxy(line)), None)
         if giver is None:
             self.proxy_strip.set_result("warn", "")
             return
@@ -435,6 +363,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
         def work(_progress: object) -> None:
             if expected:
+                # The command needs one party to be valid; the service applies it to each of them.
                 command = RecordPresence(
                     meeting_id=meeting_id,
                     presence=presence,
@@ -461,9 +390,9 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.table.step(1)
 
     @needs(Permission.SECRETARIAT)
-    def _tick(self, lines: Sequence[_AttendanceTableRow], is_ticked: bool) -> None:
+    def _tick(self, lines: Sequence[AttendanceTableRow], is_ticked: bool) -> None:
         """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
-        rows = [line.row for line in lines if _is_attending(line) != is_ticked]
+        rows = [line.row for line in lines if is_attending(line) != is_ticked]
         meeting_id = self._meeting_id
         service = self._app.meetings
 
@@ -489,15 +418,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
         """Confirm the right to vote of the ticked members, or of all of them."""
         meeting_id = self._meeting_id
         party_ids = [
-            line.row.party_id
-            for line in self.model.rows
-            if line.row.no_vote_reason and (everybody or _takes_part(line))
+            line.row.party_id for line in self.model.rows if line.row.no_vote_reason and (everybody or takes_part(line))
         ]
         act(self._context, lambda _p: self._app.meetings.admit_voters(meeting_id, party_ids), owner=self)
 
-    def _show_voteless(self, lines: Sequence[_AttendanceTableRow]) -> None:
+    def _show_voteless(self, lines: Sequence[AttendanceTableRow]) -> None:
         """Say how many ticked members had no vote on the day of the meeting according to their records, and why."""
-        reasons = [line.row.no_vote_reason for line in lines if line.row.no_vote_reason and _takes_part(line)]
+        reasons = [line.row.no_vote_reason for line in lines if line.row.no_vote_reason and takes_part(line)]
 
         title = ngettext(
             "{count} ticked member had no vote that day", "{count} ticked members had no vote that day", len(reasons)
@@ -586,28 +513,29 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
         members_question = ""
         if self._committee is not None and not any(attendee.party_id for attendee in rows):
-            committee_kind, _body_id = self._committee
-            members_question = format_members_question(committee_kind)
+            members_question = format_members_question(self._committee.kind)
         self.members_question.set_result("info", members_question)
 
         lines = [
-            _AttendanceTableRow(
+            AttendanceTableRow(
                 id=attendee.key,
                 row=attendee,
                 search_key=search_key(attendee.number, attendee.name, attendee.organisation),
             )
             for attendee in rows
         ]
-        attending_count = sum(map(_is_attending, lines))
-        missing = sum(attendee.presence is None for attendee in rows)
-        self.chips.set_counts({"all": len(rows), "attending": attending_count, "missing": missing})
+        attending_count = sum(map(is_attending, lines))
+        missing_count = sum(attendee.presence is None for attendee in rows)
+        self.chips.set_counts(
+            {_EXPECTED_CHIP: len(rows), _ATTENDING_CHIP: attending_count, _MISSING_CHIP: missing_count}
+        )
 
         self.model.replace(lines)
         self._show_voteless(lines)
         self._show_void_proxy()
         self.holder.set_choices(NameChoice(attendee, attendee.name, number=attendee.number) for attendee in rows)
 
-        votes = sum(line.row.votes for line in lines if _is_attending(line))
+        votes = sum(line.row.votes for line in lines if is_attending(line))
         if detail.totals is not None:
             votes = detail.totals.vote_count
         votes_text = ngettext("{count} vote", "{count} votes", votes)
@@ -616,8 +544,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     def _filter(self, key: str) -> None:
         tests = {
-            "attending": _is_attending,
-            "missing": lambda line: line.row.presence is None,
+            _ATTENDING_CHIP: is_attending,
+            _MISSING_CHIP: lambda line: line.row.presence is None,
         }
         self.model.set_filter("presence", tests.get(key))
 
@@ -633,12 +561,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _tick_sole_match(self) -> None:
         """Tick the only person that the search matches, and get ready for the next name."""
-        lines: Sequence[_AttendanceTableRow] = self.model.shown_rows()
+        lines: Sequence[AttendanceTableRow] = self.model.shown_rows()
 
         # A parent's name also finds the children, whose lines mention it.
         named = [line for line in lines if is_name_prefix(self.search.text(), line.row.name)]
-        if len(named) == 1 and all(line is named[0] or named[0].row.name in line.row.organisation for line in lines):
-            lines = named
+        if len(named) == 1:
+            parent = named[0]
+            if all(line is parent or parent.row.name in line.row.organisation for line in lines):
+                lines = named
 
         if self.search.text().strip() and len(lines) == 1:
             self._tick(lines, True)
@@ -670,34 +600,3 @@ class AttendanceView(MeetingSubview, ScanHandler):
         visible_rows = self.model.shown_rows()
         if not self.table.selected_rows() and visible_rows:
             self.table.select_id(visible_rows[0].id)
-
-
-class _AttendanceTable(CheckableTableView):
-    """Emit ``typed(letter, presence or None)`` on a letter key instead of jumping to a row."""
-
-    typed = Signal(str, object)
-
-    def __init__(self, model: RowTableModel) -> None:
-        super().__init__(model, _is_attending, row_height=46, name=_("Attendance"))
-        self.setSelectionMode(self.SelectionMode.ExtendedSelection)
-        self._is_box_pressed = False
-
-    def mousePressEvent(self, event: QMouseEvent) -> None:
-        column = self.columnAt(event.position().toPoint().x())
-        self._is_box_pressed = column >= 0 and self.rows_model().columns[column].kind == "tick"
-        super().mousePressEvent(event)
-
-    def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        # Under a filter the ticked row leaves, and the slightest drag would select the one that takes its place.
-        if not (self._is_box_pressed and event.buttons()):
-            super().mouseMoveEvent(event)
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.matches(QKeySequence.StandardKey.SelectAll):
-            # Select without ticking, since a tick records a presence.
-            self.rows_model().finish_search()
-            QTableView.selectAll(self)
-        elif event.text().isalnum() and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
-            self.typed.emit(event.text(), None if event.modifiers() else _PRESENCE_KEYS.get(Qt.Key(event.key())))
-        else:
-            super().keyPressEvent(event)

@@ -32,7 +32,7 @@ from secretariat.features.meetings.rules.minutes_structure import MinutesPositio
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.ui.election_fields import OfficeField, SegmentedField
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.voting.rows import ElectionRow, SittingMember
+from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, SittingMember
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
@@ -50,7 +50,9 @@ from secretariat.ui.widgets.value_edits import CountEdit
 
 _SPARE_LINES = 24
 _MEMBER_LINES_IN_VIEW = 3
-_ROUNDS = (0, 1)
+_FIRST_ROUND = 0  # in the keys of the fields; a recorded round's number starts at 1
+_SECOND_ROUND = 1
+_ROUNDS = (_FIRST_ROUND, _SECOND_ROUND)
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
 _BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
 _COUNT_LABELS = {"for_count": N_("For"), "against_count": N_("Against"), "abstention_count": N_("Abstentions")}
@@ -66,6 +68,14 @@ class _Result(enum.StrEnum):
     NEWCOMER = "newcomer"
     NOT_ELECTED = "not_elected"
     LEAVES = "leaves"
+
+
+def _list_rounds(has_second_round: bool) -> tuple[int, ...]:
+    return _ROUNDS if has_second_round else (_FIRST_ROUND,)
+
+
+def _name_candidate_line(index: int) -> str:
+    return str(index)
 
 
 def _name_member_line(person_id: int | None) -> str:
@@ -159,7 +169,8 @@ class _ElectionForm:
         self._people: dict[str, NamePicker[CommitteePersonChoice]] = {}
         self._offices: dict[str, OfficeField] = {}
         self._results: dict[str, SegmentedField] = {}
-        self._shown_body = choices.bodies[0]
+        self._likeliest_body = choices.bodies[0]
+        self._shown_body = self._likeliest_body
         self.initial_values: dict[str, Any] = {"body_id": self._shown_body.key}
 
         self._add_body_fields()
@@ -169,13 +180,13 @@ class _ElectionForm:
         for line, member in self._members.items():
             self._add_member(line, member)
         for index in range(len(self._candidates) + _SPARE_LINES):
-            self._add_candidate(str(index))
+            self._add_candidate(_name_candidate_line(index))
         self._add_vote_fields(today)
 
         if election is not None:
             self._load_election(election)
         if election is None or not election.is_closed:
-            self.initial_values["is_by_board"] = None if self._must_ask_voters(self._shown_body) else False
+            self.initial_values["is_by_board"] = self._propose_is_by_board(self._shown_body)
         for line, office in self._propose_offices(self._shown_body):
             self.initial_values[_name_office_field(line)] = office
 
@@ -195,11 +206,15 @@ class _ElectionForm:
         """Return whether the board is as likely as the assembly to have elected a body."""
         return self._choices.is_assembly and self._choices.has_board and body.kind is CommitteeKind.BUREAU
 
+    def _propose_is_by_board(self, body: ElectableBody) -> bool | None:
+        """Return False to propose the assembly as the voters, or None to leave the choice to the user."""
+        return None if self._must_ask_voters(body) else False
+
     def _propose_offices(self, body: ElectableBody) -> list[tuple[str, str]]:
         """Return the (line, office) pairs with which the election of a first bureau starts."""
         if self._candidates or body.members or body.kind is not CommitteeKind.BUREAU:
             return []
-        return [(str(index), _(office.label)) for index, office in enumerate(_MAIN_OFFICES)]
+        return [(_name_candidate_line(index), _(office.label)) for index, office in enumerate(_MAIN_OFFICES)]
 
     def _leaves_offices_to_board(self, body: ElectableBody) -> bool:
         return body.kind is CommitteeKind.BOARD and not self._choices.elects_board_with_offices
@@ -228,7 +243,7 @@ class _ElectionForm:
                 self._set_value(_name_office_field(line), self._propose_title(member, body))
 
         if not self._form.value("is_by_board"):
-            self._set_value("is_by_board", None if self._must_ask_voters(body) else False)
+            self._set_value("is_by_board", self._propose_is_by_board(body))
             self._form.fields["is_by_board"].set_state("")
         self.show_fields()
 
@@ -244,8 +259,10 @@ class _ElectionForm:
     def focus_first_line(self) -> None:
         """Focus the first candidate, unless that would scroll the people in office out of view."""
         lines = self._list_member_lines()
-        key = _name_result_field(lines[0]) if len(lines) > _MEMBER_LINES_IN_VIEW else _name_person_field("0")
-        self._form.focus(key)
+        if len(lines) > _MEMBER_LINES_IN_VIEW:
+            self._form.focus(_name_result_field(lines[0]))
+        else:
+            self._form.focus(_name_person_field(_name_candidate_line(0)))
 
     def _focus_next_line(self, line: str, name_field: Callable[[str], str]) -> None:
         """Focus the same column of the next line, or its name if that line is empty; after the last line, the vote.
@@ -338,7 +355,7 @@ class _ElectionForm:
         form.add_checkbox("has_second_round", _("Second round"), text=_("Yes"), span=4)
         for round_index in _ROUNDS:
             for key, name in _BALLOT_LABELS.items():
-                text = _("{label}, second round", label=_(name)) if round_index else _(name)
+                text = _("{label}, second round", label=_(name)) if round_index == _SECOND_ROUND else _(name)
                 form.add(_name_ballot_field(key, round_index), text, CountEdit(minimum=0, max_digits=6), 4)
         self._more_options_keys = list(form.fields)[common_count:]
 
@@ -375,7 +392,7 @@ class _ElectionForm:
         values = self.initial_values
         people = {(person.person_id, person.organisation_id): person for person in self._choices.people}
         people_by_id = {person.person_id: person for person in self._choices.people}
-        sitting_ids = {member.person_id for member in self._choices.bodies[0].members}
+        sitting_ids = {member.person_id for member in self._likeliest_body.members}
         free_lines = iter(self._people)
 
         for candidate in self._candidates:
@@ -395,24 +412,27 @@ class _ElectionForm:
                     result = _Result.REELECTED if candidate.is_reelected else _Result.ELECTED
             values[_name_result_field(line)] = result
 
-            office_key = _name_office_field(line)
-            if candidate.title:
-                values[office_key] = candidate.title
-            elif candidate.offices:
-                values[office_key] = format_offices_title(
-                    candidate.offices, "Mme" if candidate.gender is Gender.WOMAN else ""
-                )
-            elif candidate.replaces_offices and line in self._members and self._members[line].title:
-                # An empty field could mean that the office is kept.
-                values[office_key] = format_offices_title([MandateFunction.MEMBER], "")
+            if office := self._format_recorded_office(candidate, line):
+                values[_name_office_field(line)] = office
 
             if not self.is_counted:
                 for round_row in election.round_rows:
                     values[_name_votes_field(line, round_row.number - 1)] = round_row.votes.get(candidate.id)
 
+    def _format_recorded_office(self, candidate: CandidateRow, line: str) -> str:
+        """Return the text of a recorded candidate's office field, or an empty string to leave the field as it is."""
+        if candidate.title:
+            return candidate.title
+        if candidate.offices:
+            return format_offices_title(candidate.offices, "Mme" if candidate.gender is Gender.WOMAN else "")
+        if candidate.replaces_offices and line in self._members and self._members[line].title:
+            # An empty field could mean that the office is kept.
+            return format_offices_title([MandateFunction.MEMBER], "")
+        return ""
+
     def _get_body(self) -> ElectableBody:
         bodies = self._choices.bodies
-        return next((body for body in bodies if body.key == self._form.value("body_id")), bodies[0])
+        return next((body for body in bodies if body.key == self._form.value("body_id")), self._likeliest_body)
 
     def _list_member_lines(self) -> list[str]:
         person_ids = {member.person_id for member in self._get_body().members}
@@ -444,7 +464,7 @@ class _ElectionForm:
         """Show the lines in use, with titles above the first of each group, and the options that apply."""
         form = self._form
         has_second = form.value("has_second_round")
-        rounds = _ROUNDS if has_second else _ROUNDS[:1]
+        rounds = _list_rounds(has_second)
         body = self._get_body()
         self._shown_body = body
 
@@ -464,7 +484,7 @@ class _ElectionForm:
         if form.value("shows_more"):
             shown.update(self._more_options_keys)
         if not has_second:
-            shown -= {_name_ballot_field(key, round_index=1) for key in _BALLOT_LABELS}
+            shown -= {_name_ballot_field(key, _SECOND_ROUND) for key in _BALLOT_LABELS}
         asks_voters = self._must_ask_voters(body) or form.value("is_by_board") or form.value("shows_more")
         if asks_voters and self._choices.is_assembly and not self.is_counted:
             shown.add("is_by_board")
@@ -486,7 +506,7 @@ class _ElectionForm:
 
     def build_command(self, spot: MinutesPosition | None, typed: dict[str, Any]) -> TypeUpElection:
         """Build the command from the form's values. Raises ``ValidationError`` if a line is filled in wrongly."""
-        rounds = _ROUNDS if typed["has_second_round"] else _ROUNDS[:1]
+        rounds = _list_rounds(typed["has_second_round"])
         election = self._choices.election
         member_lines = self._list_member_lines()
         lines = [*member_lines, *self._people]

@@ -45,12 +45,10 @@ from secretariat.features.meetings.rules.states import (
 )
 from secretariat.features.meetings.text.meeting_phrases import explain_quorum, format_quorum_summary, format_vote_count
 from secretariat.features.meetings.ui import meeting_labels
-from secretariat.features.meetings.ui.documents_checks_deadlines_cards import (
-    DocumentsCard,
-    MeetingDeadlinesCard,
-    StatuteChecksCard,
-)
+from secretariat.features.meetings.ui.deadlines_card import MeetingDeadlinesCard
+from secretariat.features.meetings.ui.documents_card import DocumentsCard
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
+from secretariat.features.meetings.ui.statute_checks_card import StatuteChecksCard
 from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.indicator_painting import BarPart

@@ -1,30 +1,18 @@
-"""Show the cards around a meeting's agenda: documents, statute checks and deadlines."""
+"""Check a meeting against the rules of the statutes, and show the result in a card."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QDragEnterEvent, QDropEvent
-from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, format_weekday, join_details
-from secretariat.core.roles import Permission
-from secretariat.core.tones import OptionalTone
+from secretariat.core.locale_formatting import format_date
 from secretariat.features.meetings.planning.rows import MeetingPlan
-from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
-from secretariat.features.meetings.planning.text import (
-    explain_deadline,
-    format_deadline_name,
-    format_deadline_rule,
-    format_deadline_status,
-    format_late_warning,
-)
-from secretariat.features.meetings.rows import DocumentRow, MeetingDetail
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, lacks_amended_statutes
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, lacks_amended_statutes
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import (
     explain_sending_deadline,
@@ -35,33 +23,22 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_voting_age_rule,
 )
 from secretariat.features.meetings.text.postponement import format_postponement_history
+from secretariat.features.meetings.ui.deadlines_card import SOON_DAYS
 from secretariat.features.meetings.ui.meeting_labels import (
     format_sending_progress,
     format_to_convene_count,
     format_truncated_names,
 )
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
-    Pill,
     ThemedIcon,
     button,
     clear_layout,
     column,
     label,
     row,
-    set_layout_spacing,
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import CardPanel, SectionTitle
-
-_SOON_DAYS = 3
-_DEADLINE_STYLES = {
-    DeadlineStatus.DONE: ("checkcircle", "ok"),
-    DeadlineStatus.LATE: ("alert", "bad"),
-    DeadlineStatus.TODAY: ("alert", "warn"),
-    DeadlineStatus.COMING: ("clock", "text2"),
-    DeadlineStatus.CLOSED: ("checkcircle", "text2"),
-}
 
 
 class _Check(NamedTuple):
@@ -79,111 +56,6 @@ def _warn(title: str, explanation: str) -> _Check:
 
 def _inform(title: str, explanation: str) -> _Check:
     return _Check("info", "text2", title, explanation)
-
-
-class DocumentsCard(CardPanel):
-    """List the attached and expected documents of a meeting, and accept dropped files."""
-
-    add_requested = Signal()
-    announce_requested = Signal()
-    attach_requested = Signal(object)
-    open_requested = Signal(object)
-    report_requested = Signal()
-    rename_requested = Signal(object)
-    remove_requested = Signal(object)
-    dropped = Signal(object)
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
-        self.setAcceptDrops(True)
-        self.add(
-            SectionTitle(
-                _("Documents to attach"),
-                link=_("Add"),
-                on_link=self.add_requested.emit,
-                needs=Permission.SECRETARIAT,
-                icon="plus",
-                role="sub",
-            )
-        )
-
-        self._holder = QWidget()
-        self._grid = QGridLayout(self._holder)
-        set_layout_spacing(self._grid, spacing=2)
-        self._grid.setHorizontalSpacing(32)
-        self._documents: tuple[DocumentRow, ...] = ()
-        self._is_narrow = False
-
-        self.empty = label(_("Click “Add” or drop a file here."), "small", wrap=True)
-        self.announce = button(
-            _("Plan a document to attach later"),
-            "link",
-            compact=True,
-            on=self.announce_requested.emit,
-            needs=Permission.SECRETARIAT,
-        )
-        self.add(self._holder, self.empty, row(self.announce, None))
-
-    def show_documents(self, documents: tuple[DocumentRow, ...]) -> None:
-        """Show the documents in two columns filled top to bottom, or in one column if the card is narrow."""
-        self._documents = documents
-        self._lay_out()
-
-    def set_narrow(self, is_narrow: bool) -> None:
-        """Switch between the one-column (narrow) and two-column layouts."""
-        if is_narrow != self._is_narrow:
-            self._is_narrow = is_narrow
-            self._lay_out()
-
-    def _lay_out(self) -> None:
-        documents = self._documents
-        clear_layout(self._grid)
-        row_count = len(documents) if self._is_narrow else (len(documents) + 1) // 2
-        for index, document in enumerate(documents):
-            self._grid.addWidget(self._build_document_row(document), index % row_count, index // row_count)
-
-        self._grid.setColumnStretch(0, 1)
-        self._grid.setColumnStretch(1, 0 if self._is_narrow else 1)
-        self._holder.setVisible(bool(documents))
-        self.empty.setVisible(not documents)
-
-    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        """Accept a drag that carries files or URLs."""
-        if event.mimeData().hasUrls():
-            event.acceptProposedAction()
-
-    def dropEvent(self, event: QDropEvent) -> None:
-        """Emit `dropped` with the path of each local file."""
-        for url in event.mimeData().urls():
-            if url.isLocalFile():
-                self.dropped.emit(Path(url.toLocalFile()))
-
-    def _build_document_row(self, document: DocumentRow) -> QWidget:
-        is_attached = document.state is DocumentState.ATTACHED
-        name = button(document.title, "quiet", icon="file", compact=True)
-        name.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
-        name.clicked.connect(lambda _checked=False: self._show_menu(name, document))
-        name.setAccessibleDescription(_("Attached") if is_attached else _("Expected"))
-        if is_attached:
-            pill = Pill(_("Attached"), "ok", "done", small=True)
-        else:
-            pill = Pill(_("Expected"), "warn", "part", small=True)
-        return wrap_layout(row(name, None, pill, spacing=4))
-
-    def _show_menu(self, anchor: QPushButton, document: DocumentRow) -> None:
-        menu = PlainMenu(self)
-        if document.digest:
-            menu.addAction(_("Open"), lambda: self.open_requested.emit(document))
-        if guess_subject(document.title) is AgendaSubject.ACTIVITY:
-            menu.addAction(_("Open the annual report"), self.report_requested.emit)
-        menu.addAction(
-            _("Replace the file…") if document.digest else _("Attach a file…"),
-            lambda: self.attach_requested.emit(document),
-            needs=Permission.SECRETARIAT,
-        )
-        menu.addAction(_("Rename"), lambda: self.rename_requested.emit(document), needs=Permission.SECRETARIAT)
-        menu.addAction(_("Remove"), lambda: self.remove_requested.emit(document), needs=Permission.SECRETARIAT)
-        menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
 
 class StatuteChecksCard(CardPanel):
@@ -306,6 +178,8 @@ def _evaluate_sending(detail: MeetingDetail) -> list[_Check]:
 def _evaluate_notice(detail: MeetingDetail) -> list[_Check]:
     """Report the notice period. Only a period that the statutes set can be shown as met."""
     sending = detail.sending
+
+    # With no negative ``days_left``, the deadline is stated without its own warning about lateness.
     rule = format_sending_deadline(replace(sending, days_left=0), detail.held_on)
     if warning := format_notice_warning(detail):
         return [_warn(warning, rule)]
@@ -313,7 +187,7 @@ def _evaluate_notice(detail: MeetingDetail) -> list[_Check]:
     if not detail.is_past and (detail.state is MeetingState.DRAFT or detail.to_send_count):
         title = format_sending_title(sending)
         deadline = format_sending_deadline(sending, detail.held_on)
-        if sending.days_left > _SOON_DAYS:
+        if sending.days_left > SOON_DAYS:
             return [_Check("clock", "text2", title, deadline)]
         return [_Check("alert", "bad" if sending.days_left <= 0 else "warn", title, deadline)]
 
@@ -381,96 +255,3 @@ def _evaluate_added_items(detail: MeetingDetail) -> list[_Check]:
             else:
                 checks.append(_Check("checkcircle", "ok", title, titles))
     return checks
-
-
-class MeetingDeadlinesCard(CardPanel):
-    """List the deadlines before a meeting, one per row, with a link to export them to a calendar."""
-
-    calendar_requested = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
-        self.add(
-            SectionTitle(
-                _("Deadlines"),
-                link=_("Add to my calendar"),
-                on_link=self.calendar_requested.emit,
-                icon="calendar",
-                role="sub",
-            )
-        )
-
-        self._holder = QWidget()
-        self._grid = QGridLayout(self._holder)
-        set_layout_spacing(self._grid, spacing=6)
-        self._grid.setHorizontalSpacing(12)
-        self._grid.setColumnStretch(1, 1)
-        self.add(self._holder)
-
-    def show_plan(self, plan: MeetingPlan | None) -> None:
-        """Show the deadlines of a meeting plan, or hide the card if ``plan`` is None."""
-        clear_layout(self._grid)
-        self.setVisible(plan is not None)
-        if plan is None:
-            return
-
-        for index, deadline in enumerate(plan.deadlines):
-            icon, tone = _get_deadline_style(deadline)
-            top = Qt.AlignmentFlag.AlignTop
-            self._grid.addWidget(ThemedIcon(icon, tone, 16), index, 0, top)
-            self._grid.addWidget(_build_description_cell(deadline, plan), index, 1, top)
-            self._grid.addWidget(_build_date_cell(deadline), index, 2, top)
-
-
-def _get_deadline_style(deadline: MeetingDeadline) -> tuple[str, str]:
-    """Return the icon of a deadline and its colour token."""
-    icon, tone = _DEADLINE_STYLES[deadline.status]
-    if deadline.is_advisory and deadline.status is DeadlineStatus.DONE:
-        safety_days = 1 if deadline.is_cautious else 0
-        is_short = deadline.step is PlanningStep.SENDING and deadline.notice_given + safety_days < deadline.days
-        return ("alert", "warn") if is_short else (icon, "text2")
-    if deadline.is_advisory and deadline.status is DeadlineStatus.LATE:
-        return "clock", "text2"
-
-    if deadline.status is DeadlineStatus.COMING and deadline.days_left <= _SOON_DAYS:
-        return "clock", "warn"
-    if deadline.status is DeadlineStatus.DONE and deadline.breaks_rule:
-        return "alert", "warn"
-    return icon, tone
-
-
-def _get_text_tone(deadline: MeetingDeadline) -> OptionalTone:
-    return "bad" if deadline.status is DeadlineStatus.LATE and not deadline.is_advisory else ""
-
-
-def _build_description_cell(deadline: MeetingDeadline, plan: MeetingPlan) -> QWidget:
-    tone = _get_text_tone(deadline)
-    texts = column(label(format_deadline_name(deadline), "medium", tone=tone, wrap=True), spacing=0)
-    count = _format_count(deadline, plan)
-    explanation = join_details(format_deadline_rule(deadline, plan.held_on), count)
-    warning = format_late_warning(deadline)
-    if explanation:
-        texts.addWidget(label(explanation, "small", wrap=True))
-    if warning:
-        texts.addWidget(label(warning, "small", tone=tone, wrap=True))
-
-    holder = wrap_layout(texts)
-    holder.setToolTip("\n".join(explain_deadline(deadline, plan.held_on)))
-    return holder
-
-
-def _format_count(deadline: MeetingDeadline, plan: MeetingPlan) -> str:
-    if deadline.step is PlanningStep.CANDIDACIES and plan.candidate_count:
-        return ngettext("{count} candidate", "{count} candidates", plan.candidate_count)
-    if deadline.step is PlanningStep.PROXIES and plan.proxy_count:
-        return ngettext("{count} proxy", "{count} proxies", plan.proxy_count)
-    return ""
-
-
-def _build_date_cell(deadline: MeetingDeadline) -> QWidget:
-    short_weekday = format_weekday(deadline.on)[:3] + "."
-    day = label(_("{weekday} {date}", weekday=short_weekday, date=format_date(deadline.on)), "medium")
-    status_label = label(format_deadline_status(deadline), "small", tone=_get_text_tone(deadline))
-    for widget in (day, status_label):
-        widget.setAlignment(Qt.AlignmentFlag.AlignRight)
-    return wrap_layout(row(column(day, status_label, spacing=0)))

@@ -1,0 +1,147 @@
+"""Provide the table of a meeting's attendance: its rows, columns and keys."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence, QMouseEvent
+from PySide6.QtWidgets import QTableView
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.tones import Tone
+from secretariat.features.meetings.rows import MeetingAttendanceRow
+from secretariat.features.meetings.rules.proxies import VOID_STATUSES
+from secretariat.features.meetings.rules.states import PRESENCE_LABELS, AttendanceStatus
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_model import RowTableModel
+
+
+class _PillStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+
+_PRESENCE_STYLES = {
+    AttendanceStatus.PRESENT: _PillStyle("ok", "done"),
+    AttendanceStatus.REMOTE: _PillStyle("info", "done"),
+    AttendanceStatus.REPRESENTED: _PillStyle("plum", "part"),
+    AttendanceStatus.EXCUSED: _PillStyle("neutral", "none"),
+    AttendanceStatus.ABSENT: _PillStyle("neutral", "none"),
+}
+
+
+PRESENCE_KEYS = {
+    Qt.Key.Key_P: AttendanceStatus.PRESENT,
+    Qt.Key.Key_D: AttendanceStatus.REMOTE,
+    Qt.Key.Key_R: AttendanceStatus.REPRESENTED,
+    Qt.Key.Key_E: AttendanceStatus.EXCUSED,
+    Qt.Key.Key_A: AttendanceStatus.ABSENT,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceTableRow:
+    id: str
+    row: MeetingAttendanceRow
+    search_key: str
+
+
+def is_attending(line: AttendanceTableRow) -> bool:
+    return line.row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+
+
+def has_void_proxy(line: AttendanceTableRow) -> bool:
+    return line.row.proxy is not None and line.row.proxy.standing in VOID_STATUSES
+
+
+def takes_part(line: AttendanceTableRow) -> bool:
+    """Return whether a person attends or gave a proxy, even one that is not counted."""
+    return is_attending(line) or line.row.proxy is not None
+
+
+def _get_style(line: AttendanceTableRow) -> _PillStyle:
+    if has_void_proxy(line) or (line.row.proxy is not None and line.row.proxy.waived):
+        return _PillStyle("warn", "act")
+    return _PRESENCE_STYLES[line.row.presence] if line.row.presence else _PillStyle("neutral", "wait")
+
+
+def _format_presence_pill(line: AttendanceTableRow) -> str:
+    if has_void_proxy(line):
+        return _("Proxy not counted")
+    if line.row.proxy is not None and not line.row.proxy.counts:
+        return _("Proxy given to {name}", name=line.row.represented_by)
+    if line.row.presence is None:
+        return _("Not recorded")
+    if line.row.presence is AttendanceStatus.REPRESENTED:
+        return _("Represented by {name}", name=line.row.represented_by)
+    return _(PRESENCE_LABELS[line.row.presence])
+
+
+def build_attendance_columns() -> tuple[TableColumn, ...]:
+    return (
+        checkbox_column(is_attending),
+        TableColumn(
+            key="number",
+            title=lambda: pgettext("column", "No."),
+            text=lambda line: line.row.number,
+            width=76,
+            kind="muted",
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Person"),
+            text=lambda line: line.row.name,
+            kind="two_lines",
+            width=260,
+            stretch=2,
+            second=lambda line: line.row.organisation or line.row.title or line.row.no_vote_reason,
+            sort=lambda line: line.row.sort_key,
+        ),
+        TableColumn(
+            key="votes", title=lambda: _("Votes"), text=lambda line: str(line.row.votes), kind="number", width=72
+        ),
+        TableColumn(
+            key="presence",
+            title=lambda: _("Presence"),
+            text=_format_presence_pill,
+            kind="pill",
+            width=280,
+            tone=lambda line: _get_style(line).tone,
+            sign=lambda line: _get_style(line).sign,
+        ),
+    )
+
+
+class AttendanceTable(CheckableTableView):
+    """Emit ``typed(letter, presence or None)`` on a letter key instead of jumping to a row."""
+
+    typed = Signal(str, object)
+
+    def __init__(self, model: RowTableModel) -> None:
+        super().__init__(model, is_attending, row_height=46, name=_("Attendance"))
+        self.setSelectionMode(self.SelectionMode.ExtendedSelection)
+        self._is_box_pressed = False
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        column = self.columnAt(event.position().toPoint().x())
+        self._is_box_pressed = column >= 0 and self.rows_model().columns[column].kind == "tick"
+        super().mousePressEvent(event)
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        # Under a filter the ticked row leaves, and the slightest drag would select the one that takes its place.
+        if not (self._is_box_pressed and event.buttons()):
+            super().mouseMoveEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.matches(QKeySequence.StandardKey.SelectAll):
+            # Select without ticking, since a tick records a presence.
+            self.rows_model().finish_search()
+            QTableView.selectAll(self)
+        elif event.text().isalnum() and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            presence = None if event.modifiers() else PRESENCE_KEYS.get(Qt.Key(event.key()))
+            self.typed.emit(event.text(), presence)
+        else:
+            super().keyPressEvent(event)
