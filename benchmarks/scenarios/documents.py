@@ -11,7 +11,8 @@ from typing import Any
 
 from secretariat.bootstrap import open_association
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder
+from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
 from secretariat.features.members.cards_service import build_card_issuer, build_membership_card
 
 

@@ -70,7 +70,7 @@ def _export_meetings(archive: ExportArchive) -> None:
     for meeting in archive.session.scalars(select(Meeting).order_by(Meeting.held_on, Meeting.id)):
         folder = (_("Meetings"), f"{meeting.reference} {meeting.title}")
         _add_minutes(archive, folder, meeting)
-        _add_lists(archive, folder, meeting)
+        _add_meeting_lists(archive, folder, meeting)
 
         for file in archive.session.scalars(select(MeetingDocument).filter_by(meeting_id=meeting.id)):
             archive.add_attachment((*folder, _("Documents"), file.file_name), file.digest)
@@ -90,9 +90,10 @@ def _add_minutes(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) 
     """Add the archived PDF of each version and erratum, and the draft if there is one."""
     session = archive.session
     documents = load_signed_document_rows(session, meeting)
+    has_several_versions = bool(documents) and documents[-1].version_number > 1
     for document in documents:
         name = _(document.kind.label) + f" {meeting.reference}"
-        if documents[-1].version_number > 1:
+        if has_several_versions:
             name = _("{title} (version {number})", title=name, number=document.version_number)
         archive.add_attachment((*folder, f"{name}.pdf"), document.pdf_digest)
 
@@ -111,7 +112,8 @@ def _has_proceedings(session: Session, meeting: Meeting) -> bool:
     )
 
 
-def _add_lists(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) -> None:
+def _add_meeting_lists(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) -> None:
+    """Add a meeting's agenda and, from its day on, its attendance."""
     agenda = select(MeetingAgendaItem).filter_by(meeting_id=meeting.id).order_by(MeetingAgendaItem.position)
     archive.add_rows(
         (*folder, _("Agenda")),

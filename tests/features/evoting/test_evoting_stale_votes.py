@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change
-from secretariat.features.meetings.documents.convocation_content import (
+from secretariat.features.meetings.documents.reply_page import (
     format_advance_voting_paragraphs,
     format_candidacy_paragraphs,
 )

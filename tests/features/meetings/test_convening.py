@@ -17,7 +17,8 @@ from secretariat.core.sandbox import WorkerDiedError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
-from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder
+from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
 from secretariat.features.meetings.rows import group_by_envelope
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.members.rules.members import Channel

@@ -14,7 +14,8 @@ from secretariat.core.i18n import set_language
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder
+from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
 from secretariat.features.meetings.pdf.convocation import write_convocations
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind

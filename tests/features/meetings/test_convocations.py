@@ -23,7 +23,8 @@ from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.service.queueing import NothingToSendError
 from secretariat.features.mail.text.template_engine import CompiledTemplate, InvalidTemplateError, check_template
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
-from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder
+from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.service.convocations import ConvocationChangedError, ConvocationIncompleteError
@@ -61,7 +62,7 @@ def issue(app: Application, sample: MeetingSample, target: Path) -> tuple[Path, 
 def test_every_member_is_a_recipient_and_candidates_only_when_asked(app: Application) -> None:
     sample = prepare(app)
     names = [row.name for row in app.meetings.convocation_draft(sample.meeting_id).recipients]
-    assert names == sorted(names, key=lambda name: name.removeprefix("L’").casefold()) or len(names) == 6
+    assert names == ["Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Société Perdue", "Tramontane"]
     assert "Bocage Logiciel" not in names
     assert app.meetings.recipient_count(sample.meeting_id) == len(names) == 6
     with_candidates = app.meetings.convocation_draft(sample.meeting_id, with_candidates=True).recipients

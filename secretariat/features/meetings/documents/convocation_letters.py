@@ -1,16 +1,14 @@
-"""Build the letters that convene a meeting or cancel it, with the calendar entry that goes with them."""
+"""Build the mailing that convenes a meeting: its letters, enclosures and addressees."""
 
 from __future__ import annotations
 
-import hashlib
 import io
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime, timedelta
+from datetime import datetime
 from functools import cache, cached_property
 from typing import Any, ClassVar, Self
 
-from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, document_language, for_document, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date, join_details
@@ -18,16 +16,14 @@ from secretariat.core.progress import Progress
 from secretariat.core.tones import OptionalTone
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence, ObstacleSource
+from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.family_letters import number_envelope_letters
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.sender_details import SenderDetail, find_missing_sender_details
 from secretariat.features.mail.text.template_engine import render_subject
-from secretariat.features.meetings.documents.convocation_content import (
-    ConvocationBuilder,
-    ConvocationOptions,
-    build_meeting_values,
-)
+from secretariat.features.meetings.documents.calendar_event import build_meeting_calendar_event
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, offers_proxy_form
+from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.convocation import (
     build_convocation_letter,
@@ -36,61 +32,13 @@ from secretariat.features.meetings.pdf.convocation import (
 )
 from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail, RecipientRow, group_by_envelope
 from secretariat.features.meetings.rules.convocation import NO_ADDRESS, NO_SIGNATORY
-from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import TO_MEETING, format_convocation_gaps, format_meeting_time
 from secretariat.features.members.rules.members import Channel
-from secretariat.formats.icalendar_writer import CalendarEvent, build_calendar_bytes
+from secretariat.formats.icalendar_writer import build_calendar_bytes
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.letter_content import Letter, LetterLink
-
-_DEFAULT_DURATION = timedelta(hours=2)
-
-
-def build_meeting_calendar_event(
-    meeting: Meeting | MeetingDetail, agenda: Sequence[str], association_key: str, changed_at: datetime
-) -> CalendarEvent:
-    """Build the calendar event of a meeting. Its UID is stable, so a new export replaces the old one."""
-    starts_at: datetime | date = meeting.held_on
-    ends_at = None
-    if meeting.starts is not None:
-        starts_at = datetime.combine(meeting.held_on, meeting.starts)
-        ends_at = starts_at + _DEFAULT_DURATION
-        if meeting.ends:
-            ends_at = compute_end_datetime(meeting.held_on, meeting.starts, meeting.ends)
-
-    town = f"{meeting.postcode} {meeting.city}".strip()
-    return CalendarEvent(
-        uid=build_calendar_uid(association_key, meeting.reference, "meeting"),
-        sequence=meeting.version,
-        title=meeting.title,
-        starts_at=starts_at,
-        ends_at=ends_at,
-        zone=meeting.time_zone,
-        place=", ".join(part for part in (meeting.room, meeting.street, town) if part),
-        description="\n".join(f"{rank}. {title}" for rank, title in enumerate(agenda, start=1)),
-        url=meeting.video_link,
-        is_cancelled=meeting.state is MeetingState.CANCELLED,
-        changed_at=changed_at,
-    )
-
-
-def build_calendar_uid(association_key: str, reference: str, step: str) -> str:
-    """Build a calendar UID from the association's secret key, to avoid clashes between associations."""
-    association = hashlib.sha256(f"agenda|{association_key}".encode()).hexdigest()[:16]
-    return f"{reference}-{step}-{association}@secretariat"
-
-
-@dataclass(frozen=True, kw_only=True)
-class CancellationLetters(LetterCorrespondence):
-    """Notify the convened members that the meeting is cancelled."""
-
-    detail: MeetingDetail
-
-    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
-        return build_meeting_values(self.detail)
-
 
 _CONVOCATION_KEY = "convocation"
 _CALENDAR_KEY = "date"
@@ -190,7 +138,10 @@ class ConvocationLetters(Correspondence):
 
     @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
-        """Return the selected attachments: the personal convocation PDF, then the meeting's documents."""
+        """Return the selected attachments: the personal convocation PDF, then the meeting's documents.
+
+        Takes the PDF out of the cache that ``prerender_attachments`` fills.
+        """
         personal_files: tuple[MailAttachment, ...] = ()
         if _CONVOCATION_KEY in keys:
             if addressee.party_id not in self._prerendered:
@@ -223,35 +174,23 @@ class ConvocationLetters(Correspondence):
         The documents follow the last letter of each envelope. Hand-delivered letters come last, with the list of
         receipts to sign (AG-9).
         """
-        from secretariat.pdf.enclosures import is_pdf, write_with_enclosures
+        from secretariat.pdf.enclosures import write_with_enclosures
 
         letters = self._get_builder(by_email=False)
         by_id = {addressee.party_id: addressee for addressee in addressees}
-        by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}
-        mentions = {addressee.party_id: addressee.delivery_mention for addressee in addressees}
-        rows = [row for row in self.draft.recipients if row.id in by_hand]
-        handed = [row for row in rows if by_hand[row.id]]
-        posted = [row for row in rows if not (by_hand[row.id] or mentions[row.id])]
-        # Each recipient signs for their own letter.
-        registered = [(row,) for row in rows if mentions[row.id]]
-
-        titles = {enclosure.key: for_document(enclosure.label) for enclosure in self.enclosures}
-        files = {**self.documents, **{file.name: file for file in self.attached_files}}
-        attachments = [
-            (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)
-        ]
-
-        envelopes = (*group_by_envelope(posted), *registered, *group_by_envelope(handed))
+        rows = [row for row in self.draft.recipients if row.id in by_id]
+        handed = [row for row in rows if by_id[row.id].channel is Channel.HAND]
+        attachments = self._list_printable_attachments(keys)
 
         recipients = []
         attachments_per_letter = []
-        for rank, envelope in enumerate(envelopes, start=1):
+        for rank, envelope in enumerate(_sort_into_envelopes(rows, handed, by_id), start=1):
             group = [by_id[row.id] for row in envelope]
             if envelope[0].family is not None:
                 group = self.address_envelope(group)
             for addressee in number_envelope_letters(group, rank):
                 row = self._address_row(addressee)
-                recipients.append(letters.build_letter(row, mentions[row.id], addressee.envelope_note))
+                recipients.append(letters.build_letter(row, by_id[row.id].delivery_mention, addressee.envelope_note))
                 attachments_per_letter.append(attachments if row.id == envelope[-1].id else [])
 
         if handed:
@@ -266,6 +205,16 @@ class ConvocationLetters(Correspondence):
             ),
             attachments_per_letter,
         )
+
+    def _list_printable_attachments(self, keys: Collection[str]) -> list[tuple[str, bytes]]:
+        """Return the title and content of each selected file that is a PDF."""
+        from secretariat.pdf.enclosures import is_pdf
+
+        titles = {enclosure.key: for_document(enclosure.label) for enclosure in self.enclosures}
+        files = {**self.documents, **{file.name: file for file in self.attached_files}}
+        return [
+            (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)
+        ]
 
     def _address_row(self, addressee: Addressee) -> RecipientRow:
         """Return a member's row, addressed and greeted as in this e-mail or envelope."""
@@ -294,6 +243,17 @@ class ConvocationLetters(Correspondence):
             )
             self._builders[by_email] = ConvocationBuilder(self.draft, options)
         return self._builders[by_email]
+
+
+def _sort_into_envelopes(
+    rows: list[RecipientRow], handed: list[RecipientRow], addressees: Mapping[int, Addressee]
+) -> list[Sequence[RecipientRow]]:
+    """Return the envelopes in printing order: plain post, registered post, then the ``handed`` letters."""
+    handed_ids = {row.id for row in handed}
+    posted = [row for row in rows if row.id not in handed_ids and not addressees[row.id].delivery_mention]
+    # Each recipient signs for their own letter.
+    registered = [(row,) for row in rows if addressees[row.id].delivery_mention]
+    return [*group_by_envelope(posted), *registered, *group_by_envelope(handed)]
 
 
 def build_convocation_letters(
@@ -362,8 +322,7 @@ def _list_enclosures(draft: ConvocationDraft, document_ids: Collection[int], now
     meeting = draft.meeting
     enclosures = []
     if not meeting.is_informal:
-        allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
-        label = _("Convocation and proxy form") if allows_proxies else _("Convocation")
+        label = _("Convocation and proxy form") if offers_proxy_form(meeting) else _("Convocation")
         enclosures.append(Enclosure(key=_CONVOCATION_KEY, label=label))
 
     titles = {document.id: document.title for document in meeting.documents}

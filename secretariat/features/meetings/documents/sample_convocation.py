@@ -11,7 +11,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Statutes, Territory
-from secretariat.features.meetings.documents.convocation_content import (
+from secretariat.features.meetings.documents.convocation_values import (
     ConvocationOptions,
     build_common_values,
     build_member_values,
@@ -19,7 +19,7 @@ from secretariat.features.meetings.documents.convocation_content import (
 from secretariat.features.meetings.rows import ConvocationDraft, DocumentRow, MeetingDetail, MinutesRow, RecipientRow
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.quorum import QuorumFigures
-from secretariat.features.meetings.rules.states import DocumentState, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, DocumentState, MeetingState, MinutesState
 from secretariat.features.members.rules.members import Channel
 
 _TODAY = date(2027, 5, 31)
@@ -93,7 +93,7 @@ _MEETING = MeetingDetail(
     city="Clairvent",
     video_link="https://visio.example/ag",
     video_opens=time(18, 15),
-    rank=1,
+    rank=FIRST_CONVOCATION,
     convened_by="",
     candidacy_text="",
     proxies_due_on=date(2027, 6, 15),

@@ -16,7 +16,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import Placeholder
-from secretariat.features.meetings.documents.convocation_content import build_meeting_values
+from secretariat.features.meetings.documents.convocation_values import build_meeting_values
 from secretariat.features.meetings.finished_minutes.rows import PostMeetingTasks, SealRow, SignedDocumentRow
 from secretariat.features.meetings.finished_minutes.rules import format_fingerprint
 from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading

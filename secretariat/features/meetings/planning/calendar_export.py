@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from secretariat.core.i18n import _
-from secretariat.features.meetings.documents.convocation_letters import build_calendar_uid, build_meeting_calendar_event
+from secretariat.features.meetings.documents.calendar_event import build_calendar_uid, build_meeting_calendar_event
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import PlanningStep

@@ -54,7 +54,8 @@ from secretariat.features.meetings.text.meeting_phrases import format_convocatio
 from secretariat.features.members.rows import MemberAddressee
 
 if TYPE_CHECKING:
-    from secretariat.features.meetings.documents.convocation_letters import CancellationLetters, ConvocationLetters
+    from secretariat.features.meetings.documents.cancellation_letters import CancellationLetters
+    from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters
 
 
 class ConvocationIncompleteError(UserError):
@@ -164,7 +165,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
         return replace(letters, enclosures=(*letters.enclosures, card))
 
     def _build_cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
-        from secretariat.features.meetings.documents.convocation_letters import CancellationLetters
+        from secretariat.features.meetings.documents.cancellation_letters import CancellationLetters
 
         session = unit.session
         detail = self._load_detail(unit, meeting.id)
