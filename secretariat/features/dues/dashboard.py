@@ -30,9 +30,9 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
     SendRenewalLettersRoute,
 )
+from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignRow
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail, count_owing_members
 from secretariat.features.dues.rows.deposits import UndepositedCheques
-from secretariat.features.dues.rows.dues import CampaignDetail, CampaignRow
 from secretariat.features.dues.rows.headcounts import HeadcountTally
 from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.dues.rules.headcount_corrections import REQUEST

@@ -17,8 +17,9 @@ from secretariat.features.association.rules import MeetingKind, MembershipYearKi
 from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
 from secretariat.features.dues.dashboard import iter_call_todos, iter_debt_todos
 from secretariat.features.dues.routes import SendDuesCallRoute, SendFormalNoticeRoute, SendRemindersRoute
+from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignFigures
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
-from secretariat.features.dues.rows.dues import CampaignDetail, CampaignFigures, DuesTotal
+from secretariat.features.dues.rows.dues import DuesTotal
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
 from secretariat.features.events.dashboard import build_events_figure, iter_event_dates, iter_event_todos
 from secretariat.features.events.rows.events import RegistrationCounts

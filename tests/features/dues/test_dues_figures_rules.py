@@ -7,7 +7,8 @@ from fractions import Fraction
 
 import pytest
 
-from secretariat.features.dues.rows.dues import CampaignFigures, DuesTotal
+from secretariat.features.dues.rows.campaigns import CampaignFigures
+from secretariat.features.dues.rows.dues import DuesTotal
 
 pytestmark = pytest.mark.quick
 

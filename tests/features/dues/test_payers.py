@@ -19,7 +19,7 @@ from secretariat.features.dues.commands import (
     RecordChequeDeposit,
     RecordPayment,
 )
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.service.collection import DuePaidError

@@ -13,7 +13,7 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import EditPayment, RefundCredit
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod

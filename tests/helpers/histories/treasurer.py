@@ -12,7 +12,8 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.ledger.commands import SaveAccount

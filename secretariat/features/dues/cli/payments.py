@@ -28,7 +28,7 @@ from secretariat.features.dues.commands import (
     RecordChequeDeposit,
     RefundCredit,
 )
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name

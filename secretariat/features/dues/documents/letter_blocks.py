@@ -13,7 +13,8 @@ from secretariat.features.association.letterhead_data import format_registered_a
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
 from secretariat.features.dues.rules.shares import sum_shares

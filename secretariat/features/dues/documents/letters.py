@@ -23,8 +23,9 @@ from secretariat.features.dues.documents.letter_blocks import (
     join_due_references,
 )
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rows.dues import DueRow, Payer
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
+from secretariat.features.dues.rows.payments import Payer
 from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee

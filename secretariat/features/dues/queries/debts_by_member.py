@@ -22,7 +22,7 @@ from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.refused_instalments import apply_refused_instalments
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail, OtherDebtsRowId
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,
     ReminderHoldReason,

@@ -21,7 +21,8 @@ from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.rates import load_never_reduced
 from secretariat.features.dues.queries.scales import load_scale_lines
-from secretariat.features.dues.rows.dues import CampaignRow, DueChange, DueRow, DuesTotal
+from secretariat.features.dues.rows.campaigns import CampaignRow
+from secretariat.features.dues.rows.dues import DueChange, DueRow, DuesTotal
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee, NeverReduced

@@ -22,7 +22,7 @@ from secretariat.features.dues.queries.enrolments import (
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
-from secretariat.features.dues.rows.dues import UncallableMember
+from secretariat.features.dues.rows.campaigns import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first

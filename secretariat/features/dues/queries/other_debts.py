@@ -14,8 +14,8 @@ from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key, search_key, sort_name
-from secretariat.features.dues.rows.deposits import PayerKey, get_payer_key
 from secretariat.features.dues.rows.dues import DueRow, OutsiderId
+from secretariat.features.dues.rows.payment_entry import PayerKey, get_payer_key
 from secretariat.features.dues.rules.settlement import Charge, compute_single_due_status
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.allocations import is_held, select_splits

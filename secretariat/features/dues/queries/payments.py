@@ -29,15 +29,15 @@ from secretariat.features.dues.queries.expected_dues import (
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.rows.deposits import (
+from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
+from secretariat.features.dues.rows.payment_entry import (
     PayerAccount,
     PayerKey,
     PaymentDestinations,
     ReceivingAccount,
     get_payer_key,
 )
-from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
-from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
+from secretariat.features.dues.rows.payments import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment, compute_expected_amounts
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, format_year_label

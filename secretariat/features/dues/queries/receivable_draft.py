@@ -11,8 +11,8 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.other_debts import load_other_charges
 from secretariat.features.dues.queries.payments import load_open_charges
-from secretariat.features.dues.rows.deposits import get_payer_key
-from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft
+from secretariat.features.dues.rows.payment_entry import get_payer_key
+from secretariat.features.dues.rows.payments import OpenDue, PaymentDraft
 from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.models import GrantReceivable, Invoice, InvoiceItem, Split
 from secretariat.features.ledger.queries.allocations import load_credits, load_held_amounts

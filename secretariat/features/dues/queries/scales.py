@@ -7,8 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency, load_season_calendar
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.rows.dues import ScaleRow
-from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail
+from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail, ScaleRow
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesOrigin

@@ -18,7 +18,7 @@ from secretariat.features.dues.queries.rates import (
     load_priced_season,
     load_rates,
 )
-from secretariat.features.dues.rows.dues import SeasonDraft
+from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.members.models import MemberDiscount, Membership
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.members.rules.members import State

@@ -66,6 +66,11 @@ class Debtor:
         return day
 
     @property
+    def is_for_dues(self) -> bool:
+        """Return whether the debts are dues, rather than places and sales."""
+        return self.dues[0].is_due
+
+    @property
     def owed(self) -> Decimal:
         return sum((due.balance for due in self.dues), ZERO)
 
@@ -85,7 +90,7 @@ class Debtor:
     @property
     def late_after(self) -> date:
         """Return the last date whose reminders do not count: an automatic due can be reminded on its first day."""
-        if not self.dues[0].is_due:  # a place can be reminded before the event
+        if not self.is_for_dues:  # a place can be reminded before the event
             return min(due.called_on for due in self.dues) - timedelta(days=1)
         is_late_at_once = all(due.is_automatic and not due.instalments for due in self.dues)
         return self.since - timedelta(days=1) if is_late_at_once else self.since
@@ -186,6 +191,7 @@ class DebtRow:
 
     @property
     def is_for_dues(self) -> bool:
+        """Return whether the debts are dues, rather than places and sales; a row never mixes them."""
         return self.dues[0].is_due
 
     @property

@@ -1,26 +1,17 @@
-"""Define the frozen rows of dues, campaigns and payments used by screens, lists and documents."""
+"""Define the rows of dues, with their adjustments and totals."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
-from fractions import Fraction
-from typing import NamedTuple, Self
+from typing import Self
 
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list
-from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
-from secretariat.features.dues.rules.pricing import LateJoining
-from secretariat.features.dues.rules.rates import PricedActivity, Rate
-from secretariat.features.dues.rules.reductions import Reduction
-from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.dues.rules.settlement import Charge, DuesOrigin, DuesStatus, Prorata
-from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentMethod, PaymentReversal
-from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -149,8 +140,8 @@ class DueRow:
             return ""
 
         # The rule leaves no line if the member's discount was better. Its name ends with its percentage.
-        first = self.lines[0]
-        return first.reason if first.is_automatic and first.reason.endswith("%") else ""
+        first_line = self.lines[0]
+        return first_line.reason if first_line.is_automatic and first_line.reason.endswith("%") else ""
 
     @property
     def corrections(self) -> tuple[DueChange, ...]:
@@ -189,34 +180,6 @@ def format_due_status(row: DueRow) -> str:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CampaignRow:
-    """Hold a dues campaign for lists and selectors."""
-
-    id: int
-    version: int
-    year: int  # the season's starting year
-    label: str
-    starts_on: date
-    ends_on: date
-    called_on: date
-    due_on: date
-    scale_id: int
-    prorata: Prorata
-    sent_on: date | None
-    closed_on: date | None
-    origin: DuesOrigin = DuesOrigin.CALL
-
-    @property
-    def is_automatic(self) -> bool:
-        """Return whether the members owe this year's dues without a call."""
-        return self.origin is DuesOrigin.AUTOMATIC
-
-    @property
-    def is_open(self) -> bool:
-        return self.closed_on is None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class DuesTotal:
     """Hold a total amount and the number of dues in it."""
 
@@ -228,253 +191,3 @@ class DuesTotal:
         return DuesTotal(
             amount=self.amount - removed.amount + added.amount, count=self.count - removed.count + added.count
         )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CampaignFigures:
-    """Hold a campaign's called, collected, upcoming and overdue totals as of a date.
-
-    ``collected.count`` counts the dues paid in full; ``partly_count`` those paid in part, late or not.
-    """
-
-    called: DuesTotal
-    collected: DuesTotal
-    to_come: DuesTotal
-    late: DuesTotal
-    partly_count: int
-    held: Decimal = ZERO  # the part of ``to_come`` that cheques kept for later cover
-
-    def apply_change(self, removed: CampaignFigures, added: CampaignFigures) -> CampaignFigures:
-        """Return new campaign totals with ``removed`` subtracted and ``added`` added."""
-        return CampaignFigures(
-            called=self.called.apply_change(removed.called, added.called),
-            collected=self.collected.apply_change(removed.collected, added.collected),
-            to_come=self.to_come.apply_change(removed.to_come, added.to_come),
-            late=self.late.apply_change(removed.late, added.late),
-            partly_count=self.partly_count - removed.partly_count + added.partly_count,
-            held=self.held - removed.held + added.held,
-        )
-
-    @property
-    def share(self) -> Fraction:
-        """Return the collected fraction, rounded down to a whole percent so that 100 % means fully paid."""
-        ratio = Fraction(self.collected.amount) / Fraction(self.called.amount) if self.called.amount else Fraction(1)
-        return Fraction(int(ratio * 100), 100)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CampaignDetail:
-    """Hold a campaign and its dues as of a date; ``campaign`` is None if there is none."""
-
-    campaign: CampaignRow | None
-    campaigns: tuple[CampaignRow, ...]
-    figures: CampaignFigures
-    rows: tuple[DueRow, ...]
-    uncalled_count: int
-    has_members: bool
-    currency: str
-    on: date
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RefundRow:
-    """Hold a refund of a payment's credit."""
-
-    id: int
-    refunded_on: date
-    amount: Decimal
-    method: PaymentMethod
-
-
-class PaymentPart(NamedTuple):
-    """Hold what a payment gave to one receivable or category; ``label`` is a year for a due, else a name."""
-
-    amount: Decimal
-    label: str
-    reference: str = ""  # empty for a category
-    is_due: bool = False
-    is_gift: bool = False
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PaymentRow:
-    """Hold a payment for the payment list; a cancelled payment stays listed with its number.
-
-    ``parts`` and ``credit`` say where it went; ``allocated_to`` joins the references of the receivables among them.
-    """
-
-    id: int
-    version: int
-    party_id: int | None  # None if the payer is not in the database
-    member_number: str
-    name: str
-    sort_key: str
-    number: str
-    paid_on: date
-    amount: Decimal
-    method: PaymentMethod
-    cheque_number: str
-    bank: str
-    reference: str
-    note: str
-    allocated_to: str
-    credit: Decimal
-    kept_until: date | None
-    cancelled_on: date | None
-    cancel_reason: str
-    search_key: str
-    means_name: str = ""  # of a means that the association named
-    slip_id: int | None = None
-    deposit_slip: str = ""  # number of the deposit slip
-    ending: PaymentReversal | None = None
-    reversed_on: date | None = None  # when the money went back; ``cancelled_on`` is when that was entered
-    refunds: tuple[RefundRow, ...] = ()
-    had_credit: bool = False  # even if it has since been used
-    is_reserved: bool = False  # its credit is kept for the season ``reserved_year``, or else to be refunded
-    reserved_year: int | None = None  # a starting year
-    is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
-    parts: tuple[PaymentPart, ...] = ()
-    payer_name: str = ""  # of somebody else who paid for the member
-    guardian_id: int | None = None  # if that was her guardian
-
-    @property
-    def paid_by(self) -> str:
-        """Return the payer's name, followed by the member's if they differ."""
-        return f"{self.payer_name} ({self.name})" if self.payer_name else self.name
-
-    @property
-    def gift(self) -> Decimal:
-        return sum((part.amount for part in self.parts if part.is_gift), ZERO)
-
-    @property
-    def received(self) -> Decimal:
-        """Return the amount net of refunds; zero for a cancelled payment or a held cheque."""
-        if self.cancelled_on or self.kept_until:
-            return ZERO
-        if not self.refunds:
-            return self.amount
-        return self.amount - sum(refund.amount for refund in self.refunds)
-
-    @property
-    def is_received(self) -> bool:
-        """Return whether the net amount received is not zero."""
-        return bool(self.received)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Payer:
-    """Hold somebody who paid or was paid for, with the payments and the debts that they went to, oldest first."""
-
-    reader: MemberAddressee
-    payments: tuple[PaymentRow, ...]
-    dues: tuple[DueRow, ...]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OpenDue:
-    """Hold an unpaid due to which a payment can be allocated.
-
-    A due that paying would create has no reference yet, and an ``ExpectedDueId``.
-    """
-
-    charge: Charge
-    reference: str
-    label: str
-    held: Decimal = ZERO  # the part of the balance that held cheques will pay
-    is_proposed: bool = True  # false for another season than the one being paid
-    expected: Decimal = ZERO  # its part of the suggested amount, once it is ticked
-    enrollees: Mapping[int, str] = field(default_factory=dict)  # the names of those whom paying it enrols, by party id
-    housemate: str = ""  # whose due it is, if not the payer's
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PaymentDraft:
-    """Hold the initial data of the payment form: the payer and the open dues, oldest first.
-
-    ``expected`` is the suggested amount, as in batch entry. ``others`` are the open places and sales, which ``owed``
-    leaves out, like the dues that paying would create.
-    """
-
-    party_id: int
-    number: str
-    name: str
-    dues: tuple[OpenDue, ...]
-    credit: Decimal
-    owed: Decimal
-    expected: Decimal
-    currency: str
-    others: tuple[OpenDue, ...] = ()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ScaleRow:
-    """Hold a scale with its lines in the order of the categories, and the starting years of its seasons."""
-
-    id: int
-    version: int
-    name: str
-    effective_on: date
-    prorata: Prorata
-    lines: tuple[ScaleLineRow, ...]
-    years: tuple[int, ...]
-    reductions: tuple[Reduction, ...] = ()
-    late_percent: int | None = None
-    late_from: date | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class UncallableMember:
-    """Hold an active member whose dues cannot be computed, with the error to fix."""
-
-    party_id: int
-    membership_id: int
-    number: str
-    name: str
-    problem: UserError
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CampaignPreview:
-    """Hold the totals that a campaign would call; ``by_category`` is keyed by category name."""
-
-    count: int
-    total: Decimal
-    exempt_count: int
-    reduced_count: int
-    left_out: tuple[UncallableMember, ...]
-    by_category: Mapping[str, DuesTotal] = field(default_factory=dict)
-    reductions: DuesTotal = DuesTotal()  # already deducted from the other amounts
-    currency: str = "EUR"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CampaignDraft:
-    """Hold the default values of a new campaign; ``scale_id`` is None if there is no scale."""
-
-    year: int  # the season's starting year
-    label: str
-    starts_on: date
-    ends_on: date
-    called_on: date
-    due_on: date
-    scale_id: int | None
-    prorata: Prorata
-    scales: tuple[ScaleRow, ...]
-    currency: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SeasonDraft:
-    """Hold the season to prepare, with the rates that apply to it so far and the number of members who stay."""
-
-    period: MembershipPeriod
-    previous: MembershipPeriod
-    has_begun: bool
-    is_over: bool
-    rates: tuple[Rate, ...]
-    member_count: int
-    currency: str
-    late_joining: LateJoining
-    activities: tuple[PricedActivity, ...]
-    lasting_discount_count: int
-    ending_discount_count: int  # those granted for the previous season only

@@ -5,7 +5,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rows.dues import CampaignPreview, DuesTotal, UncallableMember
+from secretariat.features.dues.rows.campaigns import CampaignPreview, UncallableMember
+from secretariat.features.dues.rows.dues import DuesTotal
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import Charge, DuesOrigin, Prorata
 from secretariat.features.dues.rules.shares import DueShare

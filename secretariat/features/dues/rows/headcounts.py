@@ -1,5 +1,7 @@
 """Define the rows of the headcounts that members declare."""
 
+_NO_ID = 0  # an unmatched line has neither a due nor a category
+
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -9,7 +11,8 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.money import get_currency
-from secretariat.features.dues.rows.dues import CampaignRow, DuesTotal
+from secretariat.features.dues.rows.campaigns import CampaignRow
+from secretariat.features.dues.rows.dues import DuesTotal
 from secretariat.features.dues.rules.headcount_corrections import BULK_CORRECTABLE, DueBasis, HeadcountOutcome
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -23,13 +26,13 @@ class DueHeadcountRow:
     after applying ``change``, which includes ``tax``.
     """
 
-    id: int  # party id
-    due_id: int = 0
+    id: int  # the party id; for an unmatched line, minus its number in the file
+    due_id: int = _NO_ID
     number: str = ""
     name: str
     sort_key: str = ""
     search_key: str
-    category_id: int = 0
+    category_id: int = _NO_ID
     known: int | None = None
     declared: int | None = None
     former_bracket: str = ""

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from secretariat.features.dues.rows.deposits import PaymentDestinations
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.payment_entry import PaymentDestinations
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.members.rows import PayerRow
 
 

@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
-from secretariat.features.dues.rows.dues import ScaleRow
+from secretariat.features.dues.rules.reductions import Reduction
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.dues.rules.settlement import Prorata
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,3 +34,19 @@ class ScaleDetail:
     def get_membership_year(self, on: date) -> MembershipPeriod:
         """Return the membership year that contains a date."""
         return compute_membership_period(self.year_kind, self.year_start_month, on)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ScaleRow:
+    """Hold a scale with its lines in the order of the categories, and the starting years of its seasons."""
+
+    id: int
+    version: int
+    name: str
+    effective_on: date
+    prorata: Prorata
+    lines: tuple[ScaleLineRow, ...]
+    years: tuple[int, ...]
+    reductions: tuple[Reduction, ...] = ()
+    late_percent: int | None = None
+    late_from: date | None = None

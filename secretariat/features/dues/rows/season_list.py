@@ -8,7 +8,8 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
-from secretariat.features.dues.rows.dues import CampaignFigures, CampaignRow, DueRow, DuesTotal
+from secretariat.features.dues.rows.campaigns import CampaignFigures, CampaignRow
+from secretariat.features.dues.rows.dues import DueRow, DuesTotal
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 

@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.shares import DueShare, sum_shares
 from secretariat.features.ledger.rules.kinds import ZERO
 

@@ -1,8 +1,7 @@
-"""Work out the payments to expect: instalments, the likely amount of a payment, and the total of a batch."""
+"""Work out the payments to expect: instalments, the day on which they are late, and the likely amount."""
 
 from __future__ import annotations
 
-import enum
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -53,17 +52,6 @@ def compute_overdue_amount(parts: Sequence[ScheduledInstalment], balance: Decima
     return balance - sum((part.amount for part in parts if part.due_on >= on), ZERO)
 
 
-class ControlTotalStatus(enum.Enum):
-    """Result of comparing the entered payments with the control total."""
-
-    UNDER_WAY = enum.auto()
-    RIGHT_NEXT = enum.auto()  # with the payment that is being typed
-    RIGHT = enum.auto()
-    TWICE = enum.auto()  # over by exactly the amount of one line
-    SWAPPED = enum.auto()  # transposed digits always give a difference that is a multiple of nine
-    GAP = enum.auto()
-
-
 def compute_expected_amounts(
     dues: Sequence[Charge], plans: Mapping[int, Sequence[ScheduledInstalment]], on: date
 ) -> dict[int, Decimal]:
@@ -84,28 +72,6 @@ def compute_expected_amounts(
         if amount := compute_overdue_amount(parts, due.balance, due.due_on, cutoff):
             expected[due.id] = amount
     return expected
-
-
-def compare_control_total(
-    total: Decimal, entered: Sequence[Decimal], pending: Decimal | None = None
-) -> ControlTotalStatus:
-    """Compare the entered amounts with the control total of a payment batch.
-
-    ``pending`` is the amount being typed. A shortfall is a discrepancy only if it is smaller than every entered amount
-    and nothing is pending.
-    """
-    remaining = total - sum(entered, ZERO)
-    if not remaining:
-        return ControlTotalStatus.RIGHT
-    if remaining == pending:
-        return ControlTotalStatus.RIGHT_NEXT
-    if remaining > 0 and (pending is not None or remaining >= min(entered, default=ZERO)):
-        return ControlTotalStatus.UNDER_WAY
-    if -remaining in entered:
-        return ControlTotalStatus.TWICE
-
-    is_multiple_of_nine = remaining * 100 % 9 == 0
-    return ControlTotalStatus.SWAPPED if is_multiple_of_nine else ControlTotalStatus.GAP
 
 
 def get_last_day_to_pay(due_on: date, origin: DuesOrigin) -> date:

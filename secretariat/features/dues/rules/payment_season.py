@@ -20,7 +20,8 @@ _DUE_REFERENCE = re.compile(r"\bCOT-(?P<year>20\d\d)-\d", re.IGNORECASE)
 
 def find_named_season(text: str) -> int | None:
     """Return the starting year of the one season that a text names, as in « 2027-2028 » or « 2027/28 », or None."""
-    years = {2000 + int(first) for first, last in _SEASON.findall(text) if int(last) == int(first) + 1}
+    seasons = ((int(match["first"]), int(match["last"])) for match in _SEASON.finditer(text))
+    years = {2000 + first for first, last in seasons if last == first + 1}
     return years.pop() if len(years) == 1 else None
 
 

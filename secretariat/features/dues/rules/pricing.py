@@ -136,24 +136,41 @@ class PriceFormula:
         parts = [
             self.late_joining.compute_share(member.joined_on, self.starts_on, self.ends_on) for member in enrollees
         ]
-        lines = {}
+        lines: dict[ShareKey, Decimal] = {}
         for member, member_part in zip(enrollees, parts, strict=True):
-            prices: dict[int | None, Decimal] = {None: rate} if member is enrollees[0] else {}
-            prices.update(member.activities.items())
-            reducible = {id_: price for id_, price in prices.items() if not self.never_reduced.covers(member, id_)}
+            # A household owes its rate from the day on which its first member joined.
+            holder_rate = rate if member is enrollees[0] else None
+            lines.update(self._compute_member_lines(member, holder_rate, max(parts), member_part, reduction_percent))
+        return lines
 
-            full = sum(reducible.values(), ZERO)
-            reduced = apply_discount(full, reduction_percent)
-            if member.discount is not None:
-                reduced = min(reduced, member.discount.deduct_from(full))
+    def _compute_member_lines(
+        self,
+        member: Enrollee,
+        rate: Decimal | None,
+        rate_part: Fraction,
+        activity_part: Fraction,
+        reduction_percent: int | None,
+    ) -> dict[ShareKey, Decimal]:
+        """Return the unrounded amounts of one member's activities, and of the ``rate`` if she holds the due.
 
-            for activity_id, price in prices.items():
-                amount = price
-                if full and activity_id in reducible:
-                    # A household owes its rate from the day on which its first member joined.
-                    part = max(parts) if activity_id is None else member_part
-                    amount = price * reduced * part.numerator / (full * part.denominator)
-                lines[ShareKey(member.party_id, activity_id)] = amount
+        ``rate_part`` and ``activity_part`` are what late joining leaves to pay of each.
+        """
+        prices: dict[int | None, Decimal] = {} if rate is None else {None: rate}  # by activity id; None for the rate
+        prices.update(member.activities.items())
+        reducible = {id_: price for id_, price in prices.items() if not self.never_reduced.covers(member, id_)}
+
+        full = sum(reducible.values(), ZERO)
+        reduced = apply_discount(full, reduction_percent)
+        if member.discount is not None:
+            reduced = min(reduced, member.discount.deduct_from(full))
+
+        lines = {}
+        for activity_id, price in prices.items():
+            amount = price
+            if full and activity_id in reducible:
+                part = rate_part if activity_id is None else activity_part
+                amount = price * reduced * part.numerator / (full * part.denominator)
+            lines[ShareKey(member.party_id, activity_id)] = amount
         return lines
 
 

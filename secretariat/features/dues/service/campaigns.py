@@ -25,7 +25,7 @@ from secretariat.features.dues.queries.due_balances import load_invoice_mail_dat
 from secretariat.features.dues.queries.letter_recipients import load_reminders_stamp
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_list import refresh_season_list
-from secretariat.features.dues.rows.dues import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.season_change import is_ending

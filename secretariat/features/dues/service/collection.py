@@ -34,7 +34,8 @@ from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rows.debts import DebtsDetail
-from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
 from secretariat.features.dues.service.allocations import has_own_payment, keep_as_credit
 from secretariat.features.dues.service.due_changes import add_settlement_line, delete_enrolment, find_change_date

@@ -25,7 +25,7 @@ from secretariat.features.dues.queries.declared_headcounts import (
     load_headcount_detail,
     load_headcount_tally,
 )
-from secretariat.features.dues.rows.dues import CampaignRow
+from secretariat.features.dues.rows.campaigns import CampaignRow
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM

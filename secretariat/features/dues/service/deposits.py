@@ -24,14 +24,9 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.features.dues.queries import deposits
 from secretariat.features.dues.queries.payments import load_payer_accounts, load_payer_and_debtor_keys
-from secretariat.features.dues.rows.deposits import (
-    DepositSlipRow,
-    PayerAccount,
-    PayerKey,
-    PaymentBatchDetail,
-    UndepositedCheques,
-)
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, UndepositedCheques
+from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentActions,

@@ -30,7 +30,7 @@ from secretariat.features.dues.queries.rates import (
 )
 from secretariat.features.dues.queries.season_list import load_season_list, load_season_totals
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
-from secretariat.features.dues.rows.dues import SeasonDraft
+from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate

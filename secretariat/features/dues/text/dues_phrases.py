@@ -16,7 +16,8 @@ from secretariat.core.locale_formatting import (
     format_short_money,
 )
 from secretariat.features.dues.rows.deposits import HeldCheque, PaymentBatchLine
-from secretariat.features.dues.rows.dues import DueRow, PaymentPart, PaymentRow
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 

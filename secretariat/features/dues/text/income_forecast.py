@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_day_month
-from secretariat.features.dues.rows.dues import ScaleRow
+from secretariat.features.dues.rows.scales import ScaleRow
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import Prorata

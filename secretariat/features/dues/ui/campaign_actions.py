@@ -18,7 +18,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.rows.dues import CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.campaigns import CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rows.season_list import SeasonList
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.income_forecast import list_prorata_options

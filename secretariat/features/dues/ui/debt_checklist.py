@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft
+from secretariat.features.dues.rows.payments import OpenDue, PaymentDraft
 from secretariat.features.dues.rules.settlement import PaymentSplit
 from secretariat.features.dues.ui.payment_entry import TickedDebts
 from secretariat.features.ledger.rules.kinds import ZERO

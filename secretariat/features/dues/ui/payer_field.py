@@ -29,7 +29,7 @@ from secretariat.core.text_normalization import (
     split_words,
 )
 from secretariat.db.change_feed import Changes
-from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations, get_payer_key
+from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey, PaymentDestinations, get_payer_key
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.text.dues_phrases import format_debt_names
 from secretariat.features.ledger.rules.kinds import ZERO

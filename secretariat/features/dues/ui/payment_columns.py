@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.core.tones import ForegroundColour, Tone
-from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.text.dues_phrases import (
     describe_payment_cancellation,
     describe_payment_parts,

@@ -12,8 +12,9 @@ from uuid import uuid4
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, join_details
 from secretariat.features.dues.commands import Cheque, RecordPayment
-from secretariat.features.dues.rows.deposits import PayerAccount, PaymentBatchLine
-from secretariat.features.dues.rows.dues import OpenDue
+from secretariat.features.dues.rows.deposits import PaymentBatchLine
+from secretariat.features.dues.rows.payment_entry import PayerAccount
+from secretariat.features.dues.rows.payments import OpenDue
 from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,

@@ -22,8 +22,8 @@ from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
 from secretariat.features.dues.commands import Cheque
-from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations
-from secretariat.features.dues.rows.dues import PaymentDraft
+from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey, PaymentDestinations
+from secretariat.features.dues.rows.payments import PaymentDraft
 from secretariat.features.dues.rules.payer_names import is_relative_name
 from secretariat.features.dues.rules.settlement import PaymentSplit, apply_allocations
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist

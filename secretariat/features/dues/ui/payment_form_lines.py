@@ -13,7 +13,7 @@ from secretariat.core.date_parsing import DateTense, add_months
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.features.dues.commands import Cheque
-from secretariat.features.dues.rows.deposits import PaymentDestinations
+from secretariat.features.dues.rows.payment_entry import PaymentDestinations
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,
     PayerNameEdit,

@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import CampaignYearRoute
-from secretariat.features.dues.rows.dues import SeasonDraft
+from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, show_price_error

@@ -17,8 +17,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import UndatedMembersRoute
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
-from secretariat.features.dues.rows.dues import ScaleRow
-from secretariat.features.dues.rows.scales import ScaleDetail
+from secretariat.features.dues.rows.scales import ScaleDetail, ScaleRow
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.dues.rules.settlement import Prorata

@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, join_details
 from secretariat.core.roles import Permission
-from secretariat.features.dues.rows.dues import CampaignRow
+from secretariat.features.dues.rows.campaigns import CampaignRow
 from secretariat.features.dues.rows.headcounts import HeadcountTally
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
 from secretariat.ui.widgets.basic_controls import Pill, button, icon_button, label, row

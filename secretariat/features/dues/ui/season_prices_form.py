@@ -11,7 +11,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.dues.rows.dues import SeasonDraft
+from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.income_forecast import list_prorata_options

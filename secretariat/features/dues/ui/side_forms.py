@@ -27,7 +27,8 @@ from secretariat.features.dues.commands import (
     SetDueFollowUp,
 )
 from secretariat.features.dues.rows.debts import DebtRow
-from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS, format_payment_reversal
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction

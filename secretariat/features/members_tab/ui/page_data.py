@@ -16,8 +16,8 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.association.rules.enums import MembershipYearKind
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod, compute_membership_period
-from secretariat.features.dues.rows.dues import ScaleRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
+from secretariat.features.dues.rows.scales import ScaleRow
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
 from secretariat.features.members.rows import (
     CategoryRow,

@@ -19,9 +19,9 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rows.deposits import PaymentDestinations
-from secretariat.features.dues.rows.dues import PaymentDraft
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
+from secretariat.features.dues.rows.payment_entry import PaymentDestinations
+from secretariat.features.dues.rows.payments import PaymentDraft
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.service.payments import build_balance_changed_error
 from secretariat.features.dues.ui.payer_field import PayerChoice

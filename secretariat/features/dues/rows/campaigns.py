@@ -1,0 +1,150 @@
+"""Define the rows of campaigns: their totals, their previews, and the drafts of the next one."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+
+from secretariat.core.errors import UserError
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.rows.dues import DueRow, DuesTotal
+from secretariat.features.dues.rows.scales import ScaleRow
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
+from secretariat.features.ledger.rules.kinds import ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignRow:
+    """Hold a dues campaign for lists and selectors."""
+
+    id: int
+    version: int
+    year: int  # the season's starting year
+    label: str
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int
+    prorata: Prorata
+    sent_on: date | None
+    closed_on: date | None
+    origin: DuesOrigin = DuesOrigin.CALL
+
+    @property
+    def is_automatic(self) -> bool:
+        """Return whether the members owe this year's dues without a call."""
+        return self.origin is DuesOrigin.AUTOMATIC
+
+    @property
+    def is_open(self) -> bool:
+        return self.closed_on is None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignFigures:
+    """Hold a campaign's called, collected, upcoming and overdue totals as of a date.
+
+    ``collected.count`` counts the dues paid in full; ``partly_count`` those paid in part, late or not.
+    """
+
+    called: DuesTotal
+    collected: DuesTotal
+    to_come: DuesTotal
+    late: DuesTotal
+    partly_count: int
+    held: Decimal = ZERO  # the part of ``to_come`` that cheques kept for later cover
+
+    def apply_change(self, removed: CampaignFigures, added: CampaignFigures) -> CampaignFigures:
+        """Return new campaign totals with ``removed`` subtracted and ``added`` added."""
+        return CampaignFigures(
+            called=self.called.apply_change(removed.called, added.called),
+            collected=self.collected.apply_change(removed.collected, added.collected),
+            to_come=self.to_come.apply_change(removed.to_come, added.to_come),
+            late=self.late.apply_change(removed.late, added.late),
+            partly_count=self.partly_count - removed.partly_count + added.partly_count,
+            held=self.held - removed.held + added.held,
+        )
+
+    @property
+    def share(self) -> Fraction:
+        """Return the collected fraction, rounded down to a whole percent so that 100 % means fully paid."""
+        ratio = Fraction(self.collected.amount) / Fraction(self.called.amount) if self.called.amount else Fraction(1)
+        return Fraction(int(ratio * 100), 100)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignDetail:
+    """Hold a campaign and its dues as of a date; ``campaign`` is None if there is none."""
+
+    campaign: CampaignRow | None
+    campaigns: tuple[CampaignRow, ...]
+    figures: CampaignFigures
+    rows: tuple[DueRow, ...]
+    uncalled_count: int
+    has_members: bool
+    currency: str
+    on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UncallableMember:
+    """Hold an active member whose dues cannot be computed, with the error to fix."""
+
+    party_id: int
+    membership_id: int
+    number: str
+    name: str
+    problem: UserError
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignPreview:
+    """Hold the totals that a campaign would call; ``by_category`` is keyed by category name."""
+
+    count: int
+    total: Decimal
+    exempt_count: int
+    reduced_count: int
+    left_out: tuple[UncallableMember, ...]
+    by_category: Mapping[str, DuesTotal] = field(default_factory=dict)
+    reductions: DuesTotal = DuesTotal()  # already deducted from the other amounts
+    currency: str = "EUR"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignDraft:
+    """Hold the default values of a new campaign; ``scale_id`` is None if there is no scale."""
+
+    year: int  # the season's starting year
+    label: str
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int | None
+    prorata: Prorata
+    scales: tuple[ScaleRow, ...]
+    currency: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeasonDraft:
+    """Hold the season to prepare, with the rates that apply to it so far and the number of members who stay."""
+
+    period: MembershipPeriod
+    previous: MembershipPeriod
+    has_begun: bool
+    is_over: bool
+    rates: tuple[Rate, ...]
+    member_count: int
+    currency: str
+    late_joining: LateJoining
+    activities: tuple[PricedActivity, ...]
+    lasting_discount_count: int
+    ending_discount_count: int  # those granted for the previous season only

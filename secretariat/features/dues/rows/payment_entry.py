@@ -1,0 +1,110 @@
+"""Define what the entry of a payment proposes: the payer's debts and habits, the accounts and the categories."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.rules.settlement import Charge
+from secretariat.features.ledger.rows.book import FinanceCategoryRow
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
+
+PayerKey = int | str
+"""A party id, or the ``name_key`` of somebody who is not in the directory."""
+
+
+def get_payer_key(party_id: int | None, name: str) -> PayerKey:
+    """Return a payer's party id or, for somebody who is not in the directory, the key of her name.
+
+    For such a payer, ``party_id`` is None, 0 or an ``OutsiderId``.
+    """
+    return party_id if party_id is not None and party_id > 0 else name_key(name)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PayerAccount:
+    """Hold a payer's open debts and payment habits, used to prefill a payment.
+
+    ``dues`` includes places and sales and treats held cheques as paid; ``owed`` does neither. ``expected`` gives
+    amounts and ``labels`` years or names, by receivable id. ``paid_by`` maps the names of third-party payers to the
+    last year in which they paid. ``name`` is set for a payer who is not among the members.
+    """
+
+    name: str = ""
+    dues: tuple[Charge, ...] = ()
+    owed: Decimal = ZERO
+    expected: Mapping[int, Decimal] = field(default_factory=dict)
+    labels: Mapping[int, str] = field(default_factory=dict)
+    bank: str = ""
+    bank_year: int = 0  # of the payment that gave ``bank``; meaningless without a bank
+    paid_by: Mapping[str, int] = field(default_factory=dict)
+    search_key: str = ""
+    invoice_numbers: Mapping[int, str] = field(default_factory=dict)  # by receivable id
+    housemate_ids: tuple[int, ...] = ()
+    guardian: str = ""  # the name of the adult who pays for a child
+
+    @property
+    def remaining(self) -> Decimal:
+        """Return the balance not covered by any recorded payment or held cheque."""
+        return sum((due.balance for due in self.dues), ZERO)
+
+    @property
+    def expected_amount(self) -> Decimal:
+        """Return the amount that the member is expected to pay."""
+        return sum(self.expected.values(), ZERO)
+
+
+class ReceivingAccount(NamedTuple):
+    """Hold an open account into which a payment can go."""
+
+    id: int
+    name: str
+    kind: AccountKind
+
+
+_USUAL_METHODS = {
+    AccountKind.CASH: PaymentMethod.CASH,
+    AccountKind.CHEQUES: PaymentMethod.CHEQUE,
+    AccountKind.ONLINE: PaymentMethod.CARD,
+    AccountKind.VOUCHERS: PaymentMethod.VOUCHER,
+}
+
+
+_REACHABLE_KINDS = {
+    PaymentMethod.TRANSFER: [AccountKind.BANK, AccountKind.SAVINGS],
+    PaymentMethod.CASH: [AccountKind.CASH],
+    PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE],
+    PaymentMethod.VOUCHER: [],  # its account is chosen with the means
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentDestinations:
+    """Hold the open accounts, oldest first, the categories other than dues, and known banks."""
+
+    accounts: tuple[ReceivingAccount, ...] = ()
+    categories: tuple[FinanceCategoryRow, ...] = ()
+    banks: tuple[str, ...] = ()
+    same_season_from: date = date.min  # an earlier payment may be for another season than one of today
+    currency: str = "EUR"
+
+    def find_category_id(self, key: CategoryKey) -> int | None:
+        return next((category.id for category in self.categories if category.key is key), None)
+
+    def find_method(self, account_id: int | None) -> PaymentMethod | None:
+        """Return the usual means of payment into an account, or None without one."""
+        for account in self.accounts:
+            if account.id == account_id:
+                return _USUAL_METHODS.get(account.kind, PaymentMethod.TRANSFER)
+        return None
+
+    def list_accounts(self, method: PaymentMethod) -> list[tuple[int, str]]:
+        """List the accounts that a means of payment can reach as (id, name), the default one first."""
+        accounts = []
+        for kind in _REACHABLE_KINDS.get(method, [AccountKind.BANK]):
+            accounts += [(account.id, account.name) for account in self.accounts if account.kind is kind]
+        return accounts

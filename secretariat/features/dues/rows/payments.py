@@ -1,0 +1,144 @@
+"""Define the rows of payments, for their list, their documents and their form."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rules.settlement import Charge
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
+from secretariat.features.members.rows import MemberAddressee
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RefundRow:
+    """Hold a refund of a payment's credit."""
+
+    id: int
+    refunded_on: date
+    amount: Decimal
+    method: PaymentMethod
+
+
+class PaymentPart(NamedTuple):
+    """Hold what a payment gave to one receivable or category; ``label`` is a year for a due, else a name."""
+
+    amount: Decimal
+    label: str
+    reference: str = ""  # empty for a category
+    is_due: bool = False
+    is_gift: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentRow:
+    """Hold a payment for the payment list; a cancelled payment stays listed with its number.
+
+    ``parts`` and ``credit`` say where it went; ``allocated_to`` joins the references of the receivables among them.
+    """
+
+    id: int
+    version: int
+    party_id: int | None  # None if the payer is not in the database
+    member_number: str
+    name: str
+    sort_key: str
+    number: str
+    paid_on: date
+    amount: Decimal
+    method: PaymentMethod
+    cheque_number: str
+    bank: str
+    reference: str
+    note: str
+    allocated_to: str
+    credit: Decimal
+    kept_until: date | None
+    cancelled_on: date | None
+    cancel_reason: str
+    search_key: str
+    means_name: str = ""  # of a means that the association named
+    slip_id: int | None = None
+    deposit_slip: str = ""  # number of the deposit slip
+    ending: PaymentReversal | None = None
+    reversed_on: date | None = None  # when the money went back; ``cancelled_on`` is when that was entered
+    refunds: tuple[RefundRow, ...] = ()
+    had_credit: bool = False  # even if it has since been used
+    is_reserved: bool = False  # its credit is kept for the season ``reserved_year``, or else to be refunded
+    reserved_year: int | None = None  # a starting year
+    is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
+    parts: tuple[PaymentPart, ...] = ()
+    payer_name: str = ""  # of somebody else who paid for the member
+    guardian_id: int | None = None  # if that was her guardian
+
+    @property
+    def paid_by(self) -> str:
+        """Return the payer's name, followed by the member's if they differ."""
+        return f"{self.payer_name} ({self.name})" if self.payer_name else self.name
+
+    @property
+    def gift(self) -> Decimal:
+        return sum((part.amount for part in self.parts if part.is_gift), ZERO)
+
+    @property
+    def received(self) -> Decimal:
+        """Return the amount net of refunds; zero for a cancelled payment or a held cheque."""
+        if self.cancelled_on or self.kept_until:
+            return ZERO
+        if not self.refunds:
+            return self.amount
+        return self.amount - sum(refund.amount for refund in self.refunds)
+
+    @property
+    def is_received(self) -> bool:
+        """Return whether the net amount received is not zero."""
+        return bool(self.received)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Payer:
+    """Hold somebody who paid or was paid for, with the payments and the debts that they went to, oldest first."""
+
+    reader: MemberAddressee
+    payments: tuple[PaymentRow, ...]
+    dues: tuple[DueRow, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenDue:
+    """Hold an unpaid due to which a payment can be allocated.
+
+    A due that paying would create has no reference yet, and an ``ExpectedDueId``.
+    """
+
+    charge: Charge
+    reference: str
+    label: str
+    held: Decimal = ZERO  # the part of the balance that held cheques will pay
+    is_proposed: bool = True  # false for another season than the one being paid
+    expected: Decimal = ZERO  # its part of the suggested amount, once it is ticked
+    enrollees: Mapping[int, str] = field(default_factory=dict)  # the names of those whom paying it enrols, by party id
+    housemate: str = ""  # whose due it is, if not the payer's
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentDraft:
+    """Hold the initial data of the payment form: the payer and the open dues, oldest first.
+
+    ``expected`` is the suggested amount, as in batch entry. ``others`` are the open places and sales, which ``owed``
+    leaves out, like the dues that paying would create.
+    """
+
+    party_id: int
+    number: str
+    name: str
+    dues: tuple[OpenDue, ...]
+    credit: Decimal
+    owed: Decimal
+    expected: Decimal
+    currency: str
+    others: tuple[OpenDue, ...] = ()
