@@ -52,6 +52,6 @@ def _build_bureau_notices(unit: WriteUnit) -> Iterator[str]:
     changes = unit.find_changed_rows(Mandate, "starts_on")
     created_ids = (mandate_id for mandate_id, (before, _after) in changes.items() if not before)
     for day in {unit.get(Mandate, mandate_id).starts_on for mandate_id in created_ids}:
-        from secretariat.features.committees.queries.officers import build_remaining_bureau_notices
+        from secretariat.features.committees.queries.officer_notices import build_remaining_bureau_notices
 
         yield from build_remaining_bureau_notices(unit.session, day)

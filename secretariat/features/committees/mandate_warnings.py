@@ -16,13 +16,8 @@ from secretariat.features.committees.rows import (
     CommitteeWarningKind,
     MandateRow,
 )
-from secretariat.features.committees.rules import (
-    GOVERNING_KINDS,
-    MandateOrigin,
-    SignaturePower,
-    select_in_office,
-)
-from secretariat.features.committees.terms import count_successive_mandates
+from secretariat.features.committees.rules import GOVERNING_KINDS, MandateOrigin, SignaturePower
+from secretariat.features.committees.terms import count_successive_mandates, select_in_office
 from secretariat.features.members.rows import CompanyGroup
 
 # Mandates that expired longer ago than this no longer get a warning.

@@ -1,4 +1,4 @@
-"""Define the kinds of committees and mandates (CA-1), who is in office on a date, terms, deadlines and titles."""
+"""Define the rules of committees and mandates (CA-1): their kinds, offices, titles and dates."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any, TypeVar
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
@@ -14,10 +13,7 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
 from secretariat.core.working_days import next_working_day
 from secretariat.features.association.rules import Territory
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.members.rules.members import Gender, infer_gender
-
-M = TypeVar("M", bound=Any)
 
 
 class CommitteeKind(TextChoices):
@@ -109,11 +105,6 @@ def compute_precedence(function: MandateFunction, title: str) -> tuple[int, floa
     return PROTOCOL_ORDER[function], int(number.group()) if number else float("inf")
 
 
-def find_dated_committees(mandates: Iterable[M]) -> set[int]:
-    """Return the ids of the committees that have a dated mandate. In the others, a new member needs no start date."""
-    return {mandate.body_id for mandate in mandates if mandate.starts_on != SINCE_ALWAYS or mandate.ended_on}
-
-
 def guess_office(text: str) -> MandateFunction | None:
     """Return the office that a text such as « Trésorière adjointe » names; None for a former or honorary one."""
     folded = normalize(text)
@@ -181,24 +172,6 @@ def get_mandate_end(planned_end_on: date | None, ended_on: date | None) -> date 
     This is for comparing entered periods. ``MandateRow.is_in_office`` says who is in office.
     """
     return ended_on or planned_end_on
-
-
-def select_in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = False) -> list[M]:
-    """Select the mandates of one committee that are in office on a date.
-
-    On a renewal date, incoming mandates replace outgoing ones, unless ``before_renewal`` is set. If no mandate starts
-    that day, outgoing ones count until its end.
-    """
-    running = [mandate for mandate in mandates if mandate.is_in_office(on)]
-    outgoing = [mandate for mandate in running if mandate.starts_on < on == mandate.in_office_until]
-    entering = [mandate for mandate in running if mandate.starts_on == on]
-
-    if before_renewal:
-        # A new committee has no former members, so its first ones count.
-        return [mandate for mandate in running if mandate not in entering] or running
-    if entering:
-        return [mandate for mandate in running if mandate not in outgoing]
-    return running
 
 
 def do_periods_overlap(first: tuple[date, date | None], second: tuple[date, date | None]) -> bool:

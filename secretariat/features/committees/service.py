@@ -18,7 +18,7 @@ from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method, today_query_method
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, Statutes
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees import documents
 from secretariat.features.committees.commands import (
     EndMandate,
@@ -29,6 +29,7 @@ from secretariat.features.committees.commands import (
 )
 from secretariat.features.committees.documents import write_officers
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
+from secretariat.features.committees.mandate_checks import check_mandate_allowed, load_predecessor, resolve_planned_end
 from secretariat.features.committees.models import Committee, Declaration, Mandate
 from secretariat.features.committees.mutations import (
     CommitteeNameTakenError,
@@ -39,7 +40,11 @@ from secretariat.features.committees.mutations import (
 from secretariat.features.committees.new_mandates import build_mandate
 from secretariat.features.committees.officer_changes import add_president_as_signatory, find_successor_start
 from secretariat.features.committees.queries import composition, officers
-from secretariat.features.committees.queries.composition import load_committee_statutes
+from secretariat.features.committees.queries.declarations import (
+    find_declaration,
+    load_change_to_declare,
+    load_declarations,
+)
 from secretariat.features.committees.queries.mandates import (
     find_committee_by_name,
     find_overlapping_mandate,
@@ -51,34 +56,15 @@ from secretariat.features.committees.queries.mandates import (
 )
 from secretariat.features.committees.queries.officer_proposals import propose_officers
 from secretariat.features.committees.queries.person_choices import load_person_choices
+from secretariat.features.committees.queries.signatories import load_former_signatories, load_signatories_on
 from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     JOINABLE_KINDS,
-    CommitteeKind,
     MandateOrigin,
     compute_planned_end,
-    do_periods_overlap,
-    get_mandate_end,
 )
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.company_groups import load_company_groups
-
-
-class OverlappingMandateError(UserError):
-    """Raised when a person would hold two seats on one committee at the same time (CA-1)."""
-
-
-class CoOptionForbiddenError(UserError):
-    """Raised when the statutes do not allow the board to co-opt (CA-4)."""
-
-
-class SeatLimitExceededError(UserError):
-    """Raised when an organisation or group of companies would hold more seats than the statutes allow."""
-
-
-class InvalidPredecessorError(UserError):
-    """Raised when a mandate would replace itself or a mandate of another committee."""
 
 
 class CommitteeInUseError(UserError):
@@ -91,127 +77,6 @@ class NotCoOptedError(UserError):
 
 class MandateDateOrderError(UserError):
     """Raised when a mandate would end or be ratified before it starts."""
-
-
-def resolve_planned_end(
-    unit: WriteUnit, body: Committee, command: SaveMandate, predecessor: Mandate | None
-) -> date | None:
-    """Return a mandate's planned end: the one given, a co-opted seat's end, or the committee's term.
-
-    No default applies to an existing mandate or to a seat held by right.
-    """
-    assert command.starts_on is not None
-    if command.planned_end_on is not None or command.mandate_id is not None:
-        return command.planned_end_on
-    if command.origin is MandateOrigin.CO_OPTED and predecessor is not None and predecessor.planned_end_on is not None:
-        return predecessor.planned_end_on
-    if command.origin is MandateOrigin.BY_RIGHT or command.starts_on == SINCE_ALWAYS:
-        return None
-    return compute_planned_end(command.starts_on, body.term_months)
-
-
-def load_predecessor(unit: WriteUnit, command: SaveMandate) -> Mandate | None:
-    """Load the mandate being replaced, or None. Raises ``InvalidPredecessorError``."""
-    if command.replaces_id is None:
-        return None
-    predecessor = unit.get(Mandate, command.replaces_id)
-    if predecessor.body_id != command.body_id or predecessor.id == command.mandate_id:
-        raise InvalidPredecessorError(N_("Choose a former member of the same committee."))
-    return predecessor
-
-
-def check_mandate_allowed(
-    unit: WriteUnit, body: Committee, command: SaveMandate, end_on: date | None, person: str
-) -> None:
-    """Check a mandate against the person's other mandates and the statutes.
-
-    Raises ``OverlappingMandateError``, ``CoOptionForbiddenError`` or ``SeatLimitExceededError``.
-    """
-    assert command.starts_on is not None
-    _check_no_overlap(unit, body, command, end_on, person)
-    if body.kind not in GOVERNING_KINDS:
-        return
-
-    statutes = load_committee_statutes(unit.session, body.kind, command.starts_on)
-    if body.kind is CommitteeKind.BOARD and command.origin is MandateOrigin.CO_OPTED and not statutes.co_option_allowed:
-        raise CoOptionForbiddenError(
-            N_("The statutes do not allow co-option. Leave the seat vacant until the assembly.")
-        )
-    _check_seat_limits(unit, command, end_on, statutes)
-
-
-def _check_seat_limits(unit: WriteUnit, command: SaveMandate, end_on: date | None, statutes: Statutes) -> None:
-    """Raise ``SeatLimitExceededError`` if the organisation represented, or its group, has no seat left."""
-    if command.organisation_id is None:
-        return
-    others = _load_concurrent_mandates(unit.session, command, end_on)
-
-    organisation = unit.get(Party, command.organisation_id).name
-    limit = statutes.seats_per_organisation
-    seat_count = sum(mandate.organisation_id == command.organisation_id for mandate in others)
-    if limit is not None and seat_count >= limit:
-        raise SeatLimitExceededError(
-            N_("{name} already holds {count} of the {limit} seats allowed by the statutes. End a mandate first."),
-            name=organisation,
-            count=seat_count,
-            limit=limit,
-        )
-
-    groups = load_company_groups(unit.session)
-    group = groups.get(command.organisation_id)
-    limit = statutes.seats_per_group
-    if group is None or limit is None:
-        return
-
-    seat_count = sum(
-        mandate.organisation_id is not None and groups.get(mandate.organisation_id) == group for mandate in others
-    )
-    if seat_count >= limit:
-        raise SeatLimitExceededError(
-            N_("The group {name} already holds {count} of the {limit} seats allowed by the statutes."),
-            name=group.name,
-            count=seat_count,
-            limit=limit,
-        )
-
-
-def _load_concurrent_mandates(session: Session, command: SaveMandate, end_on: date | None) -> list[Mandate]:
-    """Load other people's mandates in the committee that overlap the new one."""
-    assert command.starts_on is not None
-    period = (command.starts_on, get_mandate_end(end_on, command.ended_on))
-    return [
-        mandate
-        for mandate in load_committee_mandates(session, command.body_id)
-        if mandate.id != command.mandate_id
-        and mandate.person_id != command.person_id
-        and do_periods_overlap((mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on)), period)
-    ]
-
-
-def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, end_on: date | None, person: str) -> None:
-    assert command.person_id is not None
-    assert command.starts_on is not None
-    other = find_overlapping_mandate(
-        unit.session,
-        body_id=command.body_id,
-        person_id=command.person_id,
-        starts_on=command.starts_on,
-        end_on=get_mandate_end(end_on, command.ended_on),
-        excluded_id=command.mandate_id,
-    )
-    if other is None:
-        return
-
-    if other.starts_on == SINCE_ALWAYS:
-        raise OverlappingMandateError(
-            N_("{person} is already in “{body}”: end that mandate first."), person=person, body=body.name
-        )
-    raise OverlappingMandateError(
-        N_("{person} has been in “{body}” since {date}. End that mandate first."),
-        person=person,
-        body=body.name,
-        date=format_short_date(other.starts_on),
-    )
 
 
 def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOfficers, starts_on: date) -> None:
@@ -249,7 +114,7 @@ class CommitteesService(BaseService):
 
     person_choices = today_query_method(load_person_choices)
     proposed_officers = query_method(propose_officers)
-    former_signatories = today_query_method(officers.load_former_signatories)
+    former_signatories = today_query_method(load_former_signatories)
     next_assembly_date = today_query_method(_find_next_assembly_date)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
@@ -291,7 +156,7 @@ class CommitteesService(BaseService):
                     N_("“{name}” has mandates and cannot be deleted. End its mandates instead."), name=body.name
                 )
 
-            name = body.name
+            name = body.name  # read before the deletion, for the error
             try:
                 unit.delete(body)
             except UndoDependencyError as error:
@@ -474,12 +339,12 @@ class CommitteesService(BaseService):
         """Return the declared and undeclared changes of officers, latest first."""
         with self._store.read() as unit:
             territory = association_queries.load_association_detail(unit.session).territory
-            return officers.load_declarations(unit.session, territory, on or self._today(unit))
+            return load_declarations(unit.session, territory, on or self._today(unit))
 
     def record_declaration(self, command: RecordDeclaration) -> int:
         """Save the date and receipt of a declaration to the prefecture, and return its id."""
         with self._store.write(N_("Declaration of the officers recorded")) as unit:
-            row = officers.find_declaration(unit.session, command.changed_on)
+            row = find_declaration(unit.session, command.changed_on)
             row = row or Declaration(changed_on=command.changed_on)
             row.declared_on = command.declared_on
             row.receipt = collapse_spaces(command.receipt)
@@ -496,8 +361,8 @@ class CommitteesService(BaseService):
         with self._store.read() as unit:
             association = association_queries.load_association_detail(unit.session)
             logo = association_queries.load_logo(unit.session)
-            signatories = officers.load_signatories_on(unit.session, changed_on)
-            change = officers.load_change_to_declare(unit.session, changed_on, self._today(unit))
+            signatories = load_signatories_on(unit.session, changed_on)
+            change = load_change_to_declare(unit.session, changed_on, self._today(unit))
 
         document = documents.build_officers_list(association, logo, change, signatories)
         return write_officers(target, document, progress=progress, invariant=invariant)

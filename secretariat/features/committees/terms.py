@@ -1,4 +1,4 @@
-"""Decide until when each mandate is held (CA-9), and count consecutive terms (CA-5)."""
+"""Decide who is in office and until when (CA-9), and count consecutive terms (CA-5)."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import (
     ELECTED_ORIGINS,
@@ -152,3 +153,26 @@ def _is_change_of_office(previous: MandateRow | None, mandate: MandateRow) -> bo
     if previous is None or previous.planned_end_on is None or previous.function is mandate.function:
         return False
     return previous.planned_end_on - mandate.starts_on > MAX_GAP and previous.ended_on == mandate.starts_on
+
+
+def find_dated_committees(mandates: Iterable[MandateRow]) -> set[int]:
+    """Return the ids of the committees that have a dated mandate. In the others, a new member needs no start date."""
+    return {mandate.body_id for mandate in mandates if mandate.starts_on != SINCE_ALWAYS or mandate.ended_on}
+
+
+def select_in_office(mandates: Iterable[MandateRow], on: date, *, before_renewal: bool = False) -> list[MandateRow]:
+    """Select the mandates of one committee that are in office on a date.
+
+    On a renewal date, incoming mandates replace outgoing ones, unless ``before_renewal`` is set. If no mandate starts
+    that day, outgoing ones count until its end.
+    """
+    running = [mandate for mandate in mandates if mandate.is_in_office(on)]
+    outgoing = [mandate for mandate in running if mandate.starts_on < on == mandate.in_office_until]
+    entering = [mandate for mandate in running if mandate.starts_on == on]
+
+    if before_renewal:
+        # A new committee has no former members, so its first ones count.
+        return [mandate for mandate in running if mandate not in entering] or running
+    if entering:
+        return [mandate for mandate in running if mandate not in outgoing]
+    return running

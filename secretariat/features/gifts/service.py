@@ -30,7 +30,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.association.service import build_image_attachment
-from secretariat.features.committees.queries.officers import find_other_holders
+from secretariat.features.committees.queries.signatories import find_other_holders
 from secretariat.features.gifts import queries
 from secretariat.features.gifts.commands import (
     CancelTaxReceipt,

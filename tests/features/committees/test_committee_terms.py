@@ -14,15 +14,15 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.mandate_checks import (
+    CoOptionForbiddenError,
+    InvalidPredecessorError,
+    SeatLimitExceededError,
+)
 from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rows import CommitteeWarningKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.features.committees.service import (
-    CoOptionForbiddenError,
-    InvalidPredecessorError,
-    NotCoOptedError,
-    SeatLimitExceededError,
-)
+from secretariat.features.committees.service import NotCoOptedError
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.events.service.events import EventInUseError
 from secretariat.features.volunteering.commands import SaveHours

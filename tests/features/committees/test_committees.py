@@ -13,13 +13,10 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
+from secretariat.features.committees.mandate_checks import OverlappingMandateError
 from secretariat.features.committees.mutations import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.committees.service import (
-    CommitteeInUseError,
-    MandateDateOrderError,
-    OverlappingMandateError,
-)
+from secretariat.features.committees.service import CommitteeInUseError, MandateDateOrderError
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.hookspecs.dashboard import FIRST_STEPS

@@ -38,7 +38,8 @@ from secretariat.features.accounts_tab.ui.transaction_forms import (
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.closing.routes import AccountingRoute
-from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
+from secretariat.features.committees.ui.committee_editor import CommitteeEditor
+from secretariat.features.committees.ui.mandate_editor import MandateEditor
 from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm

@@ -10,7 +10,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.rules import ConveningOrgan, Statutes
 from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction, select_in_office
+from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
+from secretariat.features.committees.terms import select_in_office
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 

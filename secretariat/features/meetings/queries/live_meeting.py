@@ -14,7 +14,8 @@ from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction, select_in_office
+from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
+from secretariat.features.committees.terms import select_in_office
 from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,

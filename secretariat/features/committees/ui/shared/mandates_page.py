@@ -23,7 +23,8 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.commands import EndMandate, SaveCommittee
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
 from secretariat.features.committees.rules import JOINABLE_KINDS, ORIGIN_LABELS, CommitteeKind, MandateOrigin
-from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
+from secretariat.features.committees.ui.committee_editor import CommitteeEditor
+from secretariat.features.committees.ui.mandate_editor import MandateEditor
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview

@@ -11,11 +11,9 @@ from sqlalchemy.orm import Session
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Declaration
-from secretariat.features.committees.queries.officers import (
-    build_vacant_office_notices,
-    load_days_to_declare,
-    load_officers_change,
-)
+from secretariat.features.committees.queries.declarations import load_days_to_declare
+from secretariat.features.committees.queries.officer_notices import build_vacant_office_notices
+from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages

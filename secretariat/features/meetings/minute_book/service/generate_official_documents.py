@@ -24,13 +24,13 @@ from secretariat.features.association.letterhead_data import format_registered_a
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.documents import build_officers_list, write_officers
+from secretariat.features.committees.queries.declarations import load_change_to_declare
 from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.queries.officers import (
+from secretariat.features.committees.queries.officer_notices import (
     build_remaining_bureau_notices,
     build_vacant_office_notices,
-    load_change_to_declare,
-    load_signatories_on,
 )
+from secretariat.features.committees.queries.signatories import load_signatories_on
 from secretariat.features.committees.rows import OfficersDiff
 from secretariat.features.committees.rules import CommitteeKind, compute_declaration_deadline
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason

@@ -17,13 +17,8 @@ from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import (
-    FUNCTION_LABELS,
-    CommitteeKind,
-    MandateFunction,
-    neutralise_title,
-    select_in_office,
-)
+from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind, MandateFunction, neutralise_title
+from secretariat.features.committees.terms import select_in_office
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.rows import LiveMeetingDetail

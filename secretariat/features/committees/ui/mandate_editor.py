@@ -1,4 +1,4 @@
-"""Provide the forms for editing a committee and a mandate."""
+"""Provide the form for editing a mandate."""
 
 from __future__ import annotations
 
@@ -6,35 +6,32 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QCheckBox, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
 from secretariat.features.committees.rules import (
     JOINABLE_KINDS,
-    JOINING_LABELS,
     ORIGIN_LABELS,
     SIGNATURE_LABELS,
     CommitteeKind,
     MandateFunction,
     MandateOrigin,
     SignaturePower,
-    find_dated_committees,
     format_mandate_title,
 )
+from secretariat.features.committees.terms import find_dated_committees
 from secretariat.features.committees.ui.shared.person_choices import (
     announce_new_person,
     build_person_picker,
     describe_person,
 )
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.widgets.basic_controls import icon_button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
@@ -159,7 +156,7 @@ class MandateEditor(FormPanel):
         return values
 
     @property
-    def _has_no_start(self) -> bool:
+    def _allows_empty_start(self) -> bool:
         """Return whether an empty start means since always, as for the first mandates of a board."""
         if self._mandate is not None:
             return self._mandate.starts_on == SINCE_ALWAYS
@@ -172,21 +169,26 @@ class MandateEditor(FormPanel):
     def _on_committee_changed(self) -> None:
         """Adapt the function titles, and hide the election and signature fields for clubs and commissions."""
         self.person.outsiders = Outsiders.ADDED if self._kind in JOINABLE_KINDS else Outsiders.REFUSED
-        self.form.set_required("starts_on", not self._has_no_start)
-        self._start.setPlaceholderText(_("Already in office") if self._has_no_start else "")
+        self.form.set_required("starts_on", not self._allows_empty_start)
+        self._start.setPlaceholderText(_("Already in office") if self._allows_empty_start else "")
         self.function.set_options(
             [(function, format_mandate_title(function, kind=self._kind)) for function in MandateFunction]
         )
 
         for key, field in self.form.fields.items():
             if field in self._governing_fields:
-                is_recorded = getattr(self._mandate, key, None) not in (None, MandateOrigin.ELECTED)
-                field.setVisible(self._kind not in JOINABLE_KINDS or is_recorded)
+                field.setVisible(self._kind not in JOINABLE_KINDS or self._has_recorded_value(key))
+
+    def _has_recorded_value(self, key: str) -> bool:
+        """Return whether the edited mandate has another value than the default in a form field."""
+        if self._mandate is None:
+            return False
+        return getattr(self._mandate, key) not in (None, MandateOrigin.ELECTED)
 
     def _build_command(self, values: dict[str, Any]) -> SaveMandate:
         choice = values.pop("person")
         person = choice if isinstance(choice, CommitteePersonChoice) else None
-        if self._has_no_start:
+        if self._allows_empty_start:
             values["starts_on"] = values["starts_on"] or SINCE_ALWAYS
 
         return SaveMandate(
@@ -196,76 +198,4 @@ class MandateEditor(FormPanel):
             new_person=choice if isinstance(choice, str) else "",
             mandate_id=self._mandate.id if self._mandate else None,
             version=self._mandate.version if self._mandate else None,
-        )
-
-
-class CommitteeEditor(FormPanel):
-    """Edit a committee and produce a ``SaveCommittee`` command."""
-
-    delete_requested = Signal(object)  # the CommitteeRow
-
-    def __init__(self, drafts: FormDrafts, kinds: Sequence[CommitteeKind], parent: QWidget | None = None) -> None:
-        self._committee: CommitteeRow | None = None
-        self._default_kind = kinds[0]
-
-        form = FormWidget()
-        form.add_text("name", _("Name"), required=True)
-        form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]))
-        seats = CountEdit(N_("Type a number of seats, or leave the field empty."), max_digits=4)
-        form.add("seats", _("Seats"), seats, 6, help=_("Leave empty for no limit"))
-        form.add("min_seats", _("Minimum members"), CountEdit(), 6)
-        form.add("term_months", _("Term in months"), CountEdit(), 6, help=_("36 for three years"))
-        form.add("lots", _("Renewal groups"), CountEdit(), 6, help=_("3 to renew by thirds"))
-
-        self.officers = form.add(
-            "includes_officers", _("Executive committee"), QCheckBox(_("The officers sit on the board"))
-        )
-        self.joining = form.add(
-            "is_by_admission",
-            _("Who may join"),
-            ComboField([(option, _(JOINING_LABELS[option])) for option in (False, True)]),
-            help=_("With “Subject to approval”, the group or the board approves each new member."),
-        )
-
-        super().__init__(
-            form, self._build_command, title=_("New board or committee"), verb=_("Save"), drafts=drafts, parent=parent
-        )
-        form.changed.connect(lambda _key: self._on_kind_changed())
-
-        self.delete_button = icon_button(
-            "trash", _("Delete this committee"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)
-        )
-        self.form_footer.buttons.insertWidget(0, self.delete_button)
-
-    def open_committee(self, body: CommitteeRow | None) -> None:
-        """Open the form for a committee, or for a new one if None."""
-        self._committee = body
-        self.delete_button.setVisible(body is not None)
-
-        values = dict.fromkeys(self.form.fields) | {
-            "kind": self._default_kind,
-            "is_by_admission": False,
-            "includes_officers": True,
-        }
-        if body is not None:
-            values = {key: getattr(body, key) for key in self.form.fields}
-
-        name = f"body:{body.id}" if body else f"body:new:{self._default_kind}"
-        is_joinable = self._default_kind in JOINABLE_KINDS
-        new_title = _("New commission or club") if is_joinable else _("New board or committee")
-        self.begin(values, title=_("Committee settings") if body else new_title, draft_name=name)
-        self._on_kind_changed()
-
-    def _on_kind_changed(self) -> None:
-        """Show only the options that apply to the kind of committee."""
-        self.officers.setVisible(self.form.value("kind") is CommitteeKind.BOARD)
-        self.joining.setVisible(self.form.value("kind") in JOINABLE_KINDS)
-
-    def _build_command(self, values: dict[str, Any]) -> SaveCommittee:
-        is_by_admission = values["is_by_admission"] and values["kind"] in JOINABLE_KINDS
-        return SaveCommittee(
-            **values | {"is_by_admission": is_by_admission},
-            position=self._committee.position if self._committee else 0,
-            body_id=self._committee.id if self._committee else None,
-            version=self._committee.version if self._committee else None,
         )
