@@ -18,6 +18,7 @@ from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.meetings import FEATURE
+from secretariat.features.meetings.documents.convocation_content import offers_proxy_form
 from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters
 from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
 from secretariat.features.meetings.minute_book.mailing_check import check_mailed_minutes_current
@@ -43,6 +44,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 _LAST_PAGE = 99  # beyond the length of any letter
+_NO_MEETING_ID = 0  # matches no meeting, whereas a route without an id shows the one already displayed
 _NO_RULES = Statutes(unsaid=frozenset(field.name for field in fields(Statutes)))
 
 
@@ -72,8 +74,7 @@ def _select_proxy_form(template: TemplateType, sample: Correspondence) -> Corres
     """Return the convocation's proxy form if ``template`` asks for it and there is one, else ``sample``."""
     if template is not PROXY or not isinstance(sample, ConvocationLetters):
         return sample
-    meeting = sample.draft.meeting
-    if meeting.kind not in ASSEMBLIES or not meeting.statutes.proxies_allowed:
+    if not offers_proxy_form(sample.draft.meeting):
         return sample
     return replace(sample, template=PROXY, subject="", body=sample.draft.templates[PROXY.name], page=_LAST_PAGE)
 
@@ -103,7 +104,7 @@ def _build_fictional_convocation(app: Application, template: TemplateType) -> Co
 
 
 def _find_field_route(field: MergeField, text: Correspondence, _party_id: int) -> Route | None:
-    return MeetingRoute(text.about_id or 0) if field.origin is MergeFieldOrigin.MEETING else None
+    return MeetingRoute(text.about_id or _NO_MEETING_ID) if field.origin is MergeFieldOrigin.MEETING else None
 
 
 _declare = partial(

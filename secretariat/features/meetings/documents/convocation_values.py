@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, Reason, _, ngettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_fraction,
@@ -238,7 +238,7 @@ class _BlankRecipient:
     votes: int = 0
     may_vote: bool = True
     counts_without_vote: bool = False
-    reasons: tuple[Any, ...] = ()
+    reasons: tuple[Reason, ...] = ()
     address: PostalAddress = field(default_factory=PostalAddress)
     facts: tuple[Any, ...] = ()
     family: FamilyMail | None = None

@@ -15,6 +15,7 @@ from secretariat.features.association.rules import BlankProxyPolicy, MeetingKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.states import (
+    FIRST_CONVOCATION,
     AssemblyPart,
     AttendanceStatus,
     Ballot,
@@ -46,7 +47,7 @@ class Meeting(Record):
     city: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
     video_link: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
     video_opens: Mapped[time | None] = mapped_column(default=None, info=ANNOUNCED)
-    rank: Mapped[int] = mapped_column(default=1)  # first or second convocation
+    rank: Mapped[int] = mapped_column(default=FIRST_CONVOCATION)  # or ``SECOND_CONVOCATION``
     convened_by: Mapped[str] = mapped_column(default="")
     candidacy_text: Mapped[str] = mapped_column(Text, default="")
     proxies_due_on: Mapped[date | None] = mapped_column(default=None)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.live_meeting.service.live_meeting import save_final_attendance
+from secretariat.features.meetings.live_meeting.service.final_attendance import save_final_attendance
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.meetings import load_attendance_records

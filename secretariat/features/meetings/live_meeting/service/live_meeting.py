@@ -1,4 +1,4 @@
-"""Open, suspend and close a meeting, name its officers and take notes for its minutes."""
+"""Run a meeting in progress, from its opening to its closing."""
 
 from __future__ import annotations
 
@@ -9,140 +9,27 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting, TakeNote
 from secretariat.features.meetings.live_meeting.service.check_in import MeetingCheckInActions
+from secretariat.features.meetings.live_meeting.service.final_attendance import save_final_attendance
+from secretariat.features.meetings.live_meeting.service.officers import (
+    correct_or_replace_officers,
+    set_opening_officers,
+)
 from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
 from secretariat.features.meetings.models.live_meeting import (
-    LiveMeeting,
     LiveMeetingNote,
     LiveMeetingPause,
-    OfficerHandover,
 )
-from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
-from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.presence import (
-    ATTENDANCE_BY_MODE,
-    MeetingOfficers,
-    MovementKind,
     PresenceSnapshot,
 )
-from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.service_base import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
-from secretariat.features.members.models import Party
-
-
-def save_final_attendance(
-    unit: WriteUnit, meeting: Meeting, detail: LiveMeetingDetail, *, opened_at: datetime, closed_at: datetime
-) -> None:
-    """Save an attendance record for each party that checked in or was represented.
-
-    Other excused members stay excused. A voter marked present who never checked in becomes absent, as in the minutes.
-    """
-    existing = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
-    electors = {member.party_id: member for member in detail.electors}
-    arrivals = {row.party_id: row for row in reversed(detail.movements) if row.kind is MovementKind.ARRIVED}
-
-    # By party: (presence, name of the proxy holder). The holder at the opening wins over the one at the closing.
-    statuses = {party_id: (ATTENDANCE_BY_MODE[row.mode], "") for party_id, row in arrivals.items()}
-    for at in (closed_at, opened_at):
-        for giver_id, holder_id in detail.snapshot(at).all_represented.items():
-            if giver_id not in arrivals:
-                holder = electors.get(holder_id)
-                holder_name = holder.name if holder else unit.get(Party, holder_id).name
-                statuses[giver_id] = (AttendanceStatus.REPRESENTED, holder_name)
-
-    for member in detail.electors:
-        recorded = existing.get(member.party_id)
-        is_missing = detail.is_counted(member) and member.party_id not in statuses
-        if is_missing and recorded and recorded.presence is not AttendanceStatus.EXCUSED:
-            recorded.presence = AttendanceStatus.ABSENT
-            recorded.represented_by = ""
-
-    for party_id, (presence, represented_by) in statuses.items():
-        elector = electors.get(party_id)
-        row = existing.get(party_id) or Attendance(
-            meeting_id=meeting.id,
-            party_id=party_id,
-            name=elector.name if elector else unit.get(Party, party_id).name,
-            organisation=elector.representative if elector else "",
-            presence=presence,
-            votes=elector.votes if elector else 0,
-        )
-        row.presence = presence
-        row.represented_by = represented_by
-        if presence is not AttendanceStatus.REPRESENTED and arrivals[party_id].person and meeting.kind in ASSEMBLIES:
-            row.organisation = arrivals[party_id].person
-        unit.add(row)
-
-
-def set_opening_officers(live_meeting: LiveMeeting, command: OpenLiveMeeting) -> None:
-    """Set the chair, secretary and tellers with which a meeting opens."""
-    _write_officers(live_meeting, _build_officers(command))
-    live_meeting.tellers = command.tellers.strip()
-
-
-def change_officers(
-    unit: WriteUnit, live_meeting: LiveMeeting, command: OpenLiveMeeting, *, at: datetime, voted_at: datetime | None
-) -> bool:
-    """Correct or replace the officers of an open meeting; return whether a handover was recorded.
-
-    Names are only corrected until the chair leaves or a vote is opened under these officers; ``voted_at`` is when the
-    last vote was opened.
-    """
-    live_meeting.tellers = command.tellers.strip()
-    former = live_meeting_queries.load_meeting_officers(unit.session, live_meeting)[-1]
-    requested = _build_officers(command)
-    handovers = live_meeting_queries.load_officer_handovers(unit.session, live_meeting.meeting_id)
-    record = handovers[-1] if handovers else live_meeting  # the row that holds the current officers
-
-    assert former.since is not None
-    has_held_vote = voted_at is not None and voted_at >= former.since
-    if not has_held_vote and not _has_chair_left(unit, live_meeting.meeting_id, former):
-        _write_officers(record, requested)
-        return False
-
-    takes_chair = former.is_chair_replaced_by(requested)
-    takes_minutes = has_held_vote and former.is_secretary_replaced_by(requested)
-    updated = former.updated_with(requested)
-    if takes_chair or takes_minutes:
-        change = OfficerHandover(meeting_id=live_meeting.meeting_id, at=at)
-        _write_officers(change, updated)
-        unit.add(change)
-        unit.touch(live_meeting)
-
-    # The former officers keep the roles that were handed over; the other names are only corrected.
-    _write_officers(
-        record,
-        MeetingOfficers(
-            chair_id=former.chair_id if takes_chair else updated.chair_id,
-            chaired_by=former.chaired_by if takes_chair else updated.chaired_by,
-            secretary=former.secretary if takes_minutes else updated.secretary,
-        ),
-    )
-    return takes_chair or takes_minutes
-
-
-def _has_chair_left(unit: WriteUnit, meeting_id: int, officers: MeetingOfficers) -> bool:
-    if officers.chair_id is None or officers.since is None:
-        return False
-    last = live_meeting_queries.find_last_movement(unit.session, meeting_id, officers.chair_id)
-    return last is not None and last.kind is MovementKind.LEFT and last.at >= officers.since
-
-
-def _build_officers(command: OpenLiveMeeting) -> MeetingOfficers:
-    return MeetingOfficers(
-        chair_id=command.chair_id, chaired_by=command.chaired_by.strip(), secretary=command.secretary.strip()
-    )
-
-
-def _write_officers(record: LiveMeeting | OfficerHandover, officers: MeetingOfficers) -> None:
-    record.chair_id = officers.chair_id
-    record.chaired_by = officers.chaired_by
-    record.secretary = officers.secretary
 
 
 class NoteActions(LiveMeetingServiceBase):
@@ -246,7 +133,8 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             since = live_meeting_queries.load_meeting_officers(unit.session, live_meeting)[-1].since
             at = self._resolve_time(unit, meeting, command.at, since)
             voted_at = load_voting_progress(unit.session, meeting.id).opened_at
-            if change_officers(unit, live_meeting, command, at=at, voted_at=voted_at):
+            is_handover = correct_or_replace_officers(unit, live_meeting, command, at=at, voted_at=voted_at)
+            if is_handover:
                 self._check_after_last_vote(unit, meeting, at)
 
     def pause(self, meeting_id: int, at: datetime | None = None) -> None:

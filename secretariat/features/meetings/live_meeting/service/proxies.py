@@ -149,22 +149,13 @@ class ProxiesService(LiveMeetingServiceBase):
             proxy_counts = Counter(snapshot.all_represented.values())
             held_counts = {party_id: proxy_counts[party_id] for party_id in snapshot.present}
             waiting = [proxy for proxy in snapshot.evaluated_proxies if proxy.standing in ASSIGNABLE_STATUSES]
-            limit = detail.statutes.max_proxies
 
             assigned_count = 0
             with changing_attendance(unit, meeting, self._today(unit)):
                 for proxy in waiting:
-                    eligible_ids = [
-                        party_id
-                        for party_id, count in held_counts.items()
-                        if party_id != proxy.giver_id and (limit is None or count < limit)
-                    ]
-                    if not eligible_ids:
+                    holder_id = _choose_holder(snapshot, held_counts, proxy.giver_id, detail.statutes.max_proxies)
+                    if holder_id is None:
                         break
-                    holder_id = min(
-                        eligible_ids,
-                        key=lambda party_id: (held_counts[party_id], snapshot.electors[party_id].sort_key, party_id),
-                    )
                     _add_assignment(unit, unit.load(Proxy, proxy.proxy_id), holder_id)
                     held_counts[holder_id] += 1
                     assigned_count += 1
@@ -315,9 +306,24 @@ def _check_proxies_editable(unit: WriteUnit, meeting: Meeting) -> None:
 def _load_snapshot(
     unit: ReadUnit, meeting: Meeting, detail: LiveMeetingDetail, at: datetime | None
 ) -> PresenceSnapshot:
+    """Return the presence at ``at`` from the check-ins, or from the attendance list if it was only ticked."""
     if detail.movements or not detail.premarked or meeting.quorum_counts_list_only:
         return detail.snapshot(at)
     return load_listed_snapshot(unit.session, meeting, detail)
+
+
+def _choose_holder(
+    snapshot: PresenceSnapshot, held_counts: Mapping[int, int], giver_id: int, limit: int | None
+) -> int | None:
+    """Return the party who holds the fewest proxies, first by name, or None if nobody may take this giver's."""
+    eligible_ids = [
+        party_id for party_id, count in held_counts.items() if party_id != giver_id and (limit is None or count < limit)
+    ]
+    return min(
+        eligible_ids,
+        key=lambda party_id: (held_counts[party_id], snapshot.electors[party_id].sort_key, party_id),
+        default=None,
+    )
 
 
 def _add_assignment(unit: WriteUnit, proxy: Proxy, holder_id: int) -> None:
