@@ -19,7 +19,7 @@ from secretariat.features.dues.queries.stale_letters import (
     has_reversed_payment,
 )
 from secretariat.features.dues.routes import MemberDuesRoute
-from secretariat.features.dues.service.campaigns import check_no_concurrent_reminders, on_calls_sent
+from secretariat.features.dues.service.mailing_follow_up import check_no_concurrent_reminders, on_calls_sent
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,

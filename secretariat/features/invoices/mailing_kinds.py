@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import N_
 from secretariat.features.dues.mailing_kinds import find_dues_field_route
 from secretariat.features.dues.queries.stale_letters import has_cancelled_invoice, has_due_or_payment_changed
-from secretariat.features.dues.service.campaigns import on_calls_sent
+from secretariat.features.dues.service.mailing_follow_up import on_calls_sent
 from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE

@@ -12,7 +12,7 @@ from secretariat.core.resources import resource_path
 from secretariat.features.association.commands import SetStatute, UpdateAssociation
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CancelPayment, SetDueFollowUp
-from secretariat.features.dues.service.campaigns import ConcurrentRemindersError
+from secretariat.features.dues.service.mailing_follow_up import ConcurrentRemindersError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing

@@ -113,7 +113,7 @@ class CampaignPreview:
     reduced_count: int
     left_out: tuple[UncallableMember, ...]
     by_category: Mapping[str, DuesTotal] = field(default_factory=dict)
-    reductions: DuesTotal = DuesTotal()  # already deducted from the other amounts
+    reductions: DuesTotal = field(default_factory=DuesTotal)  # already deducted from the other amounts
     currency: str = "EUR"
 
 

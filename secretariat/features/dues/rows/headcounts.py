@@ -1,7 +1,5 @@
 """Define the rows of the headcounts that members declare."""
 
-_NO_ID = 0  # an unmatched line has neither a due nor a category
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -16,6 +14,8 @@ from secretariat.features.dues.rows.dues import DuesTotal
 from secretariat.features.dues.rules.headcount_corrections import BULK_CORRECTABLE, DueBasis, HeadcountOutcome
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line
 from secretariat.features.ledger.rules.kinds import ZERO
+
+_NO_ID = 0  # an unmatched line has neither a due nor a category
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

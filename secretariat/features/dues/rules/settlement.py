@@ -1,4 +1,4 @@
-"""Compute prorated dues, payment allocations and the dues status of a member."""
+"""Define what a member is charged, how a payment settles it, and the dues status that results."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class DuesStatus(enum.StrEnum):
 
     @property
     def is_up_to_date(self) -> bool:
-        """Return whether nothing is overdue; dues called but not yet payable do not count (AG-12)."""
+        """Return whether nothing is overdue; dues called but not yet payable do not count."""
         return self is not DuesStatus.LATE
 
 

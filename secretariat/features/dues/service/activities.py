@@ -94,7 +94,8 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
         key = normalize(activity.name)
         namesake_id = ids_by_name.get(key, activity.activity_id)
         # A new activity may take over its namesake, unless that one is also in the list.
-        is_taken = namesake_id != activity.activity_id and (activity.activity_id or namesake_id in listed_ids)
+        is_new = activity.activity_id is None
+        is_taken = namesake_id != activity.activity_id and (not is_new or namesake_id in listed_ids)
         try:
             if not activity.name:
                 raise UserError(N_("Give this activity a name."))

@@ -19,21 +19,15 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
-from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.due_balances import load_invoice_mail_dates
-from secretariat.features.dues.queries.letter_recipients import load_reminders_stamp
+from secretariat.features.dues.models import Campaign, Enrolment, Scale
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_list import refresh_season_list
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
-from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesOrigin, Prorata, format_year_label
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolling import enrol
-from secretariat.features.ledger.rules.kinds import LATEST
-from secretariat.features.mail.models import Mailing, Message
 
 _MONTHS_TO_PAY = 2
 """Default time to pay a call, from the start of its season."""
@@ -49,10 +43,6 @@ class NobodyToCallError(UserError):
 
 class YearClosedError(UserError):
     """Raised when changing the calls of a closed campaign."""
-
-
-class ConcurrentRemindersError(UserError):
-    """Raised when other reminders were written after these were prepared, so members could get two."""
 
 
 class CampaignActions(BaseService):
@@ -106,10 +96,12 @@ class CampaignActions(BaseService):
             running = load_period(unit.session, today)
             campaigns = queries.load_campaign_rows(unit.session)
 
+        next_year = running.year + 1
         if year is None:
-            year = running.year + 1 if is_ending(running.ends_on, today) else running.year
+            year = next_year if is_ending(running.ends_on, today) else running.year
+        years = [year, *(other for other in (running.year, next_year) if other != year)]
+
         called_years = {campaign.year for campaign in campaigns}
-        years = dict.fromkeys((year, running.year, running.year + 1))
         drafts = [self.campaign_draft(candidate) for candidate in years if candidate not in called_years]
         if not drafts:
             raise _build_already_called_error(campaigns[0])
@@ -181,52 +173,6 @@ class CampaignActions(BaseService):
             _check_open(campaign)
             unit.label(N_("Year {year} closed"), year=campaign.year_label)
             campaign.closed_on = self._today(unit)
-
-
-def check_no_concurrent_reminders(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
-    """Raise ``ConcurrentRemindersError`` if other reminders were queued since ``stamp`` was read."""
-    if mailing.kind in (REMINDER, NOTICE) and load_reminders_stamp(unit.session, mailing.id) != stamp:
-        raise ConcurrentRemindersError(
-            N_("Someone else has just sent reminders. Check the recipients before sending yours.")
-        )
-
-
-def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
-    """Update a campaign after some of its calls for dues or invoices were sent.
-
-    The campaign can no longer be undone, and is marked as sent once every debtor has been sent one or the other.
-    """
-    if mailing.about_id is None:
-        return
-    campaign = unit.session.get(Campaign, mailing.about_id)
-    if campaign is None:
-        return
-
-    sent_dates = _load_sent_dates(unit, campaign)
-    if not sent_dates:
-        return
-    unit.touch(campaign)
-
-    ledger = DuesBalanceSql(LATEST, Due.campaign_id == campaign.id)
-    debtor_ids = ledger.select_dues(Due.party_id).where(is_due_active(), ledger.amount > ledger.paid)
-    if campaign.sent_on is None and sent_dates.keys() >= set(unit.session.scalars(debtor_ids)):
-        campaign.sent_on = max(sent_dates.values())
-
-
-def _load_sent_dates(unit: WriteUnit, campaign: Campaign) -> dict[int | None, date]:
-    """Load by party id the day on which each member was sent a campaign's call or, failing that, its invoice."""
-    messages = (
-        select(Message.party_id, Message.sent_on)
-        .join(Mailing, Mailing.id == Message.mailing_id)
-        .where(Mailing.kind == CALL, Mailing.about_id == campaign.id)
-    )
-    sent_dates = {party_id: sent_on for party_id, sent_on in unit.session.execute(messages) if sent_on is not None}
-
-    invoice_dates = load_invoice_mail_dates(unit.session)
-    for due_id, party_id in unit.session.execute(select(Due.id, Due.party_id).where(Due.campaign_id == campaign.id)):
-        if invoice_sent_on := invoice_dates.get(due_id):
-            sent_dates.setdefault(party_id, invoice_sent_on)
-    return sent_dates
 
 
 def _find_day_in_season_to_call(year: int | None, campaigns: Sequence[CampaignRow], today: date) -> date:

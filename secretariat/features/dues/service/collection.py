@@ -9,7 +9,7 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
 from secretariat.db.unit_of_work import WriteUnit
@@ -30,7 +30,6 @@ from secretariat.features.dues.queries.debts_by_member import (
     load_debts_detail,
     load_member_payments,
 )
-from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rows.debts import DebtsDetail
@@ -38,7 +37,7 @@ from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
 from secretariat.features.dues.service.allocations import has_own_payment, keep_as_credit
-from secretariat.features.dues.service.due_changes import add_settlement_line, delete_enrolment, find_change_date
+from secretariat.features.dues.service.due_changes import delete_enrolment
 from secretariat.features.dues.service.prior_settlements import reopen_dues, settle_dues
 from secretariat.features.ledger.corrections import (
     ask_new_fact_date,
@@ -48,18 +47,10 @@ from secretariat.features.ledger.corrections import (
     load_amount_date,
     load_first_changeable_date,
 )
-from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
+from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
-    Invoice,
     Receivable,
     ReceivableAdjustment,
-    Split,
-)
-from secretariat.features.ledger.mutations import (
-    reallocate,
-)
-from secretariat.features.ledger.queries.allocations import (
-    load_allocations,
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
@@ -221,16 +212,7 @@ class DueActions(BaseService):
         with self._store.write(N_("{count} dues cancelled"), count=len(commands)) as unit:
             dues = [unit.load(Due, command.id, command.version) for command in commands]
             for command, due in zip(commands, dues, strict=True):
-                if command.ends_enrolment:
-                    is_paid = has_own_payment(unit, due)
-                else:
-                    _called, paid = load_amount_and_paid(unit.session, due.id)
-                    is_paid = paid > 0
-                if is_paid:
-                    raise DuePaidError(
-                        N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
-                        name=_get_debtor_name(unit, due),
-                    )
+                _check_not_paid(unit, due, ends_enrolment=command.ends_enrolment)
                 if len(commands) == 1:
                     unit.label(N_("Due of {name} cancelled"), name=_get_debtor_name(unit, due))
 
@@ -296,11 +278,27 @@ def _correct_last_reason(unit: WriteUnit, due: Due, reason: str) -> None:
     last_change.reason = reason
 
 
+def _check_not_paid(unit: WriteUnit, due: Due, *, ends_enrolment: bool) -> None:
+    """Raise ``DuePaidError`` if a payment stands in the way of cancelling a due."""
+    if ends_enrolment:
+        is_paid = has_own_payment(unit, due)
+    else:
+        _called, paid = load_amount_and_paid(unit.session, due.id)
+        is_paid = paid > 0
+
+    if is_paid:
+        raise DuePaidError(
+            N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
+            name=_get_debtor_name(unit, due),
+        )
+
+
 def _end_enrolments(unit: WriteUnit, due_ids: Sequence[int]) -> None:
     unit.session.flush()
     query = select(Enrolment).join(Due).where(Due.id.in_(due_ids), Due.cancelled_on.is_not(None))
     for enrolment in unit.session.scalars(query).all():
-        unit.touch(unit.get(Due, enrolment.due_id or 0))
+        assert enrolment.due_id is not None  # the query joins the due
+        unit.touch(unit.get(Due, enrolment.due_id))
         delete_enrolment(unit, enrolment)
 
 
@@ -368,46 +366,3 @@ def _add_line(
     line.is_waiver = is_new and kind is AdjustmentKind.REDUCTION
     unit.add(line)
     unit.touch(due)
-
-
-def _merge_settlements(unit: WriteUnit, survivor: Due, other: Due, unpaid: Decimal, on: date) -> Decimal:
-    """Let what two dues had settled before the import cover what their payments leave; return the survivor's gain.
-
-    ``unpaid`` is negative if the payments exceed the survivor's amount.
-    """
-    states = load_due_states(unit.session, on, Due.id.in_((survivor.id, other.id)))
-    if len(states) < 2 or states[survivor.id].is_invoiced:
-        return ZERO
-
-    change = max(min(unpaid, states[other.id].settled), -states[survivor.id].settled)
-    if change:
-        add_settlement_line(unit, survivor, change, max(on, find_change_date(unit, survivor, None)))
-    return change
-
-
-def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = None) -> None:
-    """Cancel the duplicate due ``other`` from a date, by default from the start, and move its payments to ``survivor``.
-
-    Its invoice gets a credit note. Any excess becomes the payer's credit.
-    """
-    on = find_correction_date(unit, max(on or date.min, load_first_changeable_date(unit, other)))
-    reason = _("Called twice: {reference} stays", reference=survivor.reference)
-    for row in queries.load_invoice_rows(unit.session, receivable_ids=(other.id,)):
-        if row.is_active:
-            issue_credit_note(unit, unit.get(Invoice, row.id), reason)
-
-    survivor_allocations = load_allocations(unit.session, Split.receivable_id == survivor.id)
-    called, _paid = load_amount_and_paid(unit.session, survivor.id)
-    balance = called - sum((allocation.amount for allocation in survivor_allocations), ZERO)
-    moving = load_allocations(unit.session, Split.receivable_id == other.id)
-    balance -= _merge_settlements(unit, survivor, other, balance - sum(part.amount for part in moving), on)
-
-    for allocation in moving:
-        part = max(ZERO, min(balance, allocation.amount))
-        reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
-        balance -= part
-
-    unit.session.flush()
-    other.cancelled_on = on
-    other.reason = reason
-    other.is_withdrawn = True

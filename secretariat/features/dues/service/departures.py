@@ -129,18 +129,23 @@ def _iter_written_off_debts(session: Session, party_ids: Collection[int]) -> Ite
         if back_on > state.due.ends_on:
             continue
 
-        lines: dict[ShareKey, Decimal] = {}
-        for row in load_records_by(session, StoredShare.due_id, state.due.id):
-            if row.is_by_hand and (row.party_id is None or row.party_id in party_ids):
-                key = ShareKey(row.party_id or state.due.party_id, row.activity_id)
-                lines[key] = lines.get(key, ZERO) - row.amount
-
+        lines = _load_written_off_lines(session, state.due, party_ids)
         amount = -sum((line.amount for line in state.lines if line.reason in (_(_LEFT), _(_RETURNED))), ZERO)
         if len(members) < len(state.enrollees):
             amount = min(amount, sum(lines.values(), ZERO))
         if amount > 0:
             names = format_list([member.name for member in members])
             yield _Debt(state=state, names=names, amount=amount, lines=list(lines.items()), on=back_on)
+
+
+def _load_written_off_lines(session: Session, due: Due, party_ids: Collection[int]) -> dict[ShareKey, Decimal]:
+    """Load what was taken by hand off each line of a due that concerns some members, or no member in particular."""
+    lines: dict[ShareKey, Decimal] = {}
+    for row in load_records_by(session, StoredShare.due_id, due.id):
+        if row.is_by_hand and (row.party_id is None or row.party_id in party_ids):
+            key = ShareKey(row.party_id or due.party_id, row.activity_id)
+            lines[key] = lines.get(key, ZERO) - row.amount
+    return lines
 
 
 @screen_language()
@@ -195,7 +200,8 @@ def _change_amount(unit: WriteUnit, debt: _Debt, *, is_write_off: bool) -> None:
 
     new_tax = load_due_states(unit.session, LATEST, Due.id == due_id)[due_id].tax
     rest = debt.amount - abs(new_tax - state.tax)
-    for key, amount in sorted(debt.lines, key=lambda line: line[1], reverse=True):
+    largest_first = sorted(debt.lines, key=lambda line: line[1], reverse=True)
+    for key, amount in largest_first:
         if (part := min(amount, rest)) > 0:
             add_share_by_hand(unit, due_id, key, sign * part)
             rest -= part

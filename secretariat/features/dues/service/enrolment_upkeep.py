@@ -22,7 +22,6 @@ from secretariat.features.dues.queries.merged_enrolments import (
 )
 from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, sum_shares
-from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import (
     can_delete_due,
     change_price,
@@ -34,6 +33,7 @@ from secretariat.features.dues.service.due_changes import (
     use_credits,
     withdraw_due,
 )
+from secretariat.features.dues.service.due_merging import merge_dues
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
 from secretariat.features.dues.service.repricing import Repricing, accept_changes, keep_protected
 from secretariat.features.dues.service.stored_shares import add_shares, replace_shares

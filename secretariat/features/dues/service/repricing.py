@@ -23,7 +23,6 @@ from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import ShareKey
-from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import (
     change_price,
     change_price_to_total,
@@ -37,6 +36,7 @@ from secretariat.features.dues.service.due_changes import (
     use_credits,
     withdraw_due,
 )
+from secretariat.features.dues.service.due_merging import merge_dues
 from secretariat.features.dues.service.enrolling import build_enrolment_values
 from secretariat.features.dues.service.stored_shares import replace_shares
 from secretariat.features.ledger.corrections import (

@@ -1,0 +1,73 @@
+"""Merge two dues that a member was called for the same season."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues import queries
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.service.due_changes import add_settlement_line, find_change_date
+from secretariat.features.ledger.corrections import (
+    find_correction_date,
+    load_first_changeable_date,
+)
+from secretariat.features.ledger.invoicing import issue_credit_note
+from secretariat.features.ledger.models import (
+    Invoice,
+    Split,
+)
+from secretariat.features.ledger.mutations import (
+    reallocate,
+)
+from secretariat.features.ledger.queries.allocations import (
+    load_allocations,
+)
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules.kinds import ZERO
+
+
+def _merge_settlements(unit: WriteUnit, survivor: Due, other: Due, unpaid: Decimal, on: date) -> Decimal:
+    """Let what two dues had settled before the import cover what their payments leave; return the survivor's gain.
+
+    ``unpaid`` is negative if the payments exceed the survivor's amount.
+    """
+    states = load_due_states(unit.session, on, Due.id.in_((survivor.id, other.id)))
+    if len(states) < 2 or states[survivor.id].is_invoiced:
+        return ZERO
+
+    change = max(min(unpaid, states[other.id].settled), -states[survivor.id].settled)
+    if change:
+        add_settlement_line(unit, survivor, change, max(on, find_change_date(unit, survivor, None)))
+    return change
+
+
+def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = None) -> None:
+    """Cancel the duplicate due ``other`` from a date, by default from the start, and move its payments to ``survivor``.
+
+    Its invoice gets a credit note. Any excess becomes the payer's credit.
+    """
+    on = find_correction_date(unit, max(on or date.min, load_first_changeable_date(unit, other)))
+    reason = _("Called twice: {reference} stays", reference=survivor.reference)
+    for row in queries.load_invoice_rows(unit.session, receivable_ids=(other.id,)):
+        if row.is_active:
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason)
+
+    survivor_allocations = load_allocations(unit.session, Split.receivable_id == survivor.id)
+    called, _paid = load_amount_and_paid(unit.session, survivor.id)
+    balance = called - sum((allocation.amount for allocation in survivor_allocations), ZERO)
+    moving = load_allocations(unit.session, Split.receivable_id == other.id)
+    balance -= _merge_settlements(unit, survivor, other, balance - sum(part.amount for part in moving), on)
+
+    for allocation in moving:
+        part = max(ZERO, min(balance, allocation.amount))
+        reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
+        balance -= part
+
+    unit.session.flush()
+    other.cancelled_on = on
+    other.reason = reason
+    other.is_withdrawn = True
