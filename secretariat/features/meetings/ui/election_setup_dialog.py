@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, TypeVar
 
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QIntValidator
@@ -52,6 +52,9 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 _SIZE = QSize(760, 600)
 _MAX_SEATS = 999
 _TERM_CHOICES_IN_YEARS = range(1, 7)
+_TERM_NOT_SET = 0  # months; the choice that gives no length to the term
+
+_Command = TypeVar("_Command")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,7 +62,7 @@ class _CandidatesData:
     election: ElectionRow | None
     committees: tuple[CommitteeRow, ...]
     people: tuple[CommitteePersonChoice, ...]
-    open_seats: dict[int, int]
+    open_seats: dict[int, int]  # by committee id
 
 
 class ElectionSetupDialog(ModalDialog):
@@ -83,7 +86,7 @@ class ElectionSetupDialog(ModalDialog):
         self._detail = detail
         self._item = item
         self._election: ElectionRow | None = None
-        self._is_shown = False
+        self._is_loaded = False
         self._is_seat_count_set = True  # by the user, or from the number of expiring mandates
         self._committees_with_term: set[int] = set()  # those that already had a term length
         self._kind = kind or (ElectionKind.APPROVAL if detail.statutes.candidates_approved else ElectionKind.SEVERAL)
@@ -100,11 +103,11 @@ class ElectionSetupDialog(ModalDialog):
         self.form.add("rounds", _("Number of rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)
         self.form.add_checkbox("is_secret", _("Secret ballot"), text=_("Yes"), span=2)
         terms = [(12 * years, ngettext("{count} year", "{count} years", years)) for years in _TERM_CHOICES_IN_YEARS]
-        self.form.add("term_months", _("Term of office"), ComboField([(0, _("not set")), *terms]), 3)
+        self.form.add("term_months", _("Term of office"), ComboField([(_TERM_NOT_SET, _("not set")), *terms]), 3)
         self.other_methods = button(_("Other voting methods…"), "link", compact=True, on=self._offer_other_methods)
 
         self.error_strip = ResultStrip("bad", "")
-        self.count = label("", "group")
+        self.count_label = label("", "group")
         holder = QWidget()
         self._rows = column(spacing=4, margins=(12, 8, 8, 8))
         holder.setLayout(self._rows)
@@ -122,7 +125,7 @@ class ElectionSetupDialog(ModalDialog):
         fill_layout(
             self.body,
             self.form,
-            row(self.count, None, self.other_methods),
+            row(self.count_label, None, self.other_methods),
             (ScrollColumn(holder), 1),
             row(self.list_name, (self.person, 1), self._received_box, self.add),
             self.error_strip,
@@ -152,7 +155,7 @@ class ElectionSetupDialog(ModalDialog):
         self.form.fields["term_months"].setVisible(self._needs_term)
         self.form.fields["rounds"].setEnabled(kind is not ElectionKind.TOGETHER)
         self.list_name.setVisible(kind is ElectionKind.LIST)
-        if kind is not ElectionKind.SEVERAL and self._is_shown:
+        if kind is not ElectionKind.SEVERAL and self._is_loaded:
             self.other_methods.hide()
         self.form.fields["kind"].setVisible(self.other_methods.isHidden())
         if self.form.value("seats"):
@@ -223,9 +226,8 @@ class ElectionSetupDialog(ModalDialog):
 
     def _show_election(self, loaded: _CandidatesData) -> None:
         previous_candidates = self._election.active_candidates if self._election is not None else ()
-        previous_ids = {candidate.id for candidate in previous_candidates}
-        is_first_load = not self._is_shown
-        self._is_shown = True
+        is_first_load = not self._is_loaded
+        self._is_loaded = True
         election = loaded.election
         self._election = election
 
@@ -246,15 +248,20 @@ class ElectionSetupDialog(ModalDialog):
             self.enable_draft(self._context.drafts, f"election:{self._item.id}", self.form)
             self.person.setFocus()
 
+        previous_ids = {candidate.id for candidate in previous_candidates}
+        self._show_candidates(election, previous_ids, scrolls_to_new=not is_first_load)
+
+    def _show_candidates(self, election: ElectionRow | None, previous_ids: set[int], *, scrolls_to_new: bool) -> None:
         candidates = []
         if election is not None:
             candidates = [candidate for candidate in election.candidates if candidate.withdrawn_at is None]
-        self.count.setText(ngettext("{count} candidate", "{count} candidates", len(candidates)))
+        self.count_label.setText(ngettext("{count} candidate", "{count} candidates", len(candidates)))
+
         clear_layout(self._rows)
         for candidate in candidates:
             line = self._build_candidate_row(candidate)
             self._rows.addWidget(line)
-            if not is_first_load and candidate.id not in previous_ids:
+            if scrolls_to_new and candidate.id not in previous_ids:
                 scroll_into_view(line)
         self._rows.addStretch(1)
         show_added_widgets(self._rows)
@@ -277,7 +284,7 @@ class ElectionSetupDialog(ModalDialog):
     def _fill_form(self, election: ElectionRow, typed: dict[str, Any]) -> None:
         """Show a saved election, and put back the values that the user has typed since."""
         values = {key: getattr(election, key) for key in self.form.fields}
-        self.form.set_values(values | {"term_months": election.term_months or 0})
+        self.form.set_values(values | {"term_months": election.term_months or _TERM_NOT_SET})
 
         # A committee chosen by its kind was created together with the election, and now has an id.
         if isinstance(typed.get("body_id"), str):
@@ -291,7 +298,7 @@ class ElectionSetupDialog(ModalDialog):
         if body_id is None and self._is_folded:  # Many clubs have only a bureau.
             body_id = ids_by_kind.get(CommitteeKind.BUREAU)
 
-        open_seats = loaded.open_seats.get(body_id or 0, 0)
+        open_seats = loaded.open_seats.get(body_id, 0) if body_id is not None else 0
         self._is_seat_count_set = bool(open_seats)
         self.form.set_values(
             {
@@ -300,7 +307,7 @@ class ElectionSetupDialog(ModalDialog):
                 "rounds": 2,
                 "kind": self._kind,
                 "is_secret": self._detail.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET,
-                "term_months": 0,
+                "term_months": _TERM_NOT_SET,
             }
         )
 
@@ -430,7 +437,12 @@ class ElectionSetupDialog(ModalDialog):
         )
 
     def _submit(
-        self, command: Any, call: Callable[[Any], Any], on_done: Callable[[Any], Any], *, is_quiet: bool = False
+        self,
+        command: _Command,
+        call: Callable[[_Command], int],
+        on_done: Callable[[int], None],
+        *,
+        is_quiet: bool = False,
     ) -> None:
         self.error_strip.hide()
         submit_form_command(

@@ -47,6 +47,11 @@ class _RollTableRow:
     search_key: str
 
 
+def _build_row(entry: RollEntry) -> _RollTableRow:
+    key = search_key(entry.number, entry.name, entry.representative, entry.college, format_reasons(entry.reasons))
+    return _RollTableRow(id=entry.membership_id or entry.party_id, entry=entry, search_key=key)
+
+
 # One cell on screen, but two columns in exports so that a spreadsheet can sum the votes.
 _EXPORTED_VOTE_COLUMNS = (
     TableColumn(key="votes", title=lambda: _("Votes"), text=lambda line: "", value=lambda line: line.entry.votes),
@@ -124,8 +129,8 @@ class ElectoralRollView(MeetingSubview):
         self._detail: MeetingDetail | None = None
         self._is_narrow = False
 
-        self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
-        self.newcomers = button(
+        self.freeze_button = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
+        self.newcomers_button = button(
             _("New members"),
             icon="plus",
             on=self._add_newcomers,
@@ -136,7 +141,9 @@ class ElectoralRollView(MeetingSubview):
             on=self._update_roll,
             tip=_("See what has changed in the records, then update the roll"),
         )
-        super().__init__(_("Electoral roll"), self.update_button, self.newcomers, self.freeze, parent=parent)
+        super().__init__(
+            _("Electoral roll"), self.update_button, self.newcomers_button, self.freeze_button, parent=parent
+        )
 
         self.pill = Pill()
         self.header.add_filters(self.pill)
@@ -183,9 +190,10 @@ class ElectoralRollView(MeetingSubview):
             subtitle = _("{title} · forecast for {day}", title=detail.title, day=day)
         self.header.set_texts(_("Electoral roll"), subtitle)
 
-        self.freeze.setVisible(roll.frozen_at is None and detail.kind in ASSEMBLIES)
+        is_frozen = roll.frozen_at is not None
+        self.freeze_button.setVisible(not is_frozen and detail.kind in ASSEMBLIES)
         is_coming = detail.kind in ASSEMBLIES and detail.state not in ENDED_MEETING_STATES
-        self.newcomers.setVisible(roll.frozen_at is not None and is_coming and not roll.can_be_updated)
+        self.newcomers_button.setVisible(is_frozen and is_coming and not roll.can_be_updated)
         self.update_button.setVisible(roll.can_be_updated)
 
         voting = sum(entry.may_vote for entry in roll.entries)
@@ -221,8 +229,3 @@ class ElectoralRollView(MeetingSubview):
             "voteless": lambda line: not line.entry.may_vote,
         }
         self.model.set_filter("vote", tests.get(key))
-
-
-def _build_row(entry: RollEntry) -> _RollTableRow:
-    key = search_key(entry.number, entry.name, entry.representative, entry.college, format_reasons(entry.reasons))
-    return _RollTableRow(id=entry.membership_id or entry.party_id, entry=entry, search_key=key)

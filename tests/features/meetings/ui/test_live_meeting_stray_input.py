@@ -175,7 +175,7 @@ def test_switching_to_a_secret_ballot_clears_the_show_of_hands_count(
     assembly: LiveMeetingDriver, user: SimulatedUser, is_requested: bool
 ) -> None:
     resolution = open_without_abeille(assembly, user)
-    actions = assembly.page.meeting_actions
+    actions = assembly.page.vote_actions
     user.type("p2c1")
 
     if is_requested:

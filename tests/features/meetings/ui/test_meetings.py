@@ -245,10 +245,10 @@ def test_the_roll_says_why_a_member_does_not_vote_and_freezes(
     shown = [line.entry.name for line in page.roll.model.shown_rows()]
     assert shown == ["Atelier Brume", "L’Amie du numérique"] or set(shown) == {"Atelier Brume", "L’Amie du numérique"}
 
-    page.roll.freeze.click()
+    page.roll.freeze_button.click()
     settle()
     assert page.roll.pill.text == "Validée"
-    assert page.roll.freeze.isHidden()
+    assert page.roll.freeze_button.isHidden()
     assert page.view.detail is not None
     assert app.meetings.roll(page.view.detail.id).frozen_at is not None
 

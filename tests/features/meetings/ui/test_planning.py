@@ -239,7 +239,7 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     (election,) = app.voting.elections(detail.id)
     assert (election.seats, election.agenda_item_id) == (3, detail.agenda[0].id)
     assert sorted(candidate.name for candidate in election.candidates) == ["Claire Aubert", "Quelqu’un d’autre"]
-    assert dialog.count.text().replace("\u00a0", " ") == "2 candidats"
+    assert dialog.count_label.text().replace("\u00a0", " ") == "2 candidats"
 
     dialog.form.set_values({"seats": "4"})
     dialog.person.setText("Typed and not added")  # « Enregistrer » is meant for it too

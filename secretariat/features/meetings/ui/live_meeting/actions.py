@@ -1,12 +1,9 @@
-"""Run the actions of a live meeting in the background: check-in, opening, votes, elections and closing."""
+"""Run the actions of a live meeting other than its votes, from check-in to closing, in the background."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
-from typing import Any
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
@@ -22,278 +19,33 @@ from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
+from secretariat.features.meetings.ui.live_meeting.action_runner import run_action, run_then_focus
 from secretariat.features.meetings.ui.live_meeting.meeting_state import (
     END_POINT_KEY,
     LiveMeetingState,
     build_resolution_key,
 )
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import (
-    ask_amendment,
-    ask_birth_dates,
     ask_reason_to_go_on,
 )
-from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
-from secretariat.features.meetings.ui.shared.hookspecs import MeetingToolRequest
 from secretariat.features.meetings.voting.commands import (
-    MarkVoted,
-    RecordCounts,
-    RecordNamedVotes,
-    RecordRound,
     SaveResolution,
 )
-from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, CandidateRow
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
-from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
-from secretariat.ui.accidental_shortcut_guard import make_undo_checkpoint
 from secretariat.ui.actions import act
 
 
-class LiveVoteActions:
-    """Save the votes and elections entered in the live meeting window."""
+class LiveMeetingActions:
+    """Run the actions of the live meeting window; errors appear inline or in the notice bar."""
 
     def __init__(self, page: LiveMeetingView) -> None:
         self._page = page
         self._context = page.context
         self._app = page.app
-
-    def open_vote(self, resolution_id: int) -> None:
-        """Open the vote on a resolution and reload the page, buffering the keys typed meanwhile."""
-        page = self._page
-
-        def reload() -> None:
-            page.focus_after_load = True
-            page.load()
-
-        page.typed_ahead.begin()
-        job = act(self._context, lambda _progress: self._app.voting.open_vote(resolution_id), owner=page)
-        job.ended.connect(reload)
-
-    def create_restore_point(self) -> Callable[[], None]:
-        """Return a function that undoes every action from now on, including unsaved counts."""
-        undo = make_undo_checkpoint(self._context, self._page)
-        voter_list = self._page.vote.voters.list
-        row_index = voter_list.currentIndex().row()
-
-        def restore() -> None:
-            self._page.vote.flush_autosave()
-            undo()
-            voter_list.select_row(row_index)
-
-        return restore
-
-    def record_counts(self, entry: VoteCountEntryModel) -> None:
-        """Save the typed counts, then make them the entry's baseline for the next save."""
-        command = RecordCounts(
-            resolution_id=entry.detail.resolution.id, counts=entry.typed_counts(), before=entry.baseline
-        )
-
-        def on_saved(_none: object) -> None:
-            entry.baseline = command.counts
-
-        self._save_counts(self._page.vote, lambda: self._app.voting.record_counts(command), on_saved)
-
-    def proclaim(self, entry: VoteCountEntryModel) -> None:
-        """Save the counts of a vote, proclaim its result and go to the next point."""
-        page = self._page
-        voting = self._app.voting
-        resolution = entry.detail.resolution
-        explanation = page.vote.explanation.text().strip()
-        casting = page.vote.casting_choice
-        needs_counts = entry.is_changed and resolution.method is not VoteProcedure.ROLL_CALL
-        command = RecordCounts(resolution_id=resolution.id, counts=entry.typed_counts(), before=entry.baseline)
-
-        def work() -> VoteFigures:
-            if needs_counts:
-                voting.record_counts(command)
-            return voting.proclaim(resolution.id, casting=casting, explanation=explanation)
-
-        def on_proclaimed(figures: VoteFigures) -> None:
-            """Stay on the point if a slate was rejected; otherwise advance."""
-            if resolution.election_id and not figures.is_adopted:
-                page.focus_after_load = True
-            else:
-                page.go_next()
-
-        self._run_action(work, then=on_proclaimed)
-
-    def skip_resolution(self, resolution_id: int, reason: str) -> None:
-        """Record why a resolution is not put to the vote, and go to the next point."""
-        page = self._page
-        self._run_action(
-            lambda: self._app.voting.mark_not_put_to_vote(resolution_id, reason), then=lambda _none: page.go_next()
-        )
-
-    def set_method(self, resolution_id: int, method: VoteProcedure) -> None:
-        """Save any pending counts, then change the resolution's voting procedure."""
-        self._page.vote.flush_autosave()
-        self._run_action(lambda: self._app.voting.set_method(resolution_id, method))
-
-    def request_secret_ballot(self, requester_count: int) -> None:
-        """Record that a number of voters request a secret ballot on the current resolution."""
-        page = self._page
-        panel = self._page.centre.secrecy
-        point = self._page.current_point()
-        if point is None or point.resolution is None:
-            return
-
-        resolution_id = point.resolution.id
-        page.vote.flush_autosave()
-        act(
-            self._context,
-            lambda _p: self._app.voting.request_secret_ballot(resolution_id, requester_count),
-            on_done=lambda _none: panel.leave(),
-            on_refused=lambda error: panel.show_error(str(error)),
-            owner=page,
-        )
-
-    def recuse(self, party_id: int, reason: str) -> None:
-        """Exclude a voter from the vote on the current resolution, recording the reason."""
-        point = self._page.current_point()
-        if point is not None and point.resolution is not None:
-            resolution_id = point.resolution.id
-            self._run_action(lambda: self._app.voting.recuse(resolution_id, party_id, reason))
-
-    def unrecuse(self, party_id: int) -> None:
-        """Cancel a voter's recusal from the current resolution."""
-        point = self._page.current_point()
-        if point is not None and point.resolution is not None:
-            resolution_id = point.resolution.id
-            self._run_action(lambda: self._app.voting.unrecuse(resolution_id, party_id))
-
-    def record_roll_call_vote(self, resolution_id: int, party_id: int, choice: BallotChoice) -> None:
-        command = RecordNamedVotes(resolution_id=resolution_id, choices={party_id: choice})
-        self._run_action(lambda: self._app.voting.record_named_votes(command))
-
-    def mark_voted(self, resolution_id: int, party_id: int, has_voted: bool) -> None:
-        """Tick or untick a voter on the list of those who cast a ballot."""
-        command = MarkVoted(party_ids=(party_id,), resolution_id=resolution_id)
-        voting = self._app.voting
-        self._run_action(lambda: voting.mark_voted(command) if has_voted else voting.unmark_voted(command))
-
-    def import_online_votes(self, files: Sequence[Path] = ()) -> None:
-        """Open the dialog that imports online votes; unlabelled columns apply to the current vote."""
-        page = self._page
-        point = self._page.current_point()
-        is_open = page.live is not None and page.live.is_open
-        current_poll = point.poll if point is not None and is_open else ""
-        if page.vote_tool is not None:
-            page.flush_counts()
-            request = MeetingToolRequest(meeting_id=page.meeting_id, files=files, poll_key=current_poll)
-            page.vote_tool.open(page, request).finished.connect(page.take_focus)
-
-    def settle_doubt(self, doubt: AdvanceVoteIssue, are_counted: bool) -> None:
-        """Record the chair's decision to count or discard doubtful advance votes."""
-        voting = self._app.voting
-        meeting_id = self._page.meeting_id
-        self._run_action(
-            lambda: voting.record_chair_ruling(meeting_id, doubt, are_counted=are_counted),
-            then=self._focus_after_reload,
-        )
-
-    # Elections
-
-    def connect_election(self, view: ElectionView) -> None:
-        """Connect the signals of the election view to the voting service."""
-        voting = self._app.voting
-        view.open_requested.connect(
-            lambda election_id: self._run_action(lambda: voting.open_round(election_id), then=self._focus_after_reload)
-        )
-        view.counts_typed.connect(
-            lambda typed: self._run_action(
-                lambda: voting.record_round(typed), then=lambda _none: view.set_baseline(typed)
-            )
-        )
-        view.lot_requested.connect(self._break_tie)
-        view.withdraw_requested.connect(
-            lambda candidate_id: self._run_action(
-                lambda: voting.withdraw_candidate(candidate_id), then=self._focus_after_reload
-            )
-        )
-        view.end_requested.connect(self._end_election)
-        view.close_requested.connect(self._close_round)
-        view.marked.connect(self._mark_round)
-
-    def _break_tie(self, round_id: int, undated: tuple[CandidateRow, ...]) -> None:
-        live = self._page.live
-        if undated and live is not None:
-            dialog = ask_birth_dates(self._context, self._page, round_id, undated, live.detail.meeting.held_on)
-            dialog.accepted.connect(lambda: self._focus_after_reload(None))
-        else:
-            self._run_action(lambda: self._app.voting.draw_lot(round_id))
-
-    def amend(self) -> None:
-        """Open the dialog that amends the current resolution before its vote."""
-        if (entry := self._page.vote.entry) is not None:
-            dialog = ask_amendment(self._context, self._page, entry.detail.resolution, self._page.opening.known_names())
-            dialog.finished.connect(lambda _result: self._page.take_focus())
-
-    def _end_election(self, election_id: int) -> None:
-        """End an election, asking for confirmation if another round could still fill seats."""
-        page = self._page
-        voting = self._app.voting
-        point = self._page.current_point()
-        election = point.election if point is not None else None
-        live = page.live
-        if election is None or live is None or election.id != election_id:
-            return
-
-        is_explicit = election.kind is ElectionKind.APPROVAL  # Its button already reads « Leave vacant ».
-        if live.is_open and election.needs_next and not is_explicit:
-            is_confirmed = self._context.ask(
-                page,
-                _("End the election without another round?"),
-                format_vacant_seats(election),
-                verb=_("End the election"),
-                is_final=False,
-            )
-            if not is_confirmed:
-                return
-
-        self._run_action(lambda: voting.close_election(election_id, leaves_vacant=True), then=self._focus_after_reload)
-
-    def _mark_round(self, round_id: int, party_id: int, has_voted: bool) -> None:
-        command = MarkVoted(party_ids=(party_id,), round_id=round_id)
-        voting = self._app.voting
-        self._run_action(lambda: voting.mark_voted(command) if has_voted else voting.unmark_voted(command))
-
-    def _close_round(self, round_id: int, command: RecordRound, proclaims: bool, leaves_tie: bool) -> None:
-        """Save and close a round. With ``proclaims``, the election also ends if all seats are filled."""
-        voting = self._app.voting
-
-        def work() -> None:
-            voting.record_round(command)
-            voting.close_round(round_id, proclaims=proclaims, leaves_tie=leaves_tie)
-
-        self._run_action(work, then=self._focus_after_reload)
-
-    def _focus_after_reload(self, _result: object) -> None:
-        self._page.focus_after_load = True
-
-    def _save_counts(self, view: VoteView, work: Callable[[], Any], then: Callable[[Any], Any]) -> None:
-        """Save counts in the background, protecting them from reloads until the job ends."""
-
-        def on_ended() -> None:
-            view.pending_writes -= 1
-
-        view.pending_writes += 1
-        act(self._context, lambda _progress: work(), on_done=then, owner=self._page).ended.connect(on_ended)
-
-    def _run_action(self, work: Callable[[], Any], then: Callable[[Any], Any] | None = None) -> None:
-        act(self._context, lambda _progress: work(), on_done=then, owner=self._page)
-
-
-class LiveMeetingActions(LiveVoteActions):
-    """Run the actions of the live meeting window; errors appear inline or in the notice bar."""
-
-    def __init__(self, page: LiveMeetingView) -> None:
-        super().__init__(page)
         self.arrival_operations: set[str] = set()  # The check-in panel shows these results itself.
 
     # Check-in
@@ -348,7 +100,7 @@ class LiveMeetingActions(LiveVoteActions):
     def check_in_all(self, arrivals: list[MeetingCheckIn]) -> None:
         meeting_id = self._page.meeting_id
         self._page.presence.check_in.begin_arrival()
-        self._run_action(lambda: self._app.live_meeting.check_in_all(meeting_id, arrivals))
+        run_action(self._page, lambda: self._app.live_meeting.check_in_all(meeting_id, arrivals))
 
     def correct_roll(self, party_id: int, reason: str, votes: int) -> None:
         """Give a member the right to vote at check-in, and check them in if needed."""
@@ -431,18 +183,18 @@ class LiveMeetingActions(LiveVoteActions):
 
     def remove_arrival(self, party_id: int) -> None:
         """Delete an arrival that was recorded by mistake."""
-        self._run_action(partial(self._app.live_meeting.remove_arrival, self._page.meeting_id, party_id))
+        run_action(self._page, partial(self._app.live_meeting.remove_arrival, self._page.meeting_id, party_id))
 
     def undo(self, entry_id: int) -> None:
         """Undo the journal entry of the last check-in action, and no other."""
         self._page.presence.check_in.show_status("ok", "")
-        self._run_action(lambda: self._app.undo(entry_id))
+        run_action(self._page, lambda: self._app.undo(entry_id))
 
     # Opening and closing
 
     def open_meeting(self, command: OpenLiveMeeting) -> None:
         """Open the meeting, creating a resolution for each item to vote that has none."""
-        self._run_action(lambda: self._open(command), then=self._on_opened)
+        run_action(self._page, lambda: self._open(command), then=self._on_opened)
 
     def open_anyway(self, command: OpenLiveMeeting) -> None:
         """Ask why the meeting opens although its quorum is missing or in doubt, then open it."""
@@ -472,7 +224,7 @@ class LiveMeetingActions(LiveVoteActions):
     def _on_opened(self, _result: object) -> None:
         self._page.live = None
         self._page.current = ""
-        self._page.focus_after_load = True
+        self._page.focus_at_next_load()
         self._page.load()
 
     def record_quorum_failure(self, command: OpenLiveMeeting) -> None:
@@ -485,12 +237,13 @@ class LiveMeetingActions(LiveVoteActions):
         live = self._page.live
         points = self._page.points
         votes = [point for point in points if point.has_vote]
-        is_voted = any(
+        if live is None or not votes or live.snapshot.quorum.allows_voting:
+            return False
+        return not any(
             (point.resolution is not None and point.resolution.figures is not None)
             or (point.election is not None and point.election.round_rows)
             for point in votes
         )
-        return live is not None and bool(votes) and not live.snapshot.quorum.allows_voting and not is_voted
 
     def _confirm_quorum_failure(self, opening: OpenLiveMeeting | None = None) -> None:
         service = self._app.live_meeting
@@ -502,19 +255,22 @@ class LiveMeetingActions(LiveVoteActions):
             else:
                 service.record_quorum_failure(opening)
 
-        if self._context.ask(
+        is_confirmed = self._context.ask(
             self._page,
             _("Close the meeting for lack of quorum?"),
             _("The meeting will close without any vote. You will need to convene a second meeting."),
             verb=_("Close for lack of quorum"),
             safe=_("Back"),
             is_final=True,
-        ):
-            self._run_action(work, then=self._focus_after_reload)
+        )
+        if is_confirmed:
+            run_then_focus(self._page, work)
 
     def change_officers(self, command: OpenLiveMeeting) -> None:
-        self._run_action(
-            lambda: self._app.live_meeting.change_officers(command), then=lambda _none: self._page.show_point()
+        run_action(
+            self._page,
+            lambda: self._app.live_meeting.change_officers(command),
+            then=lambda _none: self._page.show_point(),
         )
 
     def pause_or_resume(self) -> None:
@@ -522,7 +278,7 @@ class LiveMeetingActions(LiveVoteActions):
         service = self._app.live_meeting
         meeting_id = self._page.meeting_id
         if live is not None and live.is_open:
-            self._run_action(lambda: service.resume(meeting_id) if live.is_paused else service.pause(meeting_id))
+            run_action(self._page, lambda: service.resume(meeting_id) if live.is_paused else service.pause(meeting_id))
 
     def close(self, *, always_confirm: bool = False) -> None:
         """Close the meeting, asking first if votes remain; offer to record a failed quorum instead."""
@@ -553,8 +309,10 @@ class LiveMeetingActions(LiveVoteActions):
 
         meeting_id = page.meeting_id
         page.current = END_POINT_KEY
-        self._run_action(
-            lambda: self._app.live_meeting.close_meeting(meeting_id), then=lambda _none: self.go_to_minutes()
+        run_action(
+            self._page,
+            lambda: self._app.live_meeting.close_meeting(meeting_id),
+            then=lambda _none: self.go_to_minutes(),
         )
 
     def _list_closing_warnings(self) -> list[str]:
@@ -612,7 +370,7 @@ class LiveMeetingActions(LiveVoteActions):
             page.centre.setCurrentWidget(page.centre.resolution_editor)
             page.centre.resolution_editor.open_for(meeting, rules, item_id)
 
-        self._run_action(lambda: voting.load_default_majority_rules(meeting.id), then=show)
+        run_action(self._page, lambda: voting.load_default_majority_rules(meeting.id), then=show)
 
     def add_resolution(self, command: SaveResolution) -> None:
         """Save a new resolution and select it, unless a vote is running."""

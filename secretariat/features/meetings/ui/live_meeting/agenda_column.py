@@ -1,4 +1,4 @@
-"""Show the right column of the live meeting: agenda points with their results, and notes."""
+"""Show the right column of the live meeting: the agenda points with their results, above the notes card."""
 
 from __future__ import annotations
 
@@ -6,20 +6,18 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent
-from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QAbstractButton, QLayout, QWidget
 
-from secretariat.core.i18n import _, pgettext
-from secretariat.features.meetings.rows import MeetingNoteRow
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.notes_card import NotesCard
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
-    KeyCap,
     ThemedIcon,
-    button,
     clear_layout,
     column,
     icon_button,
@@ -30,6 +28,11 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.row_button import RowButton
 
 WIDTH = 264
+_STATE_LABELS = {
+    ResolutionState.WITHDRAWN: N_("withdrawn"),
+    ResolutionState.NOT_PUT: N_("not put to the vote"),
+    ResolutionState.OPEN: N_("vote running"),
+}
 
 
 def format_point_status(point: AgendaPoint) -> str:
@@ -51,9 +54,8 @@ def _format_progress(point: AgendaPoint) -> str:
             return captions.format_agenda_result(resolution.figures)
         if resolution.result_text:
             return _(resolution.state.label).lower()
-        format_state = captions.STATE_LINES.get(resolution.state)
-        if format_state is not None:
-            return format_state()
+        if resolution.state in _STATE_LABELS:
+            return _(_STATE_LABELS[resolution.state])
         return captions.format_majority_name(resolution.rule).lower()
 
     if election is not None:
@@ -129,87 +131,6 @@ class _PointRow(RowButton):
         super().paintEvent(event)
 
 
-class NoteField(QPlainTextEdit):
-    """Edit a note: Enter submits it, Shift+Enter starts a new line, Escape cancels."""
-
-    submitted = Signal(str)
-    cancelled = Signal()
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setAccessibleName(_("Note for the minutes"))
-        self.setPlaceholderText(_("Type a note for the minutes, then Enter"))
-        self.setTabChangesFocus(True)
-        self.setFixedHeight(84)
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Submit a non-empty note on Enter and cancel on Escape; Shift+Enter adds a line."""
-        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-        if is_enter and not event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
-            if self.toPlainText().strip():
-                self.submitted.emit(self.toPlainText().strip())
-        elif event.key() == Qt.Key.Key_Escape:
-            self.cancelled.emit()
-        else:
-            super().keyPressEvent(event)
-
-
-class NotesCard(QFrame):
-    """Show the latest notes of the current point and a field for a new one (Ctrl+N)."""
-
-    submitted = Signal(str)
-    editing_finished = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.setProperty("panel", "soft")
-        self.add = button(_("Note for the minutes"), "link", icon="note", compact=True, on=self.start_note)
-        self.text = label("", "small", wrap=True)
-        self.field = NoteField()
-        self.field.hide()
-        self.setLayout(
-            column(
-                row(self.add, None, KeyCap("Ctrl+N"), spacing=4),
-                self.text,
-                self.field,
-                spacing=4,
-                margins=(12, 8, 12, 10),
-            )
-        )
-        self.field.submitted.connect(self._on_submitted)
-        self.field.cancelled.connect(self._on_cancelled)
-
-    def show_notes(self, notes: Sequence[MeetingNoteRow], live: LiveMeetingState) -> None:
-        """Show the two latest notes."""
-        lines = [_("“{text}” {time}", text=note.text, time=live.format_time(note.at)) for note in notes[-2:]]
-        self.text.setText("\n".join(lines) if lines else _("No notes on this item."))
-
-    def start_note(self) -> None:
-        """Show and focus the field for a new note."""
-        self.field.show()
-        self.field.setFocus()
-
-    def submit_pending(self) -> None:
-        """Submit the text in the field as a note, e.g. when the user moves to another point."""
-        if text := self.field.toPlainText().strip():
-            self.set_pending_text("")
-            self.submitted.emit(text)
-
-    def set_pending_text(self, text: str) -> None:
-        """Put unsaved text in the note field, hiding the field if the text is empty."""
-        self.field.setPlainText(text)
-        self.field.setVisible(bool(text))
-
-    def _on_submitted(self, _text: str) -> None:
-        self.submit_pending()
-        self.editing_finished.emit()
-
-    def _on_cancelled(self) -> None:
-        # The text stays in the field for the next Ctrl+N.
-        self.field.hide()
-        self.editing_finished.emit()
-
-
 class AgendaColumn(Panel):
     """Show the list of agenda points above the notes card."""
 
@@ -240,23 +161,21 @@ class AgendaColumn(Panel):
     def show_points(self, points: Sequence[AgendaPoint], current: str, *, has_opened: bool) -> None:
         """Show the agenda points and highlight the one whose key is ``current``."""
         clear_layout(self._holder.content)
-        rows = []
         self._current = None
         for point in points:
             point_row = _PointRow(point, is_current=point.key == current)
             point_row.clicked.connect(lambda _checked=False, key=point.key: self.chosen.emit(key))
             self._holder.add(point_row)
-            rows.append((point.key, point_row))
+            if point.key == current:
+                self._current = point_row
         self._holder.add(None)
 
         votes = [point for point in points if point.has_vote]
         done = sum(point.is_done for point in votes)
         self.count.setText(_("{done} of {count}", done=done, count=len(votes)) if votes and has_opened else "")
 
-        for key, point_row in rows:
-            if key == current:
-                self._current = point_row
-                QTimer.singleShot(0, point_row, self._scroll_to_current)  # The row has no position until laid out.
+        if self._current is not None:
+            QTimer.singleShot(0, self._current, self._scroll_to_current)  # The row has no position until laid out.
 
     def _scroll_to_current(self) -> None:
         if self._current is not None and self._current.parent() is self._holder:

@@ -53,17 +53,17 @@ class _Status(NamedTuple):
 class _CandidateLine(QWidget):
     """Show one candidate or list below a separator."""
 
-    def __init__(self, name: str, detail: str, warning: str, *, is_approved: bool) -> None:
+    def __init__(self, name: str, detail: str, warning: str, *, is_by_approval: bool) -> None:
         super().__init__()
         self.rule = divider_line()
         self.state = Pill(small=True)
 
-        yes = _("Yes for {name}", name=name) if is_approved else _("Votes of {name}", name=name)
+        yes = _("Yes for {name}", name=name) if is_by_approval else _("Votes of {name}", name=name)
         self.votes_field = VoteCountField(yes, _FIELD_WIDTH)
         self.against_field: VoteCountField | None = None
         self.fields = [self.votes_field]
         self.bars = [StackBar(thickness=6, sentence=yes)]
-        if is_approved:
+        if is_by_approval:
             no = _("No for {name}", name=name)
             self.against_field = VoteCountField(no, _FIELD_WIDTH)
             self.fields.append(self.against_field)
@@ -110,6 +110,15 @@ class _CandidateScores:
     is_round_closed: bool
     has_preview: bool
 
+    @property
+    def is_by_approval(self) -> bool:
+        return bool(self.no)
+
+    @property
+    def has_outcome(self) -> bool:
+        """Return whether the round has an outcome, final or previewed."""
+        return self.is_round_closed or self.has_preview
+
 
 def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> _Status | None:
     """Return the status of a candidate who is or would be elected, else ``None``."""
@@ -117,7 +126,7 @@ def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> _Stat
     is_elected = candidate.elected_in is not None
     if is_elected and not keeps_seat(candidate):
         return _Status(_("Declines the seat"), "neutral", "")
-    if scores.no and candidate.id in scores.winner_ids and (is_elected or scores.are_fields_filled):
+    if scores.is_by_approval and candidate.id in scores.winner_ids and (is_elected or scores.are_fields_filled):
         return _Status(pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done")
     if is_elected:
         text = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
@@ -246,9 +255,9 @@ class CandidateVoteCountsCard(CardPanel):
         no = scores.no
         winner_ids = scores.winner_ids
 
-        if not no or not (scores.is_round_closed or scores.are_fields_filled):
+        if not scores.is_by_approval or not (scores.is_round_closed or scores.are_fields_filled):
             return False
-        if scores.is_round_closed or scores.has_preview:
+        if scores.has_outcome:
             # Winners come first, then those with more yes than no votes; each group is sorted by its yes votes.
             self._reorder(sorted(self.lines, key=lambda id_: (id_ not in winner_ids, yes[id_] <= no[id_], -yes[id_])))
         return set(self.order[: len(winner_ids)]) == winner_ids
@@ -261,7 +270,7 @@ class CandidateVoteCountsCard(CardPanel):
             return _Status(_("Tied"), "warn", "act")
 
         is_counted = all(field.text() for field in self.lines[candidate_id].fields)
-        if scores.no and is_counted and (scores.is_round_closed or scores.has_preview):
+        if scores.is_by_approval and is_counted and scores.has_outcome:
             yes = scores.yes[candidate_id]
             no = scores.no[candidate_id]
             if yes <= no:
@@ -282,9 +291,9 @@ class CandidateVoteCountsCard(CardPanel):
 
     def _build(self, election: ElectionRow, listed: Sequence[CandidateRow], withdrawable_ids: Sequence[int]) -> None:
         clear_layout(self._rows)
-        is_approved = election.kind is ElectionKind.APPROVAL
+        is_by_approval = election.kind is ElectionKind.APPROVAL
         is_list = election.kind is ElectionKind.LIST
-        titles = [_("Yes"), _("No")] if is_approved else [_("Votes")]
+        titles = [_("Yes"), _("No")] if is_by_approval else [_("Votes")]
         heads = [_build_heading(text) for text in titles]
         self._bar_boxes = [QWidget()]
         result = _with_width(label(_("Result"), "small"), _RESULT_WIDTH + _WITHDRAW_WIDTH + 8)
@@ -298,7 +307,7 @@ class CandidateVoteCountsCard(CardPanel):
             else:
                 warning = format_reasons(candidate.warnings)
                 candidate_line = _CandidateLine(
-                    candidate.name, candidate.organisation, warning, is_approved=is_approved
+                    candidate.name, candidate.organisation, warning, is_by_approval=is_by_approval
                 )
             self.lines[candidate.id] = candidate_line
 
@@ -331,7 +340,7 @@ def _build_list_line(election: ElectionRow, list_name: str) -> _CandidateLine:
     members = [candidate for candidate in election.active_candidates if candidate.list_name == list_name]
     names = ", ".join(member.name for member in members)
     warnings = [f"{member.name}, {format_reasons(member.warnings)}" for member in members if member.warnings]
-    return _CandidateLine(list_name, names, join_clauses(warnings), is_approved=False)
+    return _CandidateLine(list_name, names, join_clauses(warnings), is_by_approval=False)
 
 
 def _build_heading(text: str) -> QLabel:

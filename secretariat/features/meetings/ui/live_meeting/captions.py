@@ -12,7 +12,7 @@ from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.rows import MovementRow
 from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode, PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.proxies import ProxyStatus
-from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PersonLine
@@ -149,13 +149,6 @@ def format_vote_share(count: int, tally: VoteTally) -> str:
     return _("{percent} of the votes cast", percent=_format_percent(count, tally.expressed))
 
 
-STATE_LINES = {
-    ResolutionState.WITHDRAWN: lambda: _("withdrawn"),
-    ResolutionState.NOT_PUT: lambda: _("not put to the vote"),
-    ResolutionState.OPEN: lambda: _("vote running"),
-}
-
-
 def format_quorum_progress(quorum: QuorumCount) -> str:
     """State the attendance counted against the quorum required; empty without a quorum."""
     if quorum.threshold is None:
@@ -183,7 +176,8 @@ def format_uncounted_attendees(live: LiveMeetingState) -> str:
 
 def format_arrival_proxy_notice(before: PresenceSnapshot, now: PresenceSnapshot, party_id: int) -> str:
     """Explain which proxies are cancelled or lapsed when a member arrives; empty if none."""
-    holder = now.electors.get(before.represented.get(party_id, 0))
+    holder_id = before.represented.get(party_id)
+    holder = now.electors.get(holder_id) if holder_id is not None else None
     if holder is not None:
         votes = format_vote_count(now.votes_of(holder.party_id))
         return _("Their proxy is cancelled: {name} now has {votes}.", name=holder.name, votes=votes)

@@ -12,6 +12,7 @@ from secretariat.features.meetings.rules.vote_enums import VotingMethod
 from secretariat.features.meetings.ui.live_meeting.actions import LiveMeetingActions
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import ENTER_KEYS
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
+from secretariat.features.meetings.ui.live_meeting.vote_actions import LiveVoteActions
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_KEYS, VoteBreakdownCell
 from secretariat.features.meetings.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
 from secretariat.ui.context import UiContext
@@ -31,6 +32,7 @@ class LiveMeetingPage(LiveMeetingView):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(context, parent)
         self.meeting_actions = LiveMeetingActions(self)
+        self.vote_actions = LiveVoteActions(self)
         self.method_actions = LiveVotingMethodActions(self)
         self.live_query.is_already_shown = self._is_arrival
         _connect_signals(self)
@@ -97,7 +99,7 @@ def _connect_meeting_steps(page: LiveMeetingPage) -> None:
     page.election.anyway.clicked.connect(actions.vote_anyway)
     page.opening.quorum_failure_requested.connect(actions.record_quorum_failure)
     page.opening.officers_submitted.connect(actions.change_officers)
-    page.opening.advance_import_requested.connect(actions.import_online_votes)
+    page.opening.advance_import_requested.connect(page.vote_actions.import_online_votes)
     page.opening.arrivals_requested.connect(actions.check_in_all)
     page.opening.back_requested.connect(page.show_point)
 
@@ -117,7 +119,7 @@ def _connect_meeting_steps(page: LiveMeetingPage) -> None:
 
 
 def _connect_votes(page: LiveMeetingPage) -> None:
-    actions = page.meeting_actions
+    actions = page.vote_actions
     page.recusal.submitted.connect(actions.recuse)
     page.recusal.removal_requested.connect(actions.unrecuse)
     page.recusal.closed.connect(page.take_focus)
@@ -150,7 +152,6 @@ def _connect_votes(page: LiveMeetingPage) -> None:
 
 def _connect_voting_methods(page: LiveMeetingPage) -> None:
     vote = page.vote
-    actions = page.meeting_actions
     method_actions = page.method_actions
     page.discussion.offices_requested.connect(method_actions.elect_officers)
     page.agenda.offices_requested.connect(method_actions.elect_officers)
@@ -160,7 +161,7 @@ def _connect_voting_methods(page: LiveMeetingPage) -> None:
         part.print_requested.connect(method_actions.print_ballots)
     vote.card.split_slate_requested.connect(lambda: method_actions.choose(VotingMethod.EACH))
     page.election.slate_vote_requested.connect(lambda: method_actions.choose(VotingMethod.WHOLE_LIST))
-    page.election.import_requested.connect(actions.import_online_votes)
+    page.election.import_requested.connect(page.vote_actions.import_online_votes)
 
     for signal in (
         page.election.candidates_requested,
@@ -253,7 +254,7 @@ def _handle_election_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> 
         if shortcut_button is election.voting_method_button:
             spelling.defer_shortcut(letter, page.method_actions.show_methods)
         else:
-            spelling.defer_shortcut(letter, page.meeting_actions.import_online_votes)
+            spelling.defer_shortcut(letter, page.vote_actions.import_online_votes)
     else:
         spelling.record_shortcut(letter, election.fill_remainder())
 
@@ -272,7 +273,7 @@ def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None
     if vote.card.voting_method_button.isEnabled():
         commands[Qt.Key.Key_M] = page.method_actions.show_methods
     if not vote.card.amend.isHidden():
-        commands[Qt.Key.Key_T] = page.meeting_actions.amend
+        commands[Qt.Key.Key_T] = page.vote_actions.amend
     if vote.card.allows_import:
         commands[Qt.Key.Key_I] = vote.request_import
 
@@ -295,7 +296,7 @@ def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None
             # A scanned card starts with the same letter: record nothing until the next key tells them apart.
             spelling.defer_shortcut(letter, lambda: vote.select_choice(CHOICE_KEYS[key]), may_be_code=True)
             return
-        restore = page.meeting_actions.create_restore_point() if is_recorded else vote.create_restore_point()
+        restore = page.vote_actions.create_restore_point() if is_recorded else vote.create_restore_point()
         spelling.record_shortcut(letter, restore)
         vote.select_choice(CHOICE_KEYS[key])
     else:

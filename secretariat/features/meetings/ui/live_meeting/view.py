@@ -65,7 +65,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.finder = VoterSearchIndex(())
         self.points: tuple[AgendaPoint, ...] = ()
         self.current = ""
-        self.focus_after_load = False
+        self._focuses_after_load = False
         self._is_agenda_temporary = False  # shown for a note only
         self.typed_ahead = KeystrokeBuffer(self)  # while a vote is being opened
         self.last_entry_id = 0  # this workstation's last journal entry, known before the action returns
@@ -116,7 +116,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.meeting_id = record_id
         draft = self.context.drafts.get(self._get_note_draft_key()) or {}
         self.agenda.notes.set_pending_text(draft.get("text", ""))
-        self.focus_after_load = True
+        self._focuses_after_load = True
         self.load()
 
     def keep_draft(self) -> None:
@@ -235,8 +235,8 @@ class LiveMeetingView(Page, ScanHandler):
         self._update_projector()
 
         # A late result must not take the focus from the minutes page.
-        if (is_new or self.focus_after_load) and not self.isHidden():
-            self.focus_after_load = False
+        if (is_new or self._focuses_after_load) and not self.isHidden():
+            self._focuses_after_load = False
             arrival = self.presence.check_in.arrival.field
             # The rest of the name would trigger shortcuts.
             if not (self.focusWidget() is arrival and arrival.text()):
@@ -287,6 +287,10 @@ class LiveMeetingView(Page, ScanHandler):
         if changes.kind != "do":
             self.presence.check_in.show_status("ok", "")  # The action shown may have been undone.
 
+    def focus_at_next_load(self) -> None:
+        """Make the next load give the keyboard focus to the point shown."""
+        self._focuses_after_load = True
+
     def _is_shown(self) -> bool:
         return self.isVisible() or (self.screen_window is not None and self.screen_window.isVisible())
 
@@ -303,7 +307,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.flush_counts()
         self.current = key
         if self.current_point() is None:  # The point was just added.
-            self.focus_after_load = True
+            self._focuses_after_load = True
         self.centre.no_candidates.show_point(self.current_point())  # It must take the focus before the reload.
         self.load()
         self.take_focus()
@@ -322,7 +326,7 @@ class LiveMeetingView(Page, ScanHandler):
         else:
             self.agenda.notes.submit_pending()
             self.current = END_POINT_KEY
-            self.focus_after_load = True
+            self._focuses_after_load = True
             self.load()
 
     def next_point(self) -> AgendaPoint | None:

@@ -146,7 +146,7 @@ class LiveVotingMethodActions:
 
         def on_loaded(elections: tuple[ElectionRow, ...]) -> None:
             election = next((row for row in elections if row.agenda_item_id == point.item_id), None)
-            page.focus_after_load = True
+            page.focus_at_next_load()
             page.choose_point(point.key if election is None else build_election_key(election.id))
 
         act(self._context, lambda _progress: voting.elections(meeting_id), on_done=on_loaded, owner=page)
@@ -165,7 +165,7 @@ class LiveVotingMethodActions:
                 self._change_method(work, starts_again=True)
 
         def reload() -> None:
-            page.focus_after_load = True
+            page.focus_at_next_load()
             page.load()
 
         page.typed_ahead.begin()
