@@ -125,3 +125,12 @@ class Page(QWidget):
 
     def save_state(self) -> None:
         """Save the page's columns and widths in the workstation settings."""
+
+
+def find_parent_page(widget: QWidget) -> Page:
+    """Return the page that holds a widget."""
+    parent: QWidget | None = widget
+    while parent is not None and not isinstance(parent, Page):
+        parent = parent.parentWidget()
+    assert parent is not None
+    return parent

@@ -14,7 +14,7 @@ import secretariat.features.association.export_archive
 import secretariat.features.association.export_service
 import secretariat.features.association.ui.image_field
 import secretariat.features.closing.documents.accountant_archive
-import secretariat.features.grants.documents
+import secretariat.features.grants.dossier_files
 import secretariat.features.mail.message_spool
 import secretariat.features.reports.ui.chapter_editor
 import secretariat.formats.bounce_parser
@@ -133,7 +133,7 @@ EXEMPT_MODULES = {
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
     secretariat.startup.selftest: "PDFs written here",
-    secretariat.features.grants.documents: "writes an archive, and reads none",
+    secretariat.features.grants.dossier_files: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
     secretariat.features.association.ui.image_field: "pictures drawn anew when they were chosen",
 }

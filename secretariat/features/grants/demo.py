@@ -34,6 +34,7 @@ _FIRMS = "Accompagnement des entreprises"
 _GREEN = "Numérique responsable"
 _YEARLY_ACTIONS = (_MAIN, _FAIR, _FIRMS)
 _FRANCS_PER_EURO = 60  # a scale for the demo's amounts, not an exchange rate
+_NOT_REPORTED = date.max  # the date of a financial report that is not sent yet
 
 
 class _DemoExpense(NamedTuple):
@@ -118,12 +119,12 @@ def _create_this_year(builder: _DemoGrantBuilder, main: int, town: str, year: in
         fair = builder.create_application("État", _FAIR, 45_000, year)
         firms = builder.create_application(town, _FIRMS, 22_000, year)
         builder.record_expenses([main, fair, firms], year, 100, _HALF_YEAR_SALES)
-        builder.record_steps(fair, year, 42_000, 42_000, date.max, reference=f"FNADT-{year}-11")
-        builder.record_steps(firms, year, 22_000, 22_000, date.max)
+        builder.record_steps(fair, year, 42_000, 42_000, _NOT_REPORTED, reference=f"FNADT-{year}-11")
+        builder.record_steps(firms, year, 22_000, 22_000, _NOT_REPORTED)
     else:
         builder.record_expenses([main], year, 100, _SMALL_DEMO_HALF_YEAR_SALES)
 
-    builder.record_steps(main, year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{year}-096")
+    builder.record_steps(main, year, 120_000, 72_000, _NOT_REPORTED, cap_percent=75, reference=f"{year}-096")
     if builder.service.detail(main).row.step(GrantStepKind.CONVENTION).done_on:
         builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {year}-096")
         builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {year}")
@@ -228,24 +229,39 @@ class _DemoGrantBuilder:
         return {"subsidy_id": subsidy_id, "due_on": day}
 
     def record_steps(
-        self, subsidy_id: int, year: int, granted: int, advance: int, reported_on: date, **terms: Any
+        self,
+        subsidy_id: int,
+        year: int,
+        granted: int,
+        advance: int,
+        reported_on: date,
+        *,
+        reference: str = "",
+        cap_percent: int | None = None,
     ) -> None:
-        """Record a grant's steps from application to balance, as done or due according to their dates."""
+        """Record a grant's steps from application to balance, as done or due according to their dates.
+
+        Only a grant with a ``reference`` has an agreement.
+        """
         service = self.service
         service.set_step_dates(
             SetGrantStepDates(**self._build_step_dates(subsidy_id, date(year - 1, 10, 14)), kind=GrantStepKind.REQUEST)
         )
 
-        decided = self._build_step_dates(subsidy_id, date(year, 1, 12))
+        decided_on = date(year, 1, 12)
+        is_decided = decided_on <= self._today
         service.record_decision(
-            RecordGrantDecision(**decided, granted=granted * self._units if "done_on" in decided else None)
+            RecordGrantDecision(
+                **self._build_step_dates(subsidy_id, decided_on), granted=granted * self._units if is_decided else None
+            )
         )
-        if "done_on" not in decided:
+        if not is_decided:
             return
 
-        if terms:
+        if reference:
+            agreement_dates = self._build_step_dates(subsidy_id, date(year, 3, 12))
             service.record_agreement(
-                RecordGrantAgreement(**self._build_step_dates(subsidy_id, date(year, 3, 12)), **terms)
+                RecordGrantAgreement(**agreement_dates, reference=reference, cap_percent=cap_percent)
             )
         service.save_instalment(
             SaveGrantInstalment(**self._build_step_dates(subsidy_id, date(year, 4, 3)), amount=advance * self._units)

@@ -585,7 +585,7 @@ class GrantDossierActions(GrantServiceBase):
         Until the step is marked as sent, the latest copy (25 MB at most) is archived with the grant. Sends nothing and
         completes no step. Raises ``UserError`` or ``InfrastructureError``, and can be cancelled.
         """
-        from secretariat.features.grants.documents import build_dossier_zip, build_grant_dossier_pdf
+        from secretariat.features.grants.dossier_files import build_dossier_zip, build_grant_dossier_pdf
 
         dossier = self.dossier(subsidy_id, step)
         if not dossier.required_documents:

@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import format_file_size, format_long_dat
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.grants import text as grants_text
-from secretariat.features.grants.documents import build_dossier_file_name
+from secretariat.features.grants.dossier_files import build_dossier_file_name
 from secretariat.features.grants.rows import DossierDocumentRow, DossierFile, GrantDetail, GrantDossier, GrantFileRow
 from secretariat.features.grants.rules import (
     DOCUMENTS_BY_STEP,

@@ -17,11 +17,7 @@ from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.committees.ui.shared.officers_dialog import (
-    ask_officers,
-    find_parent_page,
-    format_members_question,
-)
+from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_totals
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
@@ -48,6 +44,7 @@ from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import find_parent_page
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -24,7 +24,6 @@ from secretariat.features.committees.rules import (
     format_offices_title,
     parse_offices,
 )
-from secretariat.features.committees.ui.shared.officers_dialog import find_parent_page
 from secretariat.features.committees.ui.shared.person_choices import announce_new_person, build_person_picker
 from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices
@@ -40,6 +39,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules.members import Gender
 from secretariat.ui.actions import act
+from secretariat.ui.page_base import find_parent_page
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.enter_key_filter import EnterKeyFilter

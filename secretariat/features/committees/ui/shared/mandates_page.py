@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
-from typing import Any, NamedTuple
+from typing import Any
 
 from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
@@ -14,17 +14,15 @@ from PySide6.QtWidgets import QComboBox, QStackedWidget, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_short_date, join_details
+from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
-from secretariat.core.tones import Tone
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import EndMandate, SaveCommittee
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
-from secretariat.features.committees.rules import JOINABLE_KINDS, ORIGIN_LABELS, CommitteeKind, MandateOrigin
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor
+from secretariat.features.committees.ui.shared.mandate_columns import build_mandate_columns
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
@@ -47,86 +45,11 @@ from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 MANDATES = "mandates"
-_SOON_DAYS = 90
-_WIDE = 900  # the page width, in pixels, from which an editor fits beside the list
-
-
-class _PillStyle(NamedTuple):
-    text: str
-    tone: Tone
-    sign: str
-
-
-def _get_status_pill(mandate: MandateRow, today: date) -> _PillStyle:
-    if mandate.starts_on > today:
-        return _PillStyle(_("To come"), "info", "wait")
-    if not mandate.is_sitting:
-        return _PillStyle(_("Ended"), "neutral", "none")
-    if mandate.is_overdue:
-        return _PillStyle(_("To renew"), "warn", "act")
-
-    end = mandate.planned_end_on
-    if end is not None and (end - today).days <= _SOON_DAYS:
-        return _PillStyle(_("Ends soon"), "warn", "act")
-    return _PillStyle(_("In office"), "ok", "done")
-
-
-def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
-    """Build the mandates table's columns; ``on`` returns the date for which statuses are shown."""
-    return (
-        TableColumn(
-            key="person",
-            title=lambda: _("Person"),
-            kind="two_lines",
-            width=220,
-            stretch=2,
-            second=lambda row: row.organisation,
-            sort=lambda row: row.sort_key,
-        ),
-        TableColumn(key="title", title=lambda: pgettext("mandate", "Position"), width=170, stretch=1),
-        TableColumn(
-            key="since",
-            title=lambda: _("Since"),
-            text=lambda row: "—" if row.starts_on == SINCE_ALWAYS else format_short_date(row.starts_on),
-            width=96,
-            sort=lambda row: row.starts_on,
-        ),
-        TableColumn(
-            key="until",
-            title=lambda: _("Until"),
-            text=_format_end_date,
-            width=96,
-            sort=lambda row: row.last_on or date.max,
-        ),
-        TableColumn(key="origin", title=lambda: _("Origin"), text=_format_origin, width=150, kind="muted"),
-        TableColumn(
-            key="state",
-            title=lambda: _("State"),
-            text=lambda row: _get_status_pill(row, on()).text,
-            width=130,
-            kind="pill",
-            tone=lambda row: _get_status_pill(row, on()).tone,
-            sign=lambda row: _get_status_pill(row, on()).sign,
-        ),
-    )
-
-
-def _format_end_date(row: MandateRow) -> str:
-    end = row.last_on
-    return format_short_date(end) if end is not None else "—"
-
-
-def _format_origin(mandate: MandateRow) -> str:
-    """Describe how a mandate was obtained and its renewal lot; only the lot for an elected member with one."""
-    lot = "" if mandate.lot is None else _("renewal group {number}", number=mandate.lot)
-    if mandate.origin is MandateOrigin.ELECTED and (lot or mandate.body_kind in JOINABLE_KINDS):
-        return lot
-    return join_details(_(ORIGIN_LABELS[mandate.origin]), lot)
+_SIDE_BY_SIDE_WIDTH = 900  # the page width, in pixels, from which an editor fits beside the list
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -242,7 +165,8 @@ class MandatesPage(MeetingSubview):
             _("Add the first mandate."),
             [button(_("New mandate"), on=self.new_mandate)],
         )
-        self._stack = make_stack(self.table, make_centred_panel(self.empty))
+        self._empty_panel = make_centred_panel(self.empty)
+        self._stack = make_stack(self.table, self._empty_panel)
         card = wrap_in_card(self._stack)
 
         page = Panel("window", margins=(0,), spacing=12)
@@ -297,19 +221,19 @@ class MandatesPage(MeetingSubview):
         chosen = self.choice.value()
         rows = [mandate for mandate in self._loaded.mandates if chosen in (None, mandate.body_id)]
         self.model.replace(rows)
-        self._stack.setCurrentIndex(0 if rows else 1)
+        self._stack.setCurrentWidget(self.table if rows else self._empty_panel)
         self.edit_committee_button.setVisible(chosen is not None)
 
     def _show_editor(self, editor: FormPanel) -> None:
         self._side.setCurrentWidget(editor)
         # Hide the list first, or the list and the editor together would widen a narrow window.
-        self._parts.setVisible(self.width() >= _WIDE)
+        self._parts.setVisible(self.width() >= _SIDE_BY_SIDE_WIDTH)
         self._side_card.show()
         self._lay_out()
 
     def _lay_out(self) -> None:
         """Place the open editor beside the list, or instead of it in a narrow window."""
-        is_wide = self.width() >= _WIDE
+        is_wide = self.width() >= _SIDE_BY_SIDE_WIDTH
         self._parts.setVisible(self._side_card.isHidden() or is_wide)
         if is_wide != self._is_wide:
             self._is_wide = is_wide

@@ -8,14 +8,19 @@ from datetime import date
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction, format_mandate_title
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    PROTOCOL_ORDER,
+    CommitteeKind,
+    MandateFunction,
+    format_mandate_title,
+)
 from secretariat.features.committees.ui.shared.person_choices import (
     announce_new_person,
     build_person_picker,
@@ -32,6 +37,14 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
 _SPARE_ROWS = 16
+
+
+def _build_person_key(row_index: int) -> str:
+    return f"other_{row_index}"
+
+
+def _build_office_key(row_index: int) -> str:
+    return f"office_{row_index}"
 
 
 def _pop_holder(
@@ -75,10 +88,12 @@ class OfficersForm(FormWidget):
         empty_rows = [(MandateFunction.MEMBER, None)] * _SPARE_ROWS
         self._row_count = len(others) + len(empty_rows)
         for index, (office, person) in enumerate((*others, *empty_rows)):
-            self._add_person(f"other_{index}", other_title or _("Other officer"), people, 7)
-            self.add(f"office_{index}", pgettext("mandate", "Position"), ComboField(offices), 5)
-            self.initial_values |= {f"other_{index}": person, f"office_{index}": office}
-            self.person_fields[f"other_{index}"].textChanged.connect(self._show_rows)
+            person_key = _build_person_key(index)
+            office_key = _build_office_key(index)
+            self._add_person(person_key, other_title or _("Other officer"), people, 7)
+            self.add(office_key, pgettext("mandate", "Position"), ComboField(offices), 5)
+            self.initial_values |= {person_key: person, office_key: office}
+            self.person_fields[person_key].textChanged.connect(self._show_rows)
         self._show_rows()
 
     def _add_person(self, key: str, title: str, people: Sequence[CommitteePersonChoice], span: int) -> None:
@@ -109,16 +124,20 @@ class OfficersForm(FormWidget):
 
     def _show_rows(self) -> None:
         """Show the rows up to the last filled one, and one empty row after it."""
-        filled_indexes = [index for index in range(self._row_count) if self.person_fields[f"other_{index}"].text()]
-        last_filled = max(filled_indexes, default=-1)
-        for index in range(1, self._row_count):
-            for key in (f"other_{index}", f"office_{index}"):
-                self.fields[key].setVisible(index <= last_filled + 1)
+        visible_count = 1
+        for index in range(self._row_count):
+            if self.person_fields[_build_person_key(index)].text():
+                visible_count = index + 2
 
-    def list_rows(self, values: dict[str, Any]) -> list[tuple[MandateFunction, Any]]:
+        for index in range(1, self._row_count):
+            for key in (_build_person_key(index), _build_office_key(index)):
+                self.fields[key].setVisible(index < visible_count)
+
+    def list_rows(self, values: dict[str, Any]) -> list[tuple[MandateFunction, CommitteePersonChoice | str]]:
         """Return the ``(office, person or new name)`` pairs that are filled in."""
         rows = [(office, values[office.value]) for office in self._main_offices]
-        rows += [(values[f"office_{index}"], values[f"other_{index}"]) for index in range(self._row_count)]
+        for index in range(self._row_count):
+            rows.append((values[_build_office_key(index)], values[_build_person_key(index)]))
         return [(office, person) for office, person in rows if person]
 
     def build_command(self, values: dict[str, Any], body_id: int | None = None) -> NameOfficers:
@@ -137,15 +156,6 @@ class OfficersForm(FormWidget):
             body_id=body_id,
             starts_on=values.get("starts_on"),
         )
-
-
-def find_parent_page(widget: QWidget) -> Page:
-    """Return the page that holds a widget."""
-    parent: QWidget | None = widget
-    while parent is not None and not isinstance(parent, Page):
-        parent = parent.parentWidget()
-    assert parent is not None
-    return parent
 
 
 def format_members_question(kind: CommitteeKind) -> str:
@@ -168,7 +178,7 @@ def ask_officers(
     A commission's form has a start date: today, or ``held_on`` if it is asked for an earlier meeting.
     """
     service = page.context.opened.committees
-    has_offices = kind in (CommitteeKind.BUREAU, CommitteeKind.BOARD)
+    has_offices = kind in GOVERNING_KINDS
 
     def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
         people, proposed = loaded
