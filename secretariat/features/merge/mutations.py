@@ -29,7 +29,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
 from secretariat.features.committees.rules import get_mandate_end
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_dues, repair_enrolments
+from secretariat.features.dues.service.enrolment_merging import merge_enrolments, repair_dues, repair_enrolments
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import Receivable, Transaction

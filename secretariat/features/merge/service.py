@@ -13,7 +13,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.due_merging import merge_dues
-from secretariat.features.dues.service.enrolment_upkeep import combine_activities
+from secretariat.features.dues.service.enrolment_merging import combine_activities
 from secretariat.features.dues.service.record_following import follow_merge
 from secretariat.features.ledger.models import Invoice
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge

@@ -1,4 +1,7 @@
-"""Manage payment batches and cheque deposit slips, which are numbered without gaps and never deleted (COT-13)."""
+"""Take a batch of payments to the bank: correct its lines, then put its cheques on deposit slips.
+
+Slips are numbered without gaps and never deleted.
+"""
 
 from __future__ import annotations
 
@@ -175,15 +178,7 @@ class DepositSlipActions(PaymentActions):
                 raise ValidationError({"deposited_on": UserError(N_("A slip cannot be dated later than today."))})
             cheques = self._deposit_cheques(unit, payment_ids, on)
 
-            main_id = load_default_account_id(unit.session)
-            account = unit.get(Account, account_id or main_id)
-            if account.is_closed or account.kind not in (AccountKind.BANK, AccountKind.SAVINGS):
-                raise ValidationError({"account_id": UserError(N_("Choose the bank that takes the cheques."))})
-
-            iban = load_association_detail(unit.session).iban if account.id == main_id else ""
-            if not iban and account.number and are_ibans([account.number]):
-                iban = account.number
-
+            account, iban = _choose_bank_account(unit, account_id)
             rank = unit.take_number(deposits.format_deposit_slip_prefix(on))
             deposit_slip = DepositSlip(
                 number=deposits.format_deposit_slip_number(on, rank),
@@ -226,22 +221,7 @@ class DepositSlipActions(PaymentActions):
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Cheque of {name} deposited"), name=get_payer_name(unit, payment))
 
-            first = payment.deposit_from
-            if first is not None and not first <= command.banked_on <= self._today(unit):
-                error = UserError(
-                    N_("This cheque cannot be deposited before {date}. Enter a date between then and today."),
-                    date=format_short_date(first),
-                )
-                raise ValidationError({"banked_on": error})
-
-            if command.banked_on < (open_on := load_first_unlocked_date(unit.session)):
-                error = UserError(
-                    N_("The accounts are locked until {until}. Enter {first} or a later date."),
-                    until=format_short_date(open_on - DAY),
-                    first=format_short_date(open_on),
-                )
-                raise ValidationError({"banked_on": error})
-
+            _check_deposit_date(unit, payment, command.banked_on)
             (cheque,) = self._deposit_cheques(unit, (payment.id,), command.banked_on)
             _move_to_bank(unit, cheque, command.banked_on)
 
@@ -276,6 +256,19 @@ class DepositSlipActions(PaymentActions):
         return cheques
 
 
+def _choose_bank_account(unit: WriteUnit, account_id: int | None) -> tuple[Account, str]:
+    """Return the account that takes the cheques, by default the main one, and its IBAN if that is known."""
+    main_id = load_default_account_id(unit.session)
+    account = unit.get(Account, account_id or main_id)
+    if account.is_closed or account.kind not in (AccountKind.BANK, AccountKind.SAVINGS):
+        raise ValidationError({"account_id": UserError(N_("Choose the bank that takes the cheques."))})
+
+    iban = load_association_detail(unit.session).iban if account.id == main_id else ""
+    if not iban and account.number and are_ibans([account.number]):
+        iban = account.number
+    return account, iban
+
+
 def _check_can_deposit(unit: WriteUnit, cheque: Payment, on: date) -> None:
     if cheque.deposit_from is None:
         raise NoFundsAvailableError(N_("Payment {number} is not a cheque awaiting deposit."), number=cheque.number)
@@ -288,6 +281,26 @@ def _check_can_deposit(unit: WriteUnit, cheque: Payment, on: date) -> None:
         raise NoFundsAvailableError(
             message, name=get_payer_name(unit, cheque), date=format_short_date(cheque.deposit_from)
         )
+
+
+def _check_deposit_date(unit: WriteUnit, cheque: Payment, banked_on: date) -> None:
+    """Raise ``ValidationError`` if a date is before the cheque may be deposited, in the future, or locked."""
+    first_on = cheque.deposit_from
+    if first_on is not None and not first_on <= banked_on <= load_today(unit):
+        error = UserError(
+            N_("This cheque cannot be deposited before {date}. Enter a date between then and today."),
+            date=format_short_date(first_on),
+        )
+        raise ValidationError({"banked_on": error})
+
+    open_on = load_first_unlocked_date(unit.session)
+    if banked_on < open_on:
+        error = UserError(
+            N_("The accounts are locked until {until}. Enter {first} or a later date."),
+            until=format_short_date(open_on - DAY),
+            first=format_short_date(open_on),
+        )
+        raise ValidationError({"banked_on": error})
 
 
 def _release_unneeded_parts(unit: WriteUnit, payment_ids: Collection[int], on: date) -> None:

@@ -1,6 +1,6 @@
 """Create, reprice and withdraw the dues of enrolments, within a unit of work."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -65,7 +65,7 @@ def insert_dues(
     common = {
         "kind": ReceivableKind.DUE,
         "finance_category_id": load_category_id(unit.session, CategoryKey.DUES),
-        "campaign_id": _open_campaign(unit, terms, open_on).id,
+        "campaign_id": _find_or_add_campaign(unit, terms, open_on).id,
         "origin": terms.origin,
         "renewed_on": terms.renewed_on,
     }
@@ -102,8 +102,20 @@ def insert_dues(
         block = enumerate(dues[start : start + _DUES_PER_STEP], start=first_number + start)
         ids += unit.insert_rows(Due, [build_row(due, number) for number, due in block])
 
+    unit.insert_rows(ReceivableAdjustment, _build_reduction_rows(zip(dues, ids, strict=True), terms, open_on))
+    insert_shares(unit, {due_id: due.shares for due, due_id in zip(dues, ids, strict=True)})
+
+    if progress is not None:
+        progress.update(len(ids), len(ids))
+    return ids
+
+
+def _build_reduction_rows(
+    dues_with_ids: Iterable[tuple[PlannedDue, int]], terms: SeasonTerms, open_on: date
+) -> list[dict[str, object]]:
+    """Build the column values of the adjustments that record the reductions of new dues."""
     # As a line of its due, a reduction needs no special case in invoices and accounts (decision 044).
-    reductions = [
+    return [
         {
             "receivable_id": due_id,
             "kind": AdjustmentKind.REDUCTION,
@@ -112,15 +124,9 @@ def insert_dues(
             "noted_on": min(_get_called_on(due, terms, open_on), max(terms.renewed_on or terms.today, open_on)),
             "is_automatic": True,
         }
-        for due, due_id in zip(dues, ids, strict=True)
+        for due, due_id in dues_with_ids
         if due.taken_off
     ]
-    unit.insert_rows(ReceivableAdjustment, reductions)
-    insert_shares(unit, {due_id: due.shares for due, due_id in zip(dues, ids, strict=True)})
-
-    if progress is not None:
-        progress.update(len(ids), len(ids))
-    return ids
 
 
 def _get_called_on(due: PlannedDue, terms: SeasonTerms, open_on: date) -> date:
@@ -128,7 +134,7 @@ def _get_called_on(due: PlannedDue, terms: SeasonTerms, open_on: date) -> date:
     return max(called_on, open_on)
 
 
-def _open_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campaign:
+def _find_or_add_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campaign:
     campaign = unit.session.scalar(select(Campaign).where(Campaign.year == terms.year))
     if campaign is None:
         campaign = Campaign(**Campaign.column_values(terms))

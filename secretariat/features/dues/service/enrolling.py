@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -136,7 +135,7 @@ def _move_joining_dates_back(unit: WriteUnit, terms: SeasonTerms) -> None:
         unit.notices.append(notice)
 
 
-def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, Any]:
+def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, object]:
     """Build the column values of an enrolment, apart from its season."""
     discount = member.discount or Discount()
     return {

@@ -29,7 +29,8 @@ from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
-from secretariat.features.dues.service.enrolment_saving import enrol_new_member, label_enrolments, save_enrolment
+from secretariat.features.dues.service.enrolment_saving import label_enrolments, save_enrolment
+from secretariat.features.dues.service.new_member_enrolment import enrol_new_member
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import find_season_to_keep, load_season_to_price
 from secretariat.features.ledger.corrections import find_correction_date

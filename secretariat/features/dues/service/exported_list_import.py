@@ -34,7 +34,7 @@ class ExportedListImporter(DuesPaymentImporter):
 
     def _is_of_season(self, line: ListedMember) -> bool:
         """Return whether a line is about the import's season. One without a season, added by hand, is taken to be."""
-        starting_year = line.cells[self._season_column][:4]
+        starting_year = line.cells[self._season_column][:4]  # of « 2026-2027 »
         return starting_year in ("", str(self.context.year))
 
     def _is_unenrolled(self, line: ListedMember) -> bool:
@@ -72,7 +72,7 @@ class ExportedDuesImporter(ExportedListImporter):
     def compare(
         self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
     ) -> Iterator[tuple[int, LinePaymentsPreview]]:
-        lines = [self._read_line(line) for line in iter_lines()]
+        lines = [self._note_line(line) for line in iter_lines()]
         previews = dict(super().compare(lambda: lines, new_prices))
 
         for line in lines:
@@ -80,9 +80,12 @@ class ExportedDuesImporter(ExportedListImporter):
             columns = () if line.position in self.findings.left_out else self._money_columns
             yield line.position, replace(preview, columns=columns)
 
-    def _read_line(self, line: ListedMember) -> ListedMember:
-        """Note a line's enrolment and settled amount; return it without its amounts if they do not apply."""
-        if not self._takes_amounts(line):
+    def _note_line(self, line: ListedMember) -> ListedMember:
+        """Note a line's enrolment and settled amount; if its amounts do not apply, note why and return it blanked."""
+        note = self._explain_ignored_amounts(line)
+        if note is not None:
+            if note not in self.notes:
+                self.notes.append(note)
             cells = ["" if index in self._money_columns else cell for index, cell in enumerate(line.cells)]
             return line._replace(cells=cells)
 
@@ -97,22 +100,17 @@ class ExportedDuesImporter(ExportedListImporter):
                 )
         return line
 
-    def _takes_amounts(self, line: ListedMember) -> bool:
-        """Return whether a line's amounts are imported. If not, add the reason to the notes."""
+    def _explain_ignored_amounts(self, line: ListedMember) -> str | None:
+        """Return why a line's amounts are not imported, or None if they are."""
         if not self._is_of_season(line):
             season = line.cells[self._season_column]
-            note = _("The amounts of this list are for {season}. They are not imported.", season=season)
-        elif self.context.year not in self.context.years:
-            note = _("The dues are not imported. Enter the rates in “Dues”, then import this list again.")
-        elif is_saved_ref(line.ref) and not (self.context.source.was_imported and line.imported_hashes):
+            return _("The amounts of this list are for {season}. They are not imported.", season=season)
+        if self.context.year not in self.context.years:
+            return _("The dues are not imported. Enter the rates in “Dues”, then import this list again.")
+        if is_saved_ref(line.ref) and not (self.context.source.was_imported and line.imported_hashes):
             # The database that exported the list has the exact figures, with taxes, refunds and later corrections.
-            note = _("The amounts of this list are not imported for the members who are already recorded.")
-        else:
-            return True
-
-        if note not in self.notes:
-            self.notes.append(note)
-        return False
+            return _("The amounts of this list are not imported for the members who are already recorded.")
+        return None
 
     def _itemise(self, lines: Iterable[ListedMember], written: dict[int, list[Decimal]]) -> dict[int, list[Decimal]]:
         # One line holds the whole of a household's due, so the others add nothing to it.

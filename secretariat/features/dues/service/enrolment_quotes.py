@@ -1,0 +1,74 @@
+"""Work out the amounts that the form of an enrolment shows, before and after its change."""
+
+from collections.abc import Collection
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.enrolments import DueState, load_due_states
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
+from secretariat.features.dues.service.repricing import load_related_ids
+from secretariat.features.ledger.queries.allocations import load_credits
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.queries.season_members import narrow_to_parties
+
+
+class DuesSnapshot:
+    """Remember the dues of some members and of their households, to tell afterwards what changed."""
+
+    def __init__(self, unit: WriteUnit, year: int, party_ids: Collection[int]) -> None:
+        self._unit = unit
+        self._year = year
+        self._party_ids = set(party_ids)
+        self._related_ids = load_related_ids(unit.session, year, party_ids)
+        self._states = self._load_states()
+        self._totals = {due_id: state.total for due_id, state in self._states.items()}
+        self._credits = self._load_credits()
+
+    def load_excess(self) -> dict[int, Decimal]:
+        """Load by payment id the money that has become credit since the snapshot."""
+        gains = {id_: amount - self._credits.get(id_, ZERO) for id_, amount in self._load_credits().items()}
+        return {payment_id: gain for payment_id, gain in gains.items() if gain > 0}
+
+    def load_quote(self) -> EnrolmentQuote:
+        """Compare the dues that the members had or have now."""
+        states = self._load_states()
+        due_ids = set()
+        sharer_ids: set[int] = set()
+        for due_id, state in (*self._states.items(), *states.items()):
+            enrollee_ids = {member.party_id for member in state.enrollees}
+            if enrollee_ids & self._party_ids or due_id not in self._states:
+                due_ids.add(due_id)
+                sharer_ids |= enrollee_ids
+
+        former_ids = due_ids & self._states.keys()
+        invoiced_ids = {due_id for due_id, state in states.items() if state.is_invoiced}
+        return EnrolmentQuote(
+            before=sum((self._totals[due_id] for due_id in former_ids), ZERO),
+            after=sum((states[due_id].total for due_id in due_ids & states.keys()), ZERO),
+            excess=sum(self.load_excess().values(), ZERO),
+            is_protected=any(self._states[due_id].is_protected for due_id in former_ids),
+            is_shared=bool(sharer_ids - self._party_ids),
+            cancels_invoice=any(self._states[due_id].is_invoiced for due_id in former_ids - invoiced_ids),
+        )
+
+    def _load_states(self) -> dict[int, DueState]:
+        is_related = narrow_to_parties(Enrolment.party_id, self._related_ids)
+        due_ids = select(Enrolment.due_id).where(Enrolment.year == self._year, is_related).correlate(None)
+        return load_due_states(self._unit.session, load_today(self._unit), Due.id.in_(due_ids))
+
+    def _load_credits(self) -> dict[int, Decimal]:
+        by_party = load_credits(self._unit.session)
+        return {credit.allocation.payment_id: credit.amount for credits in by_party.values() for credit in credits}
+
+
+def quote_unenrolled(unit: WriteUnit, party_ids: Collection[int], year: int) -> EnrolmentQuote:
+    """Return what members would be asked once they are enrolled."""
+    terms = load_season_terms(unit.session, load_today(unit), year)
+    plan = plan_enrolments(unit.session, terms, party_ids, with_household=False, with_cancelled=True)
+    return EnrolmentQuote(after=plan.build_preview().total, has_price=bool(plan.by_party))
