@@ -27,6 +27,7 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
 
 INVALID_PERCENT_MESSAGE = N_("Enter a whole percentage from 1 to 100, for example 50.")
+REASON_REQUIRED = N_("Enter a short reason. It is kept in the history.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,9 +179,6 @@ class DeleteScale:
 
     id: int
     version: int
-
-
-REASON_REQUIRED = N_("Enter a short reason. It is kept in the history.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -512,7 +510,7 @@ class AgreeInstalments:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetDueFollowUp:
-    """Record a dispute, a promised payment date or a direct debit date, which suspends reminders (COT-8)."""
+    """Record a dispute, a promised payment date or a direct debit date, which suspends reminders."""
 
     id: int
     version: int

@@ -1,4 +1,4 @@
-"""Define the commands for payments and deposit slips."""
+"""Define the ``payments`` subcommands."""
 
 from __future__ import annotations
 
@@ -10,13 +10,12 @@ from secretariat.cli.command_context import (
     CommandContext,
     add_command,
     add_command_group,
-    check_document_path,
     parse_year_argument,
 )
-from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.cli.console import echo, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.features.dues.cli.dues import find_due_by_reference
@@ -31,14 +30,12 @@ from secretariat.features.dues.commands import (
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
-from secretariat.features.ledger.cli import find_by_name
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.dues.rows.deposits import DepositSlipRow
 
 _JSON_KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
@@ -129,7 +126,7 @@ def allocate_payment(context: CommandContext, arguments: Namespace) -> None:
 
     parts = split_payment(row.credit, [*charges, *map(build_charge, others.values())]).parts
     app.dues.allocate_payment_credit(AllocatePaymentCredit(id=row.id, version=row.version, allocation=parts))
-    _echo_payment(app, arguments)
+    _echo_payment(app, arguments.number, as_json=arguments.json)
 
 
 def assign_payment(context: CommandContext, arguments: Namespace) -> None:
@@ -138,7 +135,7 @@ def assign_payment(context: CommandContext, arguments: Namespace) -> None:
     row = find_payment_by_number(context.app, arguments.number)
     party_id = find_member_id(app, arguments.member)
     app.dues.edit_payment(EditPayment(id=row.id, version=row.version, party_id=party_id))
-    _echo_payment(app, arguments)
+    _echo_payment(app, arguments.number, as_json=arguments.json)
 
 
 def edit_payment(context: CommandContext, arguments: Namespace) -> None:
@@ -159,17 +156,17 @@ def edit_payment(context: CommandContext, arguments: Namespace) -> None:
     )
 
     # A locked payment is replaced by one with another number.
-    arguments.number = app.dues.payments(ids=[app.dues.edit_payment(command)])[0].number
-    _echo_payment(app, arguments)
+    (corrected,) = app.dues.payments(ids=[app.dues.edit_payment(command)])
+    _echo_payment(app, corrected.number, as_json=arguments.json)
 
 
 def record_cheque_deposit(context: CommandContext, arguments: Namespace) -> None:
     """Record that a cheque was deposited without a deposit slip from this program."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
-    banked_on = _parse_past_date(app, arguments.on)
+    banked_on = parse_on_option(app, arguments.on)
     app.dues.mark_cheque_deposited(RecordChequeDeposit(id=row.id, version=row.version, banked_on=banked_on))
-    _echo_payment(app, arguments)
+    _echo_payment(app, arguments.number, as_json=arguments.json)
 
 
 def cancel_payment(context: CommandContext, arguments: Namespace) -> None:
@@ -188,17 +185,18 @@ def cancel_payment(context: CommandContext, arguments: Namespace) -> None:
         fee=fee,
     )
     app.dues.cancel_payment(command)
-    _echo_payment(app, arguments, _("Payment {number} cancelled", number=row.number))
+    message = _("Payment {number} cancelled", number=row.number)
+    _echo_payment(app, arguments.number, as_json=arguments.json, message=message)
 
 
 def record_credit_refund(context: CommandContext, arguments: Namespace) -> None:
     """Record that part or all of a payment's credit was refunded."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
-    refunded_on = _parse_past_date(app, arguments.on)
+    refunded_on = parse_on_option(app, arguments.on)
     amount = parse_amount(arguments.amount, get_currency(app.association.detail().currency))
     app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=refunded_on))
-    _echo_payment(app, arguments)
+    _echo_payment(app, arguments.number, as_json=arguments.json)
 
 
 def give_credit(context: CommandContext, arguments: Namespace) -> None:
@@ -207,12 +205,12 @@ def give_credit(context: CommandContext, arguments: Namespace) -> None:
     row = find_payment_by_number(context.app, arguments.number)
     if not row.credit:
         raise NotFoundError(N_("Payment {number} is already fully used."), number=row.number)
-    given_on = _parse_past_date(app, arguments.on)
+    given_on = parse_on_option(app, arguments.on)
     app.dues.give_credit(GiveCredit(id=row.id, version=row.version, amount=row.credit, given_on=given_on))
-    _echo_payment(app, arguments)
+    _echo_payment(app, arguments.number, as_json=arguments.json)
 
 
-def _parse_past_date(app: Application, text: str) -> date:
+def parse_on_option(app: Application, text: str) -> date:
     """Parse the value of an ``--on`` option, which is today if empty."""
     return parse_date(text, DateTense.PAST, app.today) if text else app.today
 
@@ -229,11 +227,11 @@ def find_payment_by_number(app: Application, number: str) -> PaymentRow:
     return payment
 
 
-def _echo_payment(app: Application, arguments: Namespace, message: str = "") -> None:
+def _echo_payment(app: Application, number: str, *, as_json: bool, message: str = "") -> None:
     """Print the payment's current allocation, or ``message`` if given."""
-    row = find_payment_by_number(app, arguments.number)
+    row = find_payment_by_number(app, number)
     currency_code = app.association.detail().currency
-    if arguments.json:
+    if as_json:
         echo_json_rows([row], _JSON_KEYS)
     elif message:
         echo(message)
@@ -246,118 +244,3 @@ def _echo_payment(app: Application, arguments: Namespace, message: str = "") -> 
                 credit=format_money(row.credit, currency_code),
             )
         )
-
-
-def add_deposit_slip_commands(commands: Subparsers) -> None:
-    """Register the ``slips`` subcommands."""
-    deposit_slips = add_command_group(commands, "slips", _("manage cheque deposit slips"))
-    add_command(deposit_slips, "list", list_deposit_slips, _("list the slips, newest first"), has_json=True)
-
-    make_parser = add_command(
-        deposit_slips,
-        "make",
-        create_deposit_slip,
-        _("create a deposit slip (default: all pending cheques)"),
-        has_json=True,
-    )
-    make_parser.add_argument("numbers", nargs="*", metavar="PAI-…")
-    make_parser.add_argument("--on", metavar=_("DATE"), default="")
-    make_parser.add_argument("--account", metavar=_("NAME"), default="")
-
-    print_parser = add_command(
-        deposit_slips, "print", write_deposit_slip_pdf, _("print both copies of a slip"), has_json=True
-    )
-    undo_parser = add_command(
-        deposit_slips, "undo", record_slip_cancellation, _("cancel a deposit slip"), has_json=True
-    )
-    for parser in (print_parser, undo_parser):
-        parser.add_argument("number", metavar="REM-…")
-    print_parser.add_argument("target", metavar="TARGET.pdf")
-
-
-def list_deposit_slips(context: CommandContext, arguments: Namespace) -> None:
-    """Print the deposit slips and the total of the cheques still to deposit."""
-    rows = context.app.dues.deposit_slips()
-    waiting = context.app.dues.undeposited_cheques()
-    if arguments.json:
-        echo_json_rows(rows, "number deposited_on account cheques=cheque_count total cancelled_on matched=is_matched")
-        return
-
-    echo_table(
-        (_("Slip"), _("Date"), _("Cheques"), pgettext("payment", "Amount"), _("State")),
-        [
-            (
-                row.number,
-                format_short_date(row.deposited_on),
-                row.cheque_count,
-                format_money(row.total, waiting.currency),
-                _format_state(row),
-            )
-            for row in rows
-        ],
-    )
-
-    if waiting.ids:
-        echo(
-            ngettext(
-                "{count} cheque to deposit: {total}.",
-                "{count} cheques to deposit: {total}.",
-                len(waiting.ids),
-                total=format_money(waiting.total, waiting.currency),
-            )
-        )
-
-
-def create_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
-    """Put the given cheques, or all undeposited ones, on a new deposit slip."""
-    app = context.app
-    on = _parse_past_date(app, arguments.on)
-    waiting = app.dues.undeposited_cheques(on)
-    payment_ids = [find_payment_by_number(app, number).id for number in arguments.numbers]
-    account_id = find_by_name(app.ledger.accounts(), arguments.account).id if arguments.account else None
-    deposit_slip = app.dues.create_deposit_slip(payment_ids or waiting.ids, account_id, on)
-
-    if arguments.json:
-        echo_json({"number": deposit_slip.number, "cheques": deposit_slip.cheque_count, "total": deposit_slip.total})
-    else:
-        echo(
-            _(
-                "Slip {number} of {total} created",
-                number=deposit_slip.number,
-                total=format_money(deposit_slip.total, waiting.currency),
-            )
-        )
-
-
-def write_deposit_slip_pdf(context: CommandContext, arguments: Namespace) -> None:
-    """Write the two copies of a deposit slip as a PDF."""
-    app = context.app
-    target = check_document_path(arguments.target, ending=".pdf")
-    app.dues.write_deposit_slip(_find_deposit_slip(app, arguments.number).id, target, app.association.logo())
-    echo_saved(target, as_json=arguments.json)
-
-
-def record_slip_cancellation(context: CommandContext, arguments: Namespace) -> None:
-    """Cancel a deposit slip, so that its cheques can be deposited again."""
-    context.app.dues.undo_deposit_slip(_find_deposit_slip(context.app, arguments.number).id)
-    if arguments.json:
-        echo_json(
-            {"number": arguments.number, "cancelled_on": _find_deposit_slip(context.app, arguments.number).cancelled_on}
-        )
-    else:
-        echo(_("Slip {number} cancelled", number=arguments.number))
-
-
-def _find_deposit_slip(app: Application, number: str) -> DepositSlipRow:
-    deposit_slip = next((row for row in app.dues.deposit_slips() if row.number == number), None)
-    if deposit_slip is None:
-        raise NotFoundError(N_("No slip has the number “{number}”. See “slips list”."), number=number)
-    return deposit_slip
-
-
-def _format_state(row: DepositSlipRow) -> str:
-    if row.cancelled_on:
-        return pgettext("slip", "Undone")
-    if row.is_matched:
-        return pgettext("slip", "Credited")
-    return ""

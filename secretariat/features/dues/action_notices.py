@@ -1,0 +1,103 @@
+"""Build the notices that tell the user of an action's effect on dues."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.models import (
+    Due,
+)
+from secretariat.features.ledger.models import Invoice
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.rules.message_states import MessageState
+from secretariat.features.members.models import (
+    Headcount,
+    Party,
+)
+
+
+def build_dues_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield notices about an action's effect on dues.
+
+    Covers debts of archived members, changed headcount brackets, and cancelled invoices still to be posted.
+    """
+    yield from _build_archived_debt_notices(unit)
+    yield from _build_bracket_notices(unit)
+    yield from _build_cancelled_invoice_notices(unit)
+
+
+def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice if new headcounts change brackets, since calls are not corrected automatically."""
+    if not (headcounts := unit.find_changed_rows(Headcount, "count")):
+        return
+
+    from secretariat.features.dues.queries import load_campaign_rows
+    from secretariat.features.dues.queries.declared_headcounts import load_bracket_changes
+    from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
+
+    if unit.message in (HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED):
+        return
+    campaigns = load_campaign_rows(unit.session)
+    if not campaigns:
+        return
+
+    latest_campaign = campaigns[0]
+    party_ids = select(Headcount.party_id).where(Headcount.id.between(min(headcounts), max(headcounts))).correlate(None)
+    detail = load_bracket_changes(unit.session, latest_campaign, load_today(unit), Due.party_id.in_(party_ids))
+    rows = [row for row in detail.rows if row.change] if detail.is_open else []
+
+    if len(rows) == 1 and (price := rows[0].price) is not None:
+        yield _(
+            "The {year} dues change bracket: {price} instead of {called}. Correct them in “Dues”, under “Headcounts”.",
+            price=format_money(price, detail.currency),
+            called=format_money(price - rows[0].change, detail.currency),
+            year=latest_campaign.label,
+        )
+    elif rows:
+        yield _("{count} members change bracket. Correct their dues in “Dues”, under “Headcounts”.", count=len(rows))
+
+
+def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice about printed invoices that were cancelled; only the user knows if they were posted."""
+    if not any(change.table == Invoice.__tablename__ for change in unit.row_changes):
+        return
+
+    from secretariat.features.ledger.queries.invoices import is_credited
+
+    printed = select(Message.paper).where(Message.state == MessageState.PRINTED)
+    query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
+    if numbers := unit.session.scalars(query).all():
+        yield _(
+            "A letter is still to be posted for a cancelled invoice ({numbers}). Remove it in “Mail”.",
+            numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
+        )
+
+
+def _build_archived_debt_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice if newly archived members still owe dues, since archiving cancels no debt."""
+    archived = {
+        id_ for id_, (_before, after) in unit.find_changed_rows(Party, "is_archived").items() if after["is_archived"]
+    }
+    if not archived:
+        return
+
+    from secretariat.features.association.queries import load_currency
+    from secretariat.features.dues.queries import load_unpaid_dues  # every action comes here, and few need it
+
+    of_archived = Due.party_id.in_(select(Party.id).where(Party.is_archived).correlate(None))
+    unpaid = load_unpaid_dues(unit.session, load_today(unit), of_archived)
+    owed = [due for due in unpaid if due.party_id in archived]
+    if owed:
+        yield ngettext(
+            "{count} due is still owed ({amount}): see “Dues”.",
+            "{count} dues are still owed ({amount}): see “Dues”.",
+            len(owed),
+            amount=format_money(sum((due.balance for due in owed), ZERO), load_currency(unit.session).code),
+        )
