@@ -8,7 +8,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.meetings.queries.electoral_roll import load_voters
+from secretariat.features.meetings.queries.voters import load_voters
 from secretariat.features.member_import.rows import ImportMembers
 from secretariat.features.members.queries.membership_cards import load_cards_draft
 from secretariat.features.members_tab.dashboard import load_member_figures

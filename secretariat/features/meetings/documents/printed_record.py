@@ -15,7 +15,7 @@ from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDeta
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.quorum import QuorumFigures
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus
+from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, LOCKED_MINUTES, AttendanceStatus
 from secretariat.features.meetings.text.meeting_phrases import (
     format_meeting_time,
     format_of_meeting,
@@ -158,7 +158,7 @@ def format_quorum_result(figures: QuorumFigures, quorum: QuorumCount) -> str:
 
 
 def _find_group(row: MeetingAttendanceRow, presence: AttendanceStatus) -> AttendeeGroup:
-    is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+    is_attending = presence in ATTENDING_STATUSES
     is_voter = row.is_on_roll and bool(row.votes)
     return AttendeeGroup.NON_VOTING if is_attending and not is_voter else _GROUP_BY_STATUS[presence]
 

@@ -30,6 +30,7 @@ _LABEL_WIDTH = 42.0
 _LIST_TEXT_SIZE = 9.5  # of the facts and the agenda
 _LIST_PITCH = 4.9
 _AGENDA_INDENT = 8.0
+_LINES_KEPT_WITH_OUTCOME = 2
 
 
 class AttendeeGroup(Enum):
@@ -166,7 +167,7 @@ def _keep_results_with_resolutions(block: Block) -> Block:
     result = Block(())
     for strip in block.strips:
         if any((face, words.strip()) in outcomes for text in strip.texts for face, words in text.line):
-            (result,) = keep_last_lines_with_next([result], 2)
+            (result,) = keep_last_lines_with_next([result], _LINES_KEPT_WITH_OUTCOME)
         result = Block((*result.strips, strip))
     return replace(block, strips=result.strips)
 

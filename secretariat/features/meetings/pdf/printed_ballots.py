@@ -14,7 +14,8 @@ from secretariat.pdf.styles import INK, MARK, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.pdf.text_wrapping import break_lines, fit_lines
 from secretariat.pdf.writer import NothingToPrintError, create_pdf
 
-_GRIDS = ((2, 4), (2, 2), (1, 2), (1, 1))  # columns and rows of ballots on a page
+_GRIDS = ((2, 4), (2, 2), (1, 2), (1, 1))  # columns and rows of ballots on a page, densest first
+_GRIDS_FOR_TEXTS = _GRIDS[1:]  # at most four per page
 _PADDING = 8.0
 _HEADER_HEIGHT = 26.0
 _CHOICE_HEIGHT = 8.0
@@ -25,6 +26,7 @@ _TEXT_SIZE = 9.0
 _LINE_HEIGHT = 4.0
 _ANSWER_WIDTH = 15.0
 _MAX_INLINE_ANSWERS = 2  # with more answers, the boxes go below the choice
+_CUT_LINE_DASH = "[3 3] 0"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,6 +51,11 @@ class PrintedBallot:
     def is_plain(self) -> bool:
         """Return whether the ballot is a simple list of one-line choices with one box each."""
         return not (self.lead or self.answers or self.has_texts)
+
+    @property
+    def has_answers_below(self) -> bool:
+        """Return whether the boxes of the answers go below each choice, instead of beside it."""
+        return len(self.answers) > _MAX_INLINE_ANSWERS
 
 
 def write_ballots_pdf(
@@ -88,7 +95,7 @@ def write_ballots_pdf(
 
 def _choose_grid(ballot: PrintedBallot) -> tuple[int, int]:
     """Return the densest (columns, rows) page grid in which all choices of the ballot fit."""
-    grids = _GRIDS if ballot.is_plain else _GRIDS[1:]
+    grids = _GRIDS if ballot.is_plain else _GRIDS_FOR_TEXTS
     for columns, rows in grids:
         if ballot.is_plain:
             needed = _count_lines(ballot, _count_choice_columns(columns)) * _CHOICE_HEIGHT
@@ -111,10 +118,10 @@ def _count_choice_columns(columns: int) -> int:
 def _draw_cut_lines(canvas: PdfCanvas, columns: int, rows: int) -> None:
     for column in range(1, columns):
         x = column * PAGE_WIDTH / columns
-        canvas.draw_rule(x, 0.0, x, PAGE_HEIGHT, stroke=MARK, dash="[3 3] 0")
+        canvas.draw_rule(x, 0.0, x, PAGE_HEIGHT, stroke=MARK, dash=_CUT_LINE_DASH)
     for row in range(1, rows):
         y = row * PAGE_HEIGHT / rows
-        canvas.draw_rule(0.0, y, PAGE_WIDTH, y, stroke=MARK, dash="[3 3] 0")
+        canvas.draw_rule(0.0, y, PAGE_WIDTH, y, stroke=MARK, dash=_CUT_LINE_DASH)
 
 
 def _draw_ballot(canvas: PdfCanvas, ballot: PrintedBallot, x: float, y: float, width: float, height: float) -> None:
@@ -172,7 +179,7 @@ def _compute_text_width(ballot: PrintedBallot, inner_width: float) -> float:
     """Return the width left beside the boxes for the text of a choice."""
     if not ballot.answers:
         return inner_width - _BOX_SIDE - 2.5
-    if len(ballot.answers) > _MAX_INLINE_ANSWERS:
+    if ballot.has_answers_below:
         return inner_width
     return inner_width - len(ballot.answers) * _ANSWER_WIDTH
 
@@ -180,13 +187,17 @@ def _compute_text_width(ballot: PrintedBallot, inner_width: float) -> float:
 def _measure_height(ballot: PrintedBallot, inner_width: float, scale: float) -> float:
     """Return the height in mm of the lead and choices at ``scale`` times their normal size."""
     size = _TEXT_SIZE * scale
-    is_below = len(ballot.answers) > _MAX_INLINE_ANSWERS
     lead = len(break_lines(ballot.lead, size, inner_width, Face.REGULAR)) + 1 if ballot.lead else 0
     lines = sum(
         len(break_lines(choice, size, _compute_text_width(ballot, inner_width), Face.REGULAR))
         for choice in ballot.choices
     )
-    return (lead + lines + len(ballot.choices) * (2.5 if is_below else 1)) * _LINE_HEIGHT * scale
+    return (lead + lines + len(ballot.choices) * _count_lines_after_choice(ballot)) * _LINE_HEIGHT * scale
+
+
+def _count_lines_after_choice(ballot: PrintedBallot) -> float:
+    """Return the space under each choice, in lines. It also holds the answers that go below."""
+    return 2.5 if ballot.has_answers_below else 1
 
 
 def _draw_texts(
@@ -211,7 +222,7 @@ def _draw_texts(
         top = write(ballot.lead, left, top, inner_width) + pitch
 
     width = _compute_text_width(ballot, inner_width)
-    is_below = len(ballot.answers) > _MAX_INLINE_ANSWERS
+    is_below = ballot.has_answers_below
     answer_width = inner_width / len(ballot.answers) if is_below else _ANSWER_WIDTH
 
     for index, choice in enumerate(ballot.choices):
@@ -226,4 +237,4 @@ def _draw_texts(
             canvas.draw_rect(x, y, side, side, stroke=INK, weight=0.8)
             label = fit_lines(answer, Face.REGULAR, size * (0.75 if is_below else 1), 4.0, answer_width - side - 3.0, 1)
             canvas.draw_spans(x + side + 1.0, y + 0.75 * side, label.lines[0], size=label.size)
-        top = end + pitch * (2.5 if is_below else 1)
+        top = end + pitch * _count_lines_after_choice(ballot)

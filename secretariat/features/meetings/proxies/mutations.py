@@ -131,7 +131,9 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     rows = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
 
     holders: dict[int | None, str] = {}  # the holder's name, by giver
-    if rows and (records := {record.id: record for record in load_proxy_records(unit.session, meeting.id)}):
+    proxy_records = load_proxy_records(unit.session, meeting.id) if rows else []
+    if proxy_records:
+        records = {record.id: record for record in proxy_records}
         detail = load_counting_detail(unit.session, meeting, today)
         for proxy in load_listed_snapshot(unit.session, meeting, detail).evaluated_proxies:
             if proxy.counts and proxy.holder_id is not None:

@@ -23,7 +23,7 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     AgendaSubject,
     adapt_statutes_to_subject,
 )
-from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
+from secretariat.features.meetings.rules.states import SECOND_CONVOCATION, AssemblyPart, MeetingState
 
 _EXTRAORDINARY_PART_KEY = "extraordinary_part"
 
@@ -100,4 +100,4 @@ def _load_extraordinary_statutes(session: Session, meeting: Meeting) -> Statutes
     if meeting.kind is MeetingKind.EXTRAORDINARY or (meeting.kind is MeetingKind.ORDINARY and meeting.statutes):
         return load_meeting_statutes(session, meeting)
     other = association_queries.load_statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
-    return other.for_second_meeting() if meeting.rank == 2 else other
+    return other.for_second_meeting() if meeting.rank == SECOND_CONVOCATION else other

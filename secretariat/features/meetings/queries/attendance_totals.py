@@ -22,9 +22,7 @@ from secretariat.features.meetings.queries.quorum import load_counting_detail, l
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import TotalsRequirements
 from secretariat.features.meetings.rules.proxies import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES
-from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
-
-_ATTENDING = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+from secretariat.features.meetings.rules.states import ATTENDING_OR_REPRESENTED, MeetingState
 
 
 def load_totals_form(session: Session, meeting: Meeting, today: date) -> TotalsFormData:
@@ -70,6 +68,7 @@ def load_totals_requirements(session: Session, meeting: Meeting, today: date) ->
 
 
 def _find_obstacle(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> str:
+    """Return why the meeting cannot have totals, as an untranslated message, or "" if it can."""
     if meeting.kind not in ASSEMBLIES:
         return N_("Only a general assembly can have totals. Tick the names of those present.")
     if meeting.held_on > today or meeting.state is MeetingState.CANCELLED:
@@ -90,7 +89,8 @@ def _find_obstacle(session: Session, meeting: Meeting, statutes: Statutes, today
 
 def load_ticked_members(session: Session, meeting: Meeting, today: date) -> list[Attendance]:
     """Load the members marked as present or represented. Guests and apologies may stand beside totals."""
-    rows = [row for row in load_attendance_records(session, meeting.id) if row.party_id and row.presence in _ATTENDING]
+    records = load_attendance_records(session, meeting.id)
+    rows = [row for row in records if row.party_id and row.presence in ATTENDING_OR_REPRESENTED]
     if not rows:
         return []
 

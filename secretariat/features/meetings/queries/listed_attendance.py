@@ -22,6 +22,8 @@ from secretariat.features.meetings.rules.presence import (
 )
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus, MinutesState
 
+_UNSTORED_MOVEMENT_ID = 0  # an arrival read from the list has no record
+
 
 def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeetingDetail) -> PresenceSnapshot:
     """Compute the attendees, valid proxies and quorum of a meeting from its attendance list or its totals."""
@@ -72,7 +74,7 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
 def _list_arrivals(rows: Sequence[Attendance], at: datetime) -> tuple[MovementRow, ...]:
     return tuple(
         MovementRow(
-            id=0,
+            id=_UNSTORED_MOVEMENT_ID,
             party_id=row.party_id,
             name=row.name,
             person="",
@@ -87,8 +89,10 @@ def _list_arrivals(rows: Sequence[Attendance], at: datetime) -> tuple[MovementRo
 
 def count_quorum_as_listed(detail: LiveMeetingDetail, rows: Sequence[Attendance]) -> QuorumCount:
     """Count the quorum of an attendance list without checking its proxies, as version 1.0.0 did."""
-    present = {_get_key(row): MODE_BY_ATTENDANCE[row.presence] for row in rows if row.presence in MODE_BY_ATTENDANCE}
-    votes = {_get_key(row): row.votes for row in rows}
+    present = {
+        _get_attendee_key(row): MODE_BY_ATTENDANCE[row.presence] for row in rows if row.presence in MODE_BY_ATTENDANCE
+    }
+    votes = {_get_attendee_key(row): row.votes for row in rows}
     return count_quorum(detail.figures, votes, present, match_listed_holders(rows))
 
 
@@ -121,7 +125,7 @@ def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:
     keys = {}
     for row in present:
         for name in filter(None, (row.organisation, row.name)):
-            keys[name_key(name)] = _get_key(row)
+            keys[name_key(name)] = _get_attendee_key(row)
 
     return {
         row.party_id: keys.get(name_key(row.represented_by), row.party_id)
@@ -130,7 +134,7 @@ def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:
     }
 
 
-def _get_key(row: Attendance) -> int:
+def _get_attendee_key(row: Attendance) -> int:
     """Return the key under which the quorum counts an attendee.
 
     A guest has no party id. The negated id of the attendance record stands in, since it cannot equal one.

@@ -81,7 +81,7 @@ class RollEntry:
     ``weight`` is the number of votes that the member gets if admitted to vote by hand.
     """
 
-    membership_id: int
+    membership_id: int | None  # None on a committee's roll
     party_id: int
     number: str
     name: str

@@ -60,6 +60,8 @@ class DocumentState(enum.StrEnum):
 FIRST_CONVOCATION = 1
 SECOND_CONVOCATION = 2
 
+ATTENDING_STATUSES = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+ATTENDING_OR_REPRESENTED = (*ATTENDING_STATUSES, AttendanceStatus.REPRESENTED)
 LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
 SERIES = {
     MeetingKind.ORDINARY: "AGO",

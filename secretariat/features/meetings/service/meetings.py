@@ -28,10 +28,10 @@ from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.proxies.mutations import changing_attendance, has_ticked_attendance
+from secretariat.features.meetings.queries.absences import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
-from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
-from secretariat.features.meetings.queries.electoral_roll import can_replace_roll, load_children, load_join_dates
+from secretariat.features.meetings.queries.electoral_roll import can_replace_roll
 from secretariat.features.meetings.queries.meetings import (
     find_meeting_by_reference,
     has_dependent_records,
@@ -44,6 +44,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_row,
 )
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
+from secretariat.features.meetings.queries.voters import load_children, load_join_dates
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import find_takeover_warnings
 from secretariat.features.meetings.rules.presence import QuorumCount

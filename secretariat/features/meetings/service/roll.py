@@ -451,7 +451,7 @@ def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
             entries[row.party_id] = replace(entry, votes=row.votes, may_vote=True, reasons=(note,) if note else ())
         else:
             entries[row.party_id] = RollEntry(
-                membership_id=0,
+                membership_id=None,
                 party_id=row.party_id,
                 number="",
                 name=row.name,
@@ -552,7 +552,7 @@ def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry],
                 "is_admitted": entry.is_admitted,
                 "correction": correction,
                 "history": [change.to_json() for change in entry.changes] or None,
-                "membership_id": entry.membership_id or None,
+                "membership_id": entry.membership_id,
                 "reasons": serialize_reasons(entry.reasons),
             }
             for entry in entries

@@ -340,7 +340,7 @@ def build_roll_entries(people: Sequence[ListedPerson]) -> list[RollEntry]:
     """Build the list of the committee's members, without the guests."""
     return [
         RollEntry(
-            membership_id=0,
+            membership_id=None,
             party_id=person.party_id,
             number="",
             name=person.name,

@@ -16,7 +16,7 @@ from secretariat.features.dues.commands import AgreeInstalments, CancelPayment, 
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.meetings.queries.electoral_roll import load_voters
+from secretariat.features.meetings.queries.voters import load_voters
 from secretariat.features.members.rules.members import State
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import get_app

@@ -20,13 +20,13 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind, MandateFunction, neutralise_title
 from secretariat.features.committees.terms import select_in_office
 from secretariat.features.meetings.models.voting import Election
-from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
 from secretariat.features.meetings.rules.presence import MeetingOfficers
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name, join_formatted_names
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.addressees import load_role_holders
 from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
@@ -68,7 +68,7 @@ class ParticipantNames:
 
         self._civilities: dict[str, str] = {}
         if self._is_assembly:
-            for people in rolls.load_role_holders(session, detail.meeting.held_on).values():
+            for people in load_role_holders(session, detail.meeting.held_on).values():
                 for person in people:
                     self._civilities.setdefault(name_key(person.name), person.civility)
         for name, civility, kind in self._parties.values():
