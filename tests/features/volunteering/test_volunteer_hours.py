@@ -250,8 +250,8 @@ def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application,
     assert "02/03/2026 Salon 2 h 30" in read_pdf_text(file)
 
     assert service.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
-    assert "Arvenne atteste que Ali Zeller" not in read_pdf_text(file)
-    assert "Ali Zeller a effectué" in read_pdf_text(file)
+    assert "Arvenne atteste que Ali Zeller" not in read_pdf_text(file)  # « que » is elided before a vowel
+    assert "Arvenne atteste qu’Ali Zeller a effectué" in read_pdf_text(file)
 
 
 def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Path) -> None:

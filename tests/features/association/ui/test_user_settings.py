@@ -1,4 +1,4 @@
-"""Add a user in the settings, and answer « Qui êtes-vous ? » at another computer."""
+"""Test adding a user in the settings, and answering « Qui êtes-vous ? » at another computer."""
 
 from pathlib import Path
 
