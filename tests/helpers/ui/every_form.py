@@ -75,7 +75,7 @@ from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.decisions_page import DecisionsPage
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.live_meeting.current_item_pane import NewResolutionEditor
+from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.meeting_forms import (
     AgendaItemEditor,

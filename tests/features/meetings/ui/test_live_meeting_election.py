@@ -19,7 +19,7 @@ from secretariat.features.meetings.offices.commands import StatedCandidate, Type
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import RoundState
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
-from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
+from secretariat.features.meetings.ui.live_meeting.round_assessment import assess_round_counts
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, count, elect, plain
@@ -47,7 +47,7 @@ def test_a_second_round_fills_the_seat_that_is_left(driver: LiveMeetingDriver) -
     row = driver.app.voting.election(election)
     assert [candidate.name for candidate in row.candidates if candidate.elected_in == 1] == ["Basile Cordier"]
     assert row.needs_next
-    explained = plain(view.expressed.text())
+    explained = plain(view.count_summary.text())
     assert "16 suffrages exprimés : 17 bulletins moins 1 blanc et 0 nul. Majorité absolue : 9 voix." in explained
     assert "Postes pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire." in explained
     assert_no_cut_text(driver.page, allow_elided=True)
@@ -135,7 +135,7 @@ def test_a_tie_asks_for_a_lot(driver: LiveMeetingDriver, size: tuple[int, int]) 
     view.act()
     driver.settle()
     assert sum(candidate.elected_in is not None for candidate in driver.app.voting.election(election).candidates) == 1
-    explained = plain(view.expressed.text())
+    explained = plain(view.count_summary.text())
     assert "Majorité relative : le plus grand nombre de voix l’emporte." in explained
     assert "Postes pourvus à ce tour : 1 sur 1." in explained
     assert "À égalité de voix, la personne tirée au sort l’emporte : " in explained

@@ -98,7 +98,7 @@ def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(driver: Liv
     view.act()
     driver.settle()
     assert [candidate.id for candidate in voting.election(election).candidates if candidate.elected_in] == [elder]
-    assert "âgé" in view.expressed.text()
+    assert "âgé" in view.count_summary.text()
 
 
 def test_arrival_warning_names_the_items_voted_in_advance(driver: LiveMeetingDriver) -> None:

@@ -16,7 +16,7 @@ from secretariat.features.meetings.models.voting import VoteCount
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteChannel
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.live_meeting.meeting_state import load_live_meeting_data
+from secretariat.features.meetings.ui.live_meeting.meeting_data import load_live_meeting_data
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.services.voting_sample import set_rule
@@ -220,7 +220,7 @@ def test_a_running_round_says_its_own_majority(
     elect(driver, user, 1, "Basile", "Clémence", rounds=rounds)
     user.press("Return")
     count_boxes(user, 17)
-    assert majority in driver.page.election.expressed.text()
+    assert majority in driver.page.election.count_summary.text()
 
 
 def test_undoing_a_skipped_vote_after_the_last_item_shows_that_vote_again(

@@ -22,11 +22,8 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.action_runner import run_action, run_then_focus
-from secretariat.features.meetings.ui.live_meeting.meeting_state import (
-    END_POINT_KEY,
-    LiveMeetingState,
-    build_resolution_key,
-)
+from secretariat.features.meetings.ui.live_meeting.agenda_points import END_POINT_KEY, build_resolution_key
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import (
     ask_reason_to_go_on,

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QLayout, QWidget
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.notes_card import NotesCard
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.ui import theme

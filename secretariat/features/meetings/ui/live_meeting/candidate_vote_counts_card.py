@@ -13,7 +13,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.tones import Tone
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.text.meeting_phrases import format_reasons, join_clauses
-from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview
+from secretariat.features.meetings.ui.live_meeting.meeting_data import ElectionRoundPreview
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome, keeps_seat
 from secretariat.features.members.rules.members import Gender

@@ -21,7 +21,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Majo
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 
 if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
+    from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
 
 MODE_ICONS = {ParticipationMode.ROOM: ("user", "ok"), ParticipationMode.REMOTE: ("video", "info")}
 

@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from typing import NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date
 from secretariat.core.tones import Tone
-from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.rules.vote_enums import (
     ELECTION_KIND_LABELS,
     ElectionKind,
@@ -22,10 +18,17 @@ from secretariat.features.meetings.rules.vote_enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
-from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview, LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.election_captions import (
+    format_advance_ballots_hint,
+    format_elected_names,
+    format_mandates_end,
+    format_round_summary,
+    format_vacant_seats,
+)
+from secretariat.features.meetings.ui.live_meeting.meeting_data import ElectionRoundPreview
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import (
     build_candidates_link,
@@ -35,16 +38,20 @@ from secretariat.features.meetings.ui.live_meeting.resolution_card import (
     build_voting_method_tag,
     set_card_compact,
 )
+from secretariat.features.meetings.ui.live_meeting.round_assessment import (
+    assess_round_counts,
+    find_tie_needing_birth_dates,
+)
+from secretariat.features.meetings.ui.live_meeting.round_counts import add_advance_votes, fill_round_fields
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.features.meetings.voting.commands import RecordRound, RoundCountKey, RoundCountKind
-from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow, VoterRow
+from secretariat.features.meetings.voting.rows import ElectionRow, RoundRow, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import (
     RoundOutcome,
     keeps_seat,
     needs_absolute_majority,
 )
 from secretariat.features.meetings.voting.text import format_round_explanation
-from secretariat.features.members.rules.members import Gender
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
@@ -53,15 +60,7 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 AUTOSAVE_DELAY_MS = 700
-
-
-class RoundAssessment(NamedTuple):
-    """Say whether an open round can be closed, with the message that explains it."""
-
-    can_close: bool
-    tone: Tone
-    text: str
-    detail: str = ""
+_SUBMIT_STEP = 0  # what ``VoteCountField.moved`` carries when Enter submits instead of moving
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,110 +72,7 @@ class _ElectionPrompt:
     detail: str
     action: str
     is_enabled: bool = True
-
-
-def assess_round_counts(
-    ballots: int,
-    expressed: int,
-    votes: Sequence[int],
-    *,
-    present: int,
-    marked: int,
-    preview: ElectionRoundPreview | None,
-    is_approved: bool = False,
-    asks_age: bool = False,
-) -> RoundAssessment:
-    """Check the counts of an open round.
-
-    ``votes`` has one total per candidate (yes plus no in an approval election). ``marked`` is the number of votes
-    ticked on the voter list.
-    """
-    # Counts that are missing or impossible.
-    if not ballots:
-        detail = _("Enter the number of ballots, then each candidate’s votes.")
-        return RoundAssessment(False, "neutral", _("Round open"), detail)
-    if ballots > present:
-        text = _(
-            "There are {ballots} ballots for {present} votes present. Count again.", ballots=ballots, present=present
-        )
-        return RoundAssessment(False, "warn", text)
-    if expressed < 0:
-        return RoundAssessment(False, "warn", _("There are more blank and spoilt ballots than ballots. Count again."))
-    if max(votes, default=0) > expressed:
-        return RoundAssessment(False, "warn", _("A candidate has more votes than were cast. Count again."))
-    if preview is not None and preview.obstacle:
-        return RoundAssessment(False, "warn", preview.obstacle)
-
-    # Ties.
-    if asks_age:
-        text = _("Tie for the last seat: the eldest is elected.")
-        return RoundAssessment(False, "warn", text, _("Ask the candidates for their dates of birth."))
-    if preview is not None and preview.outcome is not None and preview.outcome.tie is not None:
-        if preview.outcome.tie.may_wait:
-            return RoundAssessment(True, "warn", _("There is a tie. Draw lots or vote again."))
-        return RoundAssessment(False, "warn", _("There is a tie for the last seat. Draw lots."))
-
-    # Counts that look wrong, but do not prevent closing the round.
-    if marked and ballots > marked:
-        text = _(
-            "There are {ballots} ballots for {marked} on the voters’ list. Count again.",
-            ballots=ballots,
-            marked=format_vote_count(marked),
-        )
-        return RoundAssessment(True, "warn", text, _("You can still close the round."))
-    if sum(votes) < expressed and not is_approved:
-        text = _(
-            "The candidates have {total} in all, but {cast} were cast. Count again.",
-            total=format_vote_count(sum(votes)),
-            cast=expressed,
-        )
-        return RoundAssessment(True, "warn", text, _("You can still close the round."))
-
-    missing = present - ballots
-    detail = ngettext(
-        "{count} vote of those present is not in the ballot box.",
-        "{count} votes of those present are not in the ballot box.",
-        missing,
-    )
-    return RoundAssessment(True, "info", _("The totals are consistent"), detail if missing else "")
-
-
-def find_tie_needing_birth_dates(
-    election: ElectionRow, preview: ElectionRoundPreview | None
-) -> tuple[CandidateRow, ...]:
-    """Return the tied candidates if the eldest wins and a birth date is missing, else nothing."""
-    tie = preview.outcome.tie if preview is not None and preview.outcome is not None else None
-    if tie is None or election.tie_break is not TieBreak.OLDEST:
-        return ()
-
-    tied = tuple(candidate for candidate in election.candidates if candidate.id in tie.contender_ids)
-    return tied if any(candidate.born_on is None for candidate in tied) else ()
-
-
-def format_round_summary(election: ElectionRow, expressed: int, present: int, *, is_absolute: bool) -> str:
-    """State the votes cast, the majority required and the votes present in an open round."""
-    values = {"votes": format_vote_count(expressed), "present": format_vote_count(present)}
-    if election.kind is ElectionKind.APPROVAL:
-        return ngettext(
-            "{count} valid ballot. {present} present.",
-            "{count} valid ballots. {present} present.",
-            expressed,
-            present=values["present"],
-        )
-    if is_absolute:
-        return _("{votes} cast; absolute majority: {needed}. {present} present.", needed=expressed // 2 + 1, **values)
-    return _("{votes} cast; relative majority: the most votes win. {present} present.", **values)
-
-
-def format_advance_ballots_hint(round_: RoundRow | None) -> str:
-    """State how many advance ballots are added to the room count; empty if there are none."""
-    if round_ is None or not round_.online_ballots:
-        return ""
-    return ngettext(
-        "Enter only the votes in the room. {count} advance ballot will be added.",
-        "Enter only the votes in the room. {count} advance ballots will be added.",
-        round_.online_ballots,
-    )
+    declares_election: bool = False  # the main button closes an approval round and proclaims its result
 
 
 def _build_seats_filled_prompt(election: ElectionRow, filled: int, action: str) -> _ElectionPrompt:
@@ -190,80 +86,6 @@ def _build_seats_filled_prompt(election: ElectionRow, filled: int, action: str) 
     if months and not months % 12:
         elected = ngettext("{elected} for one year", "{elected} for {count} years", months // 12, elected=elected)
     return _ElectionPrompt("ok", elected, format_mandates_end(election), action)
-
-
-def format_mandates_end(election: ElectionRow) -> str:
-    """State when the mandates of the elected candidates end, or that no end is set."""
-    if election.ends_on is None:
-        return _("These mandates have no end date.")
-    return _("Mandates until {date}.", date=format_date(election.ends_on))
-
-
-def format_elected_names(election: ElectionRow) -> str:
-    """List the candidates elected so far."""
-    names = [candidate.name for candidate in election.candidates if keeps_seat(candidate)]
-    if not names:
-        return _("Nobody is elected yet") if election.needs_next else _("Nobody is elected")
-    if all(candidate.gender is Gender.WOMAN for candidate in election.candidates if keeps_seat(candidate)):
-        return ngettext(
-            "Woman elected: {names}", "Women elected: {names} ({count})", len(names), names=", ".join(names)
-        )
-    return ngettext("Elected: {names}", "Elected: {names} ({count})", len(names), names=", ".join(names))
-
-
-def format_vacant_seats(election: ElectionRow) -> str:
-    """State how many seats remain vacant; empty if none does."""
-    text = ngettext("{count} seat stays vacant.", "{count} seats stay vacant.", election.vacant)
-    return text if election.vacant > 0 else ""
-
-
-def add_advance_votes(room: RecordRound, round_: RoundRow, candidate_ids: set[int]) -> RecordRound:
-    """Add an open round's advance votes to the room counts, dropping those for other candidates."""
-    if round_.state is not RoundState.OPEN:
-        return room
-    online = round_.online
-
-    def merge(room_votes: Mapping[int, int], advance_votes: Mapping[int, int]) -> dict[int, int]:
-        totals = Counter(room_votes)
-        totals.update({id_: votes for id_, votes in advance_votes.items() if id_ in candidate_ids})
-        return dict(totals)
-
-    return replace(
-        room,
-        ballot_count=room.ballot_count + online.ballot_count,
-        blank_count=room.blank_count + online.blank_count,
-        null_count=room.null_count + online.null_count,
-        votes=merge(room.votes, online.votes),
-        against=merge(room.against, online.against),
-    )
-
-
-def fill_round_fields(fields: Mapping[RoundCountKey, VoteCountField], saved: RoundRow, typed: RecordRound) -> None:
-    """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
-    is_open = saved.state is RoundState.OPEN
-    typed_counts = typed.flatten_counts()
-    saved_counts = RecordRound.from_row(saved).flatten_counts()
-    online_counts = RecordRound.from_count(saved.id, saved.online).flatten_counts() if is_open else {}
-    baseline_counts = typed.before.flatten_counts() if typed.before is not None and is_open else typed_counts
-    valid_ballots = saved.ballot_count - saved.blank_count - saved.null_count
-
-    for key, field in fields.items():
-        is_edited = typed_counts.get(key) != baseline_counts.get(key)
-        if is_edited:
-            continue
-
-        total = saved_counts.get(key)
-        is_against = key.kind is RoundCountKind.AGAINST
-        # While the round is open, the fields hold only the votes of the room.
-        room_count = max((total or 0) - online_counts.get(key, 0), 0)
-        if key.kind is RoundCountKind.FOR and not (is_open and saved.online_ballots):
-            field.setText("" if total is None else str(total))
-        elif not is_open:
-            is_uncounted = is_against and key.candidate_id not in saved.votes
-            field.setText("" if is_uncounted else str(total or 0))
-        elif typed.before is None or field.number != room_count:  # Keep a typed zero.
-            has_every_yes = is_against and valid_ballots > 0 and saved.votes.get(key.candidate_id) == valid_ballots
-            field.setText(str(room_count) if room_count or has_every_yes else "")
 
 
 class ElectionView(QWidget):
@@ -291,6 +113,7 @@ class ElectionView(QWidget):
         self._following = ""
         self._preview: ElectionRoundPreview | None = None
         self._baseline: RecordRound | None = None  # the saved counts that are being edited
+        self._declares_election = False  # see ``_ElectionPrompt``
 
         self._build_heading_card()
         self._build_totals_card()
@@ -302,7 +125,7 @@ class ElectionView(QWidget):
         self._build_result_strip()
 
         self.voters = VoterChecklistCard()
-        self._votes = 0  # of all the voters of the open round
+        self._round_votes = 0  # of all the voters of the open round
         self.voters.hide()
         self.voters.marked.connect(self._on_voter_marked)
 
@@ -327,9 +150,9 @@ class ElectionView(QWidget):
         """Build the card that names the election, and the links that prepare it."""
         self.card = CardPanel(margins=(20, 14, 20, 14), spacing=8)
         self.round_pill = Pill()
-        self.secret = Pill()
+        self.secret_pill = Pill()
         self.voting_method_button = build_voting_method_tag(self.voting_method_pressed.emit)
-        self.ballot = build_print_ballot_link(self.print_requested.emit)
+        self.print_button = build_print_ballot_link(self.print_requested.emit)
         self.candidates_button = build_candidates_link(self.candidates_requested.emit)
         self.slate_button = button(
             _("There is a seat for each candidate: vote on the whole list"),
@@ -343,7 +166,7 @@ class ElectionView(QWidget):
         self.title = label("", "title", wrap=True)
         self.description = label("", "lead", wrap=True)
         self.card.add(
-            row((build_flow_row(self.round_pill, self.secret, self.voting_method_button), 1), self.ballot),
+            row((build_flow_row(self.round_pill, self.secret_pill, self.voting_method_button), 1), self.print_button),
             self.title,
             self.description,
         )
@@ -367,8 +190,8 @@ class ElectionView(QWidget):
                 None,
             )
         )
-        self.expressed = label("", "small", wrap=True)
-        self._totals.add(self.expressed)
+        self.count_summary = label("", "small", wrap=True)
+        self._totals.add(self.count_summary)
 
     def _build_result_strip(self) -> None:
         self.strip = ResultStrip()
@@ -415,7 +238,7 @@ class ElectionView(QWidget):
         self._totals.setVisible(current_round is not None)
 
         # The voters include those who voted in advance, and those who voted and left.
-        self._votes = sum(voter.votes for voter in voters)
+        self._round_votes = sum(voter.votes for voter in voters)
         self.voters.show_voters(
             voters,
             VoteProcedure.SECRET,
@@ -434,7 +257,7 @@ class ElectionView(QWidget):
             not election.is_closed and all(round_row.figures is None for round_row in election.round_rows)
         )
 
-        self.ballot.setVisible(not election.is_closed and bool(election.active_candidates))
+        self.print_button.setVisible(not election.is_closed and bool(election.active_candidates))
         self.import_button.setVisible(not election.is_closed and live.can_import_votes)
         is_in_preparation = not election.round_rows and not election.is_closed
         self.candidates_button.setVisible(is_in_preparation and has_item)
@@ -442,7 +265,7 @@ class ElectionView(QWidget):
             is_in_preparation and election.can_elect_as_slate and election.voting_method is VotingMethod.FOR_AGAINST
         )
 
-        self.secret.set_state(_("Secret ballot") if election.is_secret else "", "plum")
+        self.secret_pill.set_state(_("Secret ballot") if election.is_secret else "", "plum")
         self.title.setText(election.title)
         seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
         body = _("{seats} in “{body}”.", seats=seats, body=election.body)
@@ -515,7 +338,7 @@ class ElectionView(QWidget):
             remaining = self._expressed - sum(other.number for other in line_fields if other is not field)
         else:
             online = self._open_round.online_ballots if self._open_round is not None else 0
-            remaining = self._votes - online
+            remaining = self._round_votes - online
 
         def set_text(text: str) -> None:
             field.setText(text)
@@ -557,6 +380,11 @@ class ElectionView(QWidget):
         return self.candidates.fields
 
     @property
+    def _standing_fields(self) -> dict[int, VoteCountField]:
+        """Return the votes fields by candidate id, without those disabled because the candidate is already elected."""
+        return {id_: field for id_, field in self._fields.items() if field.isEnabled()}
+
+    @property
     def _open_round(self) -> RoundRow | None:
         rounds = self._election.round_rows if self._election is not None else ()
         return rounds[-1] if rounds and rounds[-1].state is RoundState.OPEN else None
@@ -567,15 +395,21 @@ class ElectionView(QWidget):
         set_tab_order(self, (self.null, *self.candidates.boxes, self.lot, self.end, self.main))
 
     def _move_focus(self, field: VoteCountField, step: int) -> None:
-        """Move the focus between count fields, then to the button. Step 0 jumps there, or proclaims."""
+        """Move the focus by ``step`` count fields, and from the last one to the main button.
+
+        ``_SUBMIT_STEP`` goes straight to the button, or triggers it if it declares the election.
+        """
         fields = [self.ballots, self.blank, self.null, *self.candidates.boxes]
         index = fields.index(field) + step
-        if not step and self.main.text() == _("Declare the election"):
-            self.act()
-        elif step and 0 <= index < len(fields):
-            fields[index].setFocus()
-        elif step >= 0:
+        if step == _SUBMIT_STEP:
+            if self._declares_election:
+                self.act()
+            else:
+                self.main.setFocus()
+        elif index >= len(fields):
             self.main.setFocus()
+        elif index >= 0:
+            fields[index].setFocus()
 
     def _on_count_edited(self, _text: str) -> None:
         self._preview = None
@@ -588,11 +422,11 @@ class ElectionView(QWidget):
             ballot_count=self.ballots.number,
             blank_count=self.blank.number,
             null_count=self.null.number,
-            votes={id_: field.number for id_, field in self._fields.items() if field.text() and field.isEnabled()},
+            votes={id_: field.number for id_, field in self._standing_fields.items() if field.text()},
             against={id_: field.number for id_, field in self.candidates.against_fields.items() if field.number},
             before=self._baseline,
         )
-        return add_advance_votes(room_counts, round_, {id_ for id_, field in self._fields.items() if field.isEnabled()})
+        return add_advance_votes(room_counts, round_, set(self._standing_fields))
 
     def set_baseline(self, recorded: RecordRound) -> None:
         """Use the given saved counts as the base for merging later edits."""
@@ -625,7 +459,7 @@ class ElectionView(QWidget):
 
         round_ = self._open_round
         expressed = self._expressed
-        present = max(live.snapshot.votes, self._votes)
+        present = max(live.snapshot.votes, self._round_votes)
         online = round_.online_ballots if round_ is not None else 0
 
         # Online votes alone would be a partial result: show none until the ballots of the room are counted.
@@ -638,8 +472,9 @@ class ElectionView(QWidget):
         self._update_secondary_buttons(election, outcome)
 
         prompt = self._build_final_prompt(election)
-        self.anyway.setVisible(prompt is None and self._lacks_quorum(live))
-        self.main.setVisible(self.anyway.isHidden())
+        needs_quorum_waiver = prompt is None and self._lacks_quorum(live)
+        self.anyway.setVisible(needs_quorum_waiver)
+        self.main.setVisible(not needs_quorum_waiver)
         prompt = prompt or self._build_blocked_prompt(live)
         if prompt is None and round_ is not None:
             prompt = self._build_counting_prompt(election, round_, expressed, present, awaits_room=awaits_room)
@@ -657,7 +492,7 @@ class ElectionView(QWidget):
         )
         summary = format_round_summary(election, max(expressed, 0), room_votes, is_absolute=is_absolute)
         advance_hint = format_advance_ballots_hint(self._open_round)
-        self.expressed.setText(" ".join(explanation) or f"{summary} {advance_hint}".strip())
+        self.count_summary.setText(" ".join(explanation) or f"{summary} {advance_hint}".strip())
 
     def _update_secondary_buttons(self, election: ElectionRow, outcome: RoundOutcome | None) -> None:
         """Update the buttons that break a tie and that end the election between two rounds."""
@@ -668,7 +503,10 @@ class ElectionView(QWidget):
         )
         is_between_rounds = bool(election.round_rows) and not is_round_open and not election.is_closed
         self.end.setVisible(is_between_rounds and not self._has_no_next_round)
-        self.end.setText(_("Leave vacant") if self._is_approval_election else _("End the election"))
+        self.end.setText(self._format_end_action())
+
+    def _format_end_action(self) -> str:
+        return _("Leave vacant") if self._is_approval_election else _("End the election")
 
     def _build_final_prompt(self, election: ElectionRow) -> _ElectionPrompt | None:
         """Return the prompt of an election that is closed or only remains to be ended, else ``None``."""
@@ -679,7 +517,7 @@ class ElectionView(QWidget):
         if self._open_round is None and self._has_no_next_round:
             has_elected = any(map(keeps_seat, election.candidates))
             tone: Tone = "ok" if has_elected else "neutral"
-            action = _("Declare the winners") if has_elected else self.end.text()
+            action = _("Declare the winners") if has_elected else self._format_end_action()
             return _ElectionPrompt(tone, format_elected_names(election), format_vacant_seats(election), action)
         return None
 
@@ -716,7 +554,7 @@ class ElectionView(QWidget):
             present=present,
             marked=round_.voted_votes if is_room_ticked else 0,
             preview=self._preview,
-            is_approved=self._is_approval_election,
+            is_by_approval=self._is_approval_election,
             asks_age=bool(find_tie_needing_birth_dates(election, self._preview)),
         )
         return _ElectionPrompt(
@@ -727,15 +565,19 @@ class ElectionView(QWidget):
         self, prompt: _ElectionPrompt, election: ElectionRow, outcome: RoundOutcome | None
     ) -> _ElectionPrompt:
         """Adapt the prompt of an open round to a yes/no election: ask for missing counts, or show the seats filled."""
-        action = prompt.action if outcome is not None and outcome.vacant else _("Declare the election")
-        if self.ballots.number and not all(field.text() for field in self._fields.values() if field.isEnabled()):
+        if outcome is None or not outcome.vacant:
+            prompt = replace(prompt, action=_("Declare the election"), declares_election=True)
+
+        if self.ballots.number and not all(field.text() for field in self._standing_fields.values()):
             detail = _("Enter each candidate’s yes and no votes. R fills in the remaining votes.")
-            return _ElectionPrompt("neutral", _("Round open"), detail, action, is_enabled=False)
+            return replace(prompt, tone="neutral", text=_("Round open"), detail=detail, is_enabled=False)
 
         is_complete = not self.ballots.number or all(field.text() for field in self.candidates.boxes)
-        if prompt.tone == "info" and outcome is not None and is_complete:
-            return _build_seats_filled_prompt(election, election.seats - outcome.vacant, action)
-        return replace(prompt, action=action)
+        is_consistent = prompt.tone == "info"  # see ``assess_round_counts``
+        if is_consistent and outcome is not None and is_complete:
+            seats_prompt = _build_seats_filled_prompt(election, election.seats - outcome.vacant, prompt.action)
+            return replace(seats_prompt, declares_election=prompt.declares_election)
+        return prompt
 
     def _build_next_round_prompt(self, election: ElectionRow) -> _ElectionPrompt:
         """Return the prompt to open the first round, or one more."""
@@ -752,5 +594,6 @@ class ElectionView(QWidget):
         self.strip.set_result(prompt.tone, prompt.text, prompt.detail)
         self.main.setText(prompt.action)
         self.main.setEnabled(prompt.is_enabled)
+        self._declares_election = prompt.declares_election
         for field in self.candidates.boxes:  # once the result is sorted, only the main button is left to go to
             field.submits_on_enter = prompt.is_enabled and self.candidates.is_sorted

@@ -8,7 +8,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import pgettext
 from secretariat.features.meetings.rules.vote_enums import VotingMethod
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.widgets.basic_controls import KeyCap, clear_layout, label, row, wrap_layout
 
 GAP = 12

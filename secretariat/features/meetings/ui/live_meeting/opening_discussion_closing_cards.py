@@ -18,7 +18,8 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, 
 from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names

@@ -14,8 +14,9 @@ from secretariat.core.tones import OptionalTone
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ElectionKind, ResolutionState
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.agenda_column import format_point_status
-from secretariat.features.meetings.ui.live_meeting.election_view import format_elected_names
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.election_captions import format_elected_names
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView

@@ -12,7 +12,7 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail
 from secretariat.features.meetings.voting.text import format_advance_vote_issue
 from secretariat.ui.theme import set_prop
@@ -93,7 +93,7 @@ class ResolutionCard(CardPanel):
         self._is_expanded = False
         self.allows_import = False
         self.is_compact = False
-        self.point = 0  # number of the agenda point
+        self.point_number: int | None = None  # of the agenda point
 
         self.number_pill = Pill()
         self.rule = Pill()
@@ -179,13 +179,13 @@ class ResolutionCard(CardPanel):
 
     def _format_numbering(self, resolution: ResolutionRow, count: int, slate: ElectionRow | None) -> str:
         # The agenda column numbers points, so give both numbers when they differ.
-        if self.point not in (0, resolution.number):
+        if self.point_number not in (None, resolution.number):
             template = _("Item {point} · resolution {number}")
         elif slate is not None:
             template = _("Election {number} of {count}")
         else:
             template = _("Resolution {number} of {count}")
-        return template.format(number=resolution.number, count=count, point=self.point)
+        return template.format(number=resolution.number, count=count, point=self.point_number)
 
     def show_advance_warning(self, text: str) -> None:
         """Show the warning about attendees who already voted in advance; hide it if empty."""

@@ -8,7 +8,8 @@ from pathlib import Path
 from secretariat.core.i18n import _
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting.action_runner import run_action, run_then_focus
-from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
+from secretariat.features.meetings.ui.live_meeting.election_captions import format_vacant_seats
+from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import (

@@ -19,7 +19,8 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
-from secretariat.features.meetings.ui.live_meeting.election_view import AUTOSAVE_DELAY_MS, format_mandates_end
+from secretariat.features.meetings.ui.live_meeting.election_captions import format_mandates_end
+from secretariat.features.meetings.ui.live_meeting.election_view import AUTOSAVE_DELAY_MS
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import (
     UNFINISHED_STATES,

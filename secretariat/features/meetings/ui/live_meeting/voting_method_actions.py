@@ -11,7 +11,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, is_office_election_title
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, build_election_key
+from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint, build_election_key
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.features.meetings.voting.rows import ElectionRow
