@@ -20,8 +20,8 @@ from secretariat.features.association.commands import CompleteSender, CreateAsso
 from secretariat.features.association.rules.enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import BankService
+from secretariat.features.dues.campaign_todos import load_campaign_todos
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
-from secretariat.features.dues.dashboard import load_campaign_todos
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules.events import EventKind

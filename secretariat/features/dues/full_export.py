@@ -18,8 +18,8 @@ from secretariat.features.members.models import Category
 
 @FULL_EXPORT.implement(FEATURE)
 def _export_seasons(archive: ExportArchive) -> None:
-    current = load_season_list(archive.session, None, archive.today)
-    years = {*current.labels, *archive.session.scalars(select(Enrolment.year).distinct())}
+    running_season = load_season_list(archive.session, None, archive.today)
+    years = {*running_season.labels, *archive.session.scalars(select(Enrolment.year).distinct())}
     for year in sorted(years):
         _add_season(archive, load_season_list(archive.session, year, archive.today))
 

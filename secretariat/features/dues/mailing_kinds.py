@@ -41,10 +41,15 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 if TYPE_CHECKING:
     from secretariat.application import Application
 
+_SAMPLE_SEASON_COUNT = 2
+_DEBT_CHECKS: StaleChecks = {**MEMBERS_ONLY, has_debt_changed: StaleReason.OWED}
+_PAYMENT_CHECKS: StaleChecks = {has_reversed_payment: StaleReason.PAYMENT}
+
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
+    """Yield letters made from the association's own data, with which a template can be previewed."""
     letters = app.dues_letters
-    years = [campaign.year for campaign in app.dues.campaign_detail().campaigns][:2]
+    years = [campaign.year for campaign in app.dues.campaign_detail().campaigns][:_SAMPLE_SEASON_COUNT]
 
     if template is DUES_CALL:
         yield from map(letters.prepare_calls, years)
@@ -58,7 +63,8 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield letters.prepare_payment_reminders([debt.id for debt in app.dues.other_debts()[:MAX_SAMPLE_RECIPIENTS]])
     elif template is RENEWAL:
         year = app.association.period().year
-        yield from map(letters.prepare_renewals, (year, year + 1))
+        next_year = year + 1
+        yield from map(letters.prepare_renewals, (year, next_year))
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
     elif years and template is DUES_CORRECTION:
@@ -74,8 +80,6 @@ def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: in
 
 
 _declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)
-_DEBT_CHECKS: StaleChecks = {**MEMBERS_ONLY, has_debt_changed: StaleReason.OWED}
-_PAYMENT_CHECKS: StaleChecks = {has_reversed_payment: StaleReason.PAYMENT}
 KINDS = (
     _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_sent=on_calls_sent),
     _declare(

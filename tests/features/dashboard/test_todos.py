@@ -15,7 +15,8 @@ from secretariat.core.i18n import set_language
 from secretariat.core.routes import EventRoute
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, compute_membership_period
 from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
-from secretariat.features.dues.dashboard import iter_call_todos, iter_debt_todos
+from secretariat.features.dues.campaign_todos import iter_call_todos
+from secretariat.features.dues.debt_todos import iter_debt_todos
 from secretariat.features.dues.routes import SendDuesCallRoute, SendFormalNoticeRoute, SendRemindersRoute
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignFigures
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail

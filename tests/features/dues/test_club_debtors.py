@@ -12,7 +12,8 @@ from secretariat.features.bank.queries.matching_context import load_matching_con
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.dashboard import iter_debt_todos, load_dues_figure
+from secretariat.features.dues.debt_todos import iter_debt_todos
+from secretariat.features.dues.dues_figure import load_dues_figure
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members_tab.cli import _echo_persons

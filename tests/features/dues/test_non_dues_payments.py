@@ -12,7 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.dues.commands import CancelPayment, EditPayment, GiveCredit
-from secretariat.features.dues.dashboard import iter_other_debt_todos
+from secretariat.features.dues.debt_todos import iter_other_debt_todos
 from secretariat.features.dues.routes import SendReceivableRemindersRoute
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import OTHER_REMINDER, ReminderHoldReason, ReminderLevel

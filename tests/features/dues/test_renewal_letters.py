@@ -14,8 +14,8 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.questions import answering
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.campaign_todos import iter_newcomer_call_todos
 from secretariat.features.dues.commands import CallDues, MarkCallsSent, SaveScale, SimulateScale, StartSeason
-from secretariat.features.dues.dashboard import iter_newcomer_call_todos
 from secretariat.features.dues.routes import SendDuesCallRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind

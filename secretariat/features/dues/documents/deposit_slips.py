@@ -1,4 +1,4 @@
-"""Build the content of a printed cheque deposit slip (COT-13)."""
+"""Build and write a printed cheque deposit slip."""
 
 from __future__ import annotations
 

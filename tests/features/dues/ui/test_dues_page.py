@@ -17,8 +17,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import DuesRoute, NewPaymentRoute
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.dues.campaign_todos import load_campaign_todos
 from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
-from secretariat.features.dues.dashboard import load_campaign_todos
 from secretariat.features.dues.routes import (
     LateDuesRoute,
     NewCampaignRoute,

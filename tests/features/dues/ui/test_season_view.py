@@ -18,8 +18,10 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import NewPaymentRoute, Route
 from secretariat.db.change_feed import Changes
+from secretariat.features.dues.campaign_todos import load_campaign_todos
 from secretariat.features.dues.commands import CancelDue, RecordPayment, StartSeason
-from secretariat.features.dues.dashboard import build_dues_figure, iter_debt_todos, load_campaign_todos
+from secretariat.features.dues.debt_todos import iter_debt_todos
+from secretariat.features.dues.dues_figure import build_dues_figure
 from secretariat.features.dues.routes import (
     CampaignYearRoute,
     DuesScalesRoute,

@@ -1,0 +1,244 @@
+"""Build the home page's to-do items that lead to a season's dues being asked for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import (
+    format_money,
+    format_short_day_month,
+    join_details,
+)
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.dues_figure import format_renewal_count
+from secretariat.features.dues.routes import (
+    CallMissingDuesRoute,
+    HeadcountsRoute,
+    NewCampaignRoute,
+    SendDuesCallRoute,
+    SendRenewalLettersRoute,
+)
+from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignRow
+from secretariat.features.dues.rows.headcounts import HeadcountTally
+from secretariat.features.dues.rules.headcount_corrections import REQUEST
+from secretariat.features.dues.rules.reminder_schedule import CALL
+from secretariat.features.dues.rules.season_change import is_ending
+from secretariat.features.dues.text.dues_phrases import format_signed_money
+from secretariat.features.mail.rows import MailingRow
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    Urgency,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_PREPARE_DAYS = 45  # how near to a change of season the user is asked to prepare it
+
+
+def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
+    """Yield to-do items for the calls for dues and for the headcounts that they depend on."""
+    detail = app.dues.campaign_detail(None, today)
+    mailings = app.outbox.mailings()
+    if not app.member_kind.has_organisations:
+        yield from _iter_season_todos(app, detail, today)
+        yield from _iter_renewal_todos(app)
+        return
+    yield from iter_call_todos(detail, app.association.period(), mailings, today)
+    yield from _iter_headcount_todos(detail, app.dues.headcount_tally(), mailings, today)
+
+
+def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item in the months around a change of season, until the new season has its own rates."""
+    season = app.dues.season_draft()
+    has_just_begun_or_is_ahead = (today - season.period.starts_on).days <= _PREPARE_DAYS
+    is_around_change = is_ending(season.previous.ends_on, today) and has_just_begun_or_is_ahead
+    if not (detail.has_members and season.rates and is_around_change):
+        return
+    if any(scale.effective_on >= season.period.starts_on for scale in app.dues.scale_detail().scales):
+        return
+
+    if season.has_begun:
+        title = _("Check the rates of {year}", year=season.period.label)
+    else:
+        title = _("Open the {year} season", year=season.period.label)
+    yield TodoItem(
+        key="season",
+        urgency=Urgency.WEEK,
+        icon="euro",
+        tone="info",
+        title=title,
+        detail=_("The rates of {year} apply until you change them", year=season.previous.label),
+        verb=_("See"),
+        route=NewCampaignRoute(),
+    )
+
+
+def _iter_renewal_todos(app: Application) -> Iterator[TodoItem]:
+    """Yield a to-do item for the members to renew: for the next season once it is open, else for the current one."""
+    next_season = app.dues.next_season()
+    totals = app.dues.season_totals(next_season.year if next_season else None)
+    if totals.expected.count:
+        expected = _("{amount} expected", amount=format_money(totals.expected.amount, totals.currency))
+        yield TodoItem(
+            key="renewals",
+            urgency=Urgency.WEEK,
+            icon="people",
+            tone="info",
+            title=format_renewal_count(totals),
+            detail=join_details(totals.label, expected),
+            verb=_("Write"),
+            route=SendRenewalLettersRoute(totals.year),
+        )
+
+
+def iter_call_todos(
+    detail: CampaignDetail, period: MembershipPeriod, mailings: Iterable[MailingRow], today: date
+) -> Iterator[TodoItem]:
+    """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
+    if detail.campaign is not None:
+        yield from _iter_current_campaign_todos(detail, detail.campaign, mailings, today)
+    if detail.has_members:
+        yield from _iter_new_campaign_todos(detail, period, today)
+
+
+def _iter_current_campaign_todos(
+    detail: CampaignDetail, campaign: CampaignRow, mailings: Iterable[MailingRow], today: date
+) -> Iterator[TodoItem]:
+    unsent = _describe_unsent_calls(detail)
+    if unsent and _needs_call_letters(campaign, mailings, today):
+        yield TodoItem(
+            key="calls",
+            urgency=Urgency.TODAY,
+            icon="send",
+            tone="warn",
+            title=_("Send the {year} dues requests", year=campaign.label),
+            detail=unsent,
+            verb=_("Write"),
+            route=SendDuesCallRoute(campaign.year),
+        )
+
+    if detail.uncalled_count and campaign.is_open:
+        yield TodoItem(
+            key="uncalled",
+            urgency=Urgency.WEEK,
+            icon="user",
+            tone="info",
+            title=ngettext("{count} due not requested yet", "{count} dues not requested yet", detail.uncalled_count),
+            detail=campaign.label,
+            verb=_("Request dues"),
+            route=CallMissingDuesRoute(),
+        )
+
+
+def _iter_new_campaign_todos(detail: CampaignDetail, period: MembershipPeriod, today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item to call this season's dues or, near its end, to prepare the next season's."""
+    is_next_season_called = any(campaign.year > period.year for campaign in detail.campaigns)
+    if is_next_season_called:
+        return
+
+    is_called = any(campaign.year == period.year for campaign in detail.campaigns)
+    if not is_called and not is_ending(period.ends_on, today):
+        yield TodoItem(
+            key="call",
+            urgency=Urgency.TODAY,
+            icon="euro",
+            tone="warn",
+            title=_("Request the {year} dues", year=period.label),
+            detail=_(
+                "The membership year began on {day}",
+                day=format_short_day_month(period.starts_on),
+            ),
+            verb=_("Prepare"),
+            route=NewCampaignRoute(),
+        )
+    elif not is_called or (period.ends_on - today).days <= _PREPARE_DAYS:
+        yield TodoItem(
+            key="call-next",
+            urgency=Urgency.WEEK,
+            icon="euro",
+            tone="info",
+            title=_("Prepare next year’s dues"),
+            detail=_("The year ends on {day}", day=format_short_day_month(period.ends_on)),
+            verb=_("Prepare"),
+            route=NewCampaignRoute(),
+        )
+
+
+def _describe_unsent_calls(detail: CampaignDetail) -> str:
+    """Say who is left to write to while no call letter was written; empty if invoices took the place of them all."""
+    if not any(due.is_invoice_mailed for due in detail.rows):
+        return _("No request has been sent yet")
+    count = sum(due.unpaid > 0 and not (due.is_invoice_mailed or due.has_left) for due in detail.rows)
+    if not count:
+        return ""
+    return ngettext(
+        "{count} member was sent no request or invoice", "{count} members were sent no request or invoice", count
+    )
+
+
+def _needs_call_letters(campaign: CampaignRow, mailings: Iterable[MailingRow], today: date) -> bool:
+    """Return whether an open campaign is not yet past its due date and no call letter was written."""
+    is_written = any(mailing.kind == CALL and mailing.about_id == campaign.id for mailing in mailings)
+    return campaign.is_open and campaign.sent_on is None and today <= campaign.due_on and not is_written
+
+
+def _iter_headcount_todos(
+    campaign_detail: CampaignDetail, headcounts: HeadcountTally, mailings: Iterable[MailingRow], today: date
+) -> Iterator[TodoItem]:
+    """Yield a to-do item for dues to correct after headcount changes, or else for missing headcounts.
+
+    Headcounts arrive with payments, so they count as missing from the due date until a request is sent.
+    """
+    if (campaign := campaign_detail.campaign) is None:
+        return
+
+    to_correct = headcounts.to_correct
+    missing_count = headcounts.silent_count
+    is_request_sent = any(mailing.kind == REQUEST and mailing.about_id == campaign.id for mailing in mailings)
+
+    if to_correct.count:
+        title = ngettext(
+            "{count} due to correct: the headcount changed",
+            "{count} dues to correct: the headcounts changed",
+            to_correct.count,
+        )
+        detail = join_details(format_signed_money(to_correct.amount, campaign_detail.currency), campaign.label)
+    elif missing_count and campaign.is_open and campaign.due_on < today <= campaign.ends_on and not is_request_sent:
+        title = ngettext("{count} headcount was not confirmed", "{count} headcounts were not confirmed", missing_count)
+        detail = _("The {year} dues use the previous headcounts", year=campaign.label)
+    else:
+        return
+
+    yield TodoItem(
+        key="headcounts",
+        urgency=Urgency.TODAY if to_correct.count else Urgency.WEEK,
+        icon="people",
+        tone="info",
+        title=title,
+        detail=detail,
+        verb=_("See"),
+        route=HeadcountsRoute(),
+    )
+
+
+def iter_newcomer_call_todos(app: Application) -> Iterator[TodoItem]:
+    """Yield a to-do item for each season whose calls were sent before some members were added."""
+    if not app.member_kind.has_organisations:
+        return
+    dues = app.dues_letters.newcomers_to_call()
+    for year, label in {due.year: due.label for due in dues}.items():
+        party_ids = tuple(due.party_id for due in dues if due.year == year)
+        yield TodoItem(
+            key=f"newcomer-calls-{year}",
+            urgency=Urgency.WEEK,
+            icon="send",
+            tone="info",
+            title=ngettext("{count} dues request to send", "{count} dues requests to send", len(party_ids)),
+            detail=label,
+            verb=_("Write"),
+            route=SendDuesCallRoute(year, party_ids),
+        )

@@ -1,0 +1,154 @@
+"""Render the reminders and formal notices sent to those who are late."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_long_date
+from secretariat.features.dues.documents.letter_blocks import (
+    build_dues_table,
+    build_owed_shares_table,
+)
+from secretariat.features.dues.documents.letters import DebtLetters
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.shares import NamedShare
+from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
+from secretariat.features.dues.text.dues_phrases import (
+    format_reminders_phrase,
+)
+from secretariat.features.dues.text.letter_template_types import (
+    DEBTS_TABLE,
+    DUES_REMINDER,
+    DUES_TABLE,
+)
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.pdf.letter_content import LetterPart
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReminderLetters(DebtLetters):
+    """Render the reminder of the right level for each debtor.
+
+    ``assembly`` is the date of the next general meeting at which only paid-up members vote.
+    """
+
+    assembly: date | None = None
+    shares: Mapping[int, tuple[NamedShare, ...]] = field(default_factory=dict)  # by due id
+    invoice_dates: Mapping[int, date] = field(default_factory=dict)  # the due dates on invoices, by due id
+
+    @property
+    def has_joint_letters(self) -> bool:
+        return self.kind == DUES_REMINDER.name and not self.has_member_details
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the inherited block, but list each person's lines for a family or for dues with activities."""
+        dues = self._list_dated_dues(addressee)
+        has_activities = any(share.activity_id for due in dues for share in self.shares.get(due.id, ()))
+        if placeholder == DUES_TABLE and (addressee.joint_ids or has_activities):
+            return build_owed_shares_table(dues, self.shares, self.stationery.association.currency)
+        if placeholder in (DUES_TABLE, DEBTS_TABLE):
+            return build_dues_table(dues, self.stationery.association.currency, self.stationery.on, is_reminder=True)
+        return super().build_placeholder_part(placeholder, addressee)
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        return _(self._get_level(addressee).label)
+
+    def format_subtitle(self, addressee: Addressee) -> str:
+        return self.format_variant_name(addressee)
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add reminder history, bounced payment, reply deadline and assembly date to the template values."""
+        reminder_dates = self._get_reminder_dates(addressee)
+        return {
+            **super().build_extra_values(addressee),
+            "due_on": self._format_due_dates(addressee),
+            "bounced": self._format_bounced_payment(addressee),
+            "earlier_reminders": format_reminders_phrase(reminder_dates),
+            "is_last_reminder": len(reminder_dates) + 1 == self._get_debtor(addressee).cycle.count,
+            "answer_by": format_date(self.stationery.on + REMINDER_GRACE_PERIOD),
+            "assembly": format_long_date(self.assembly) if self.assembly else "",
+        }
+
+    def _list_dated_dues(self, addressee: Addressee) -> list[DueRow]:
+        """List the debtor's dues with the dates to quote: that of an instalment, else that of the invoice."""
+        dues = []
+        for due in self._get_debtor(addressee).dues:
+            invoice_due_on = self.invoice_dates.get(due.id)
+            if due.refused_on is not None:
+                dues.append(replace(due, due_on=due.refused_on))
+            elif invoice_due_on is not None and invoice_due_on <= self.stationery.on and not due.instalments:
+                dues.append(replace(due, due_on=invoice_due_on))
+            else:
+                dues.append(due)
+        return dues
+
+    def _format_due_dates(self, addressee: Addressee) -> str:
+        """Format what follows « depuis le »: the due date or, if there are several, each with its amount."""
+        amounts: dict[date, Decimal] = {}
+        for due in self._list_dated_dues(addressee):
+            amounts[due.due_on] = amounts.get(due.due_on, ZERO) + due.balance
+        if len(amounts) == 1:
+            return format_date(min(amounts))
+
+        first, *later = (f"{format_date(day)} ({self._format_money(amounts[day])})" for day in sorted(amounts))
+        return format_list([first, *(_("since {date_and_amount}", date_and_amount=text) for text in later)])
+
+    def _format_bounced_payment(self, addressee: Addressee) -> str:
+        """Name the debtor's bounced payment, if any; without it the reminder would look like a mistake."""
+        debtor = self._get_debtor(addressee)
+        if (bounce := debtor.bounce) is None:
+            refused_on = max((due.refused_on for due in debtor.dues if due.refused_on), default=None)
+            return _("the HelloAsso payment of {day}", day=format_date(refused_on)) if refused_on else ""
+
+        amount = self._format_money(bounce.amount)
+        if bounce.cheque_number:
+            return _("the cheque no. {number} of {amount}", number=bounce.cheque_number, amount=amount)
+        return _("the payment of {amount}", amount=amount)
+
+    def _get_reminder_dates(self, addressee: Addressee) -> tuple[date, ...]:
+        debtor = self.debtors[self._get_debtor(addressee).reader.party_id]
+        return list_reminder_dates(debtor.reminder_history, debtor.late_after)
+
+    def _get_level(self, addressee: Addressee) -> ReminderLevel:
+        return self._get_debtor(addressee).cycle.get_next_level(len(self._get_reminder_dates(addressee)))
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentReminderLetters(ReminderLetters):
+    """Render the reminder for places and sales, which has one level and says nothing of membership."""
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return bool(addressee.number)
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        return ""
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        values = super().build_extra_values(addressee)
+        return {**values, "debts": values["dues"]}
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormalNoticeLetters(ReminderLetters):
+    """Render the formal notice that may precede a striking off; sent by registered letter, never by e-mail."""
+
+    days_to_pay: int
+    article: str
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        return ""
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the days allowed to pay and the statute article on striking off to the template values."""
+        return {
+            **super().build_extra_values(addressee),
+            "days_to_pay": ngettext("{count} day", "{count} days", self.days_to_pay),
+            "striking_article": self.article,
+        }

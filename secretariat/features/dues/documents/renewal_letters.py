@@ -1,0 +1,108 @@
+"""Render the invitations to renew a membership."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date, format_list, format_money
+from secretariat.features.dues.documents.letter_blocks import (
+    MAX_REFERENCE_LENGTH,
+    build_enrolment_link,
+    build_payment_instructions,
+    build_shares_table,
+)
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue
+from secretariat.features.dues.rows.shares import NamedShare
+from secretariat.features.dues.text.enrolment_phrases import format_activities_phrase, format_applied_discount
+from secretariat.features.dues.text.letter_template_types import (
+    PAYMENT_INSTRUCTIONS,
+    SHARES_TABLE,
+)
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.pdf.letter_content import LetterPart
+
+
+@dataclass(frozen=True, kw_only=True)
+class RenewalLetters(LetterCorrespondence):
+    """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id."""
+
+    renewals: Mapping[int, PlannedDue]
+    shares: Mapping[int, tuple[NamedShare, ...]]
+    earlier_debts: Mapping[int, Mapping[int, Decimal]]  # then by due id, since relatives may share one
+    credits: Mapping[int, Decimal]
+    activity_names: Mapping[int, str]
+
+    @property
+    def has_joint_letters(self) -> bool:
+        return not self.has_member_details
+
+    def join_addressees(self, group: Sequence[Addressee]) -> list[Addressee]:
+        """Join a family's letters, unless rolling years give its members different periods."""
+        if len({self.renewals[addressee.party_id].starts_on for addressee in group}) > 1:
+            return list(group)
+        return super().join_addressees(group)
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the table of the lines if there are several, or the payment instructions."""
+        association = self.stationery.association
+        dues = self._list_dues(addressee)
+        credit = self._sum_credit(dues)
+
+        shares = [share for due in dues for share in self.shares[due.party_id]]
+        if placeholder == SHARES_TABLE and len(shares) > 1:
+            return build_shares_table(shares, association.currency, [(_("Amount paid in advance"), credit)])
+
+        if placeholder != PAYMENT_INSTRUCTIONS:
+            return None
+
+        to_pay = sum((due.owed for due in dues), ZERO) - credit
+        if to_pay <= 0:
+            return build_enrolment_link(association)
+
+        # No due exists yet, so the reference is the season and the members' names.
+        subject = pgettext("column", "Dues {year}", year=dues[0].label)
+        names = ", ".join(due.enrollees[0].name for due in dues)
+        return build_payment_instructions(
+            association, to_pay, f"{subject} {names}"[:MAX_REFERENCE_LENGTH], with_link=True
+        )
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the season, those who would renew and the amount expected."""
+        dues = self._list_dues(addressee)
+        first = dues[0]
+        currency = self.stationery.association.currency
+        credit = self._sum_credit(dues)
+        debts = {due_id: amount for due in dues for due_id, amount in self.earlier_debts[due.party_id].items()}
+        debt = sum(debts.values(), ZERO)
+
+        members = [member for due in dues for member in due.enrollees]
+        membership = _("your membership")
+        if len(members) > 1 or members[0].is_minor or self.readers[addressee.party_id].is_organisation:
+            membership = _("the membership of {member}", member=format_list([member.name for member in members]))
+
+        discounts = {format_applied_discount(due.enrollees, due.reduction, currency) for due in dues}
+        return {
+            "year": first.label,
+            "period": _("from {start} to {end}", start=format_date(first.starts_on), end=format_date(first.ends_on)),
+            "membership": membership,
+            "enrolment_link": self.stationery.association.enrolment_url,
+            "expected": format_money(sum((due.owed for due in dues), ZERO), currency),
+            "earlier_debt": format_money(debt, currency) if debt else "",
+            "credit": format_money(credit, currency) if credit else "",
+            "activities": format_activities_phrase(members, self.activity_names),
+            "discount": discounts.pop() if len(discounts) == 1 else "",
+        }
+
+    def _list_dues(self, addressee: Addressee) -> list[PlannedDue]:
+        return [self.renewals[party_id] for party_id in addressee.joint_ids or (addressee.party_id,)]
+
+    def _sum_credit(self, dues: Sequence[PlannedDue]) -> Decimal:
+        """Return the credit that enrolling would use. A member's credit pays only her own due."""
+        return sum((min(self.credits[due.party_id], due.owed) for due in dues), ZERO)
