@@ -48,6 +48,7 @@ EXPENSE_FIELDS = (
     ImportField(key="day", title=N_("Date"), headers=("date", "paye le", "payee le", "regle le", "date de paiement")),
     ImportField(key="year", title=N_("Year"), headers=("annee", "exercice", "year")),
 )
+# Columns that are recognised only to decide which one holds the amount paid.
 _HINTS = (
     _build_amount_field("amount", N_("Amount"), "montant", "solde", "amount"),
     _build_amount_field("unpaid", N_("Left to pay"), "reste a payer", "reste", "restant", "impaye", "unpaid"),
@@ -154,7 +155,7 @@ class _ExpenseReader:
         if is_total_label(label) and not _is_specific_account(account):
             return
         if _is_non_expense(label, account, self._previous_account):
-            self._previous_account = account or self._previous_account
+            self._remember_account(account)
             return
 
         paid, planned = _parse_amounts(label, line, self._grant.currency)
@@ -171,9 +172,13 @@ class _ExpenseReader:
         on = _parse_day(label, line["day"], self._grant) if line.get("day") else None
         self.expenses.append(ImportedExpense(label, year, account, paid, planned, on))
 
+    def _remember_account(self, account: str) -> None:
+        if account:
+            self._previous_account = account
+
     def _skip_unlabelled_line(self, line: dict[str, str], account: str) -> None:
-        if (account or self._previous_account)[:1] in _NON_EXPENSE_CLASSES:
-            self._previous_account = account or self._previous_account
+        if _is_non_expense_account(account or self._previous_account):
+            self._remember_account(account)
         elif not mentions_total(account):
             above = [] if _is_specific_account(account) else self.expenses
             _check_unlabelled_line(line, above, self._grant.currency)
@@ -199,11 +204,15 @@ def _is_specific_account(account: str) -> bool:
     return len(account.rstrip("0")) > len("60")
 
 
+def _is_non_expense_account(account: str) -> bool:
+    return account[:1] in _NON_EXPENSE_CLASSES
+
+
 def _is_non_expense(label: str, account: str, previous_account: str) -> bool:
     """Return whether a line is in a non-expense account, or is the total of such lines."""
-    if account[:1] in _NON_EXPENSE_CLASSES:
-        return True
-    return not account and previous_account[:1] in _NON_EXPENSE_CLASSES and is_likely_total(label)
+    if account:
+        return _is_non_expense_account(account)
+    return _is_non_expense_account(previous_account) and is_likely_total(label)
 
 
 def _iter_years(text: str, grant: GrantRow) -> Iterator[int]:

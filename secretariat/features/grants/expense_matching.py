@@ -16,7 +16,8 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.grants.expense_import import ImportedExpense
-from secretariat.features.grants.mutations import add_notice, check_changeable
+from secretariat.features.grants.mutations import add_notice
+from secretariat.features.grants.payments import check_changeable
 from secretariat.features.grants.queries.book import load_costs
 from secretariat.features.grants.rows import GrantExpenseRow, GrantRow
 from secretariat.features.grants.rules import ZERO, compute_grant_period
@@ -58,7 +59,7 @@ def get_or_create_category(unit: WriteUnit, line: ImportedExpense) -> int | None
 class ExpenseMatcher:
     """Turn the lines of one table into transactions, so that nothing is in the ledger twice.
 
-    ``replaced`` describes the amounts that were changed.
+    Creating an instance adds the categories that the lines need. ``replaced`` describes the amounts that were changed.
     """
 
     def __init__(
@@ -79,9 +80,14 @@ class ExpenseMatcher:
         self._sundry_id = load_category_id(unit.session, CategoryKey.OTHER_EXPENSES)
 
         self._matches: dict[ImportedExpense, list[GrantExpenseRow]] = {}
+        self._match_lines(lines)
+
+    def _match_lines(self, lines: Sequence[ImportedExpense]) -> None:
+        """Give each line the expenses that it stands for, trying the surest evidence first."""
         for line, earlier in self._earlier.items():
             self._take(line, [cost for cost in self._free if earlier and cost.id == earlier.id])
-        for find in (self._find_by_label, self._find_by_amount, self._find_by_category):  # the surest first
+
+        for find in (self._find_by_label, self._find_by_amount, self._find_by_category):
             for line in lines:
                 if not self._matches[line]:
                     self._take(line, find(line))
@@ -185,6 +191,7 @@ class ExpenseMatcher:
         return namesakes if line.paid in (None, sum(cost.paid for cost in namesakes)) else []
 
     def _find_by_amount(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        """Find the only expense of a line's amount that has its date, or else its category, or else may be of any."""
         equal = self._list_of_amount(line)
         category_id = self._categories[line]
         choices = (
@@ -216,5 +223,6 @@ class ExpenseMatcher:
 
 
 def _build_key(line: ImportedExpense) -> str:
+    """Build the idempotency key by which a later table recognises the transaction that a line added."""
     digest = sha256(f"{name_key(line.label)} {line.on}".encode()).hexdigest()
     return f"{_KEY_PREFIX}{line.year}:{digest[:24]}"

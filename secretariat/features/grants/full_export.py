@@ -3,7 +3,8 @@
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.grants import FEATURE
-from secretariat.features.grants.queries.grants import load_grant_detail, load_grants
+from secretariat.features.grants.queries.grant_detail import load_grant_detail
+from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.rows import GrantDetail
 from secretariat.features.grants.rules import QUESTIONS
 from secretariat.features.grants.text import format_grant_status

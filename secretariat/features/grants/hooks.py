@@ -29,7 +29,7 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 
 @FINANCIAL_YEAR_CHANGES.implement(FEATURE)
 def _follow_financial_years(unit: WriteUnit) -> None:
-    from secretariat.features.grants.mutations import follow_financial_years
+    from secretariat.features.grants.awards import follow_financial_years
 
     follow_financial_years(unit)
 

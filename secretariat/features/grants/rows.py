@@ -12,6 +12,9 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.grants.rules import (
     AHEAD_DAYS,
     PAYMENT_STEPS,
+    REVIEWED_COST_KEY,
+    STORY_KEY,
+    UNEDITED_DRAFT,
     ZERO,
     AidType,
     DocumentReadiness,
@@ -22,6 +25,7 @@ from secretariat.features.grants.rules import (
     compute_grant_payment_due_date,
     compute_report_due_date,
     exceeds_budget_tolerance,
+    format_reviewed_cost,
 )
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 
@@ -381,6 +385,21 @@ class GrantDetail:
     @property
     def planned(self) -> Decimal:
         return sum_optional_amounts(line.planned for line in self.lines)
+
+    @property
+    def edited_story(self) -> str:
+        """Return the narrative that the user wrote; empty if there is none, or if it is the proposed text unchanged."""
+        if self.answers.get(REVIEWED_COST_KEY) == UNEDITED_DRAFT:
+            return ""
+        return self.answers.get(STORY_KEY, "")
+
+    @property
+    def is_story_outdated(self) -> bool:
+        """Return whether the action's cost has changed since the user wrote the narrative."""
+        reviewed_cost = self.answers.get(REVIEWED_COST_KEY)
+        if reviewed_cost in (None, UNEDITED_DRAFT):
+            return False
+        return reviewed_cost != format_reviewed_cost(self.actual_cost)
 
     @property
     def is_running(self) -> bool:

@@ -208,11 +208,17 @@ FORM_NUMBER_KEYS = {GrantStepKind.REQUEST: "request_form", GrantStepKind.REPORT:
 STORY_KEY = "story"
 GAP_KEY_PREFIX = "gap:"
 
-# Key of the action's cost when the narrative was reviewed, and its value for an unedited draft.
+# The answer under this key says on what the saved narrative rests: ``UNEDITED_DRAFT`` if the user kept the proposed
+# text, or else the action's cost at that time, as ``format_reviewed_cost`` writes it.
 REVIEWED_COST_KEY = "story_read_at"
-PROPOSED = "proposed"
+UNEDITED_DRAFT = "proposed"
 
 _FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT: ((date.min, "15059*02"),)}
+
+
+def format_reviewed_cost(cost: Decimal) -> str:
+    """Return an action's cost as it is stored under ``REVIEWED_COST_KEY``."""
+    return f"{cost:.2f}"
 
 
 def build_variance_key(category_id: int) -> str:

@@ -37,6 +37,7 @@ from secretariat.features.association.queries import (
     load_year_starting_in,
 )
 from secretariat.features.committees.queries.officers import load_officers
+from secretariat.features.grants.awards import give_up, set_award
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -51,25 +52,21 @@ from secretariat.features.grants.models import ExpenseShare, Funder, Grant, Gran
 from secretariat.features.grants.mutations import (
     add_notice,
     check_amounts,
-    check_changeable,
     copy_budget,
     get_or_create_action,
     get_or_create_funder,
-    give_up,
-    record_grant_payment,
-    set_award,
     set_budget,
 )
+from secretariat.features.grants.payments import check_changeable, record_grant_payment
 from secretariat.features.grants.queries import book, dossier_readiness
+from secretariat.features.grants.queries.grant_detail import load_grant_detail
 from secretariat.features.grants.queries.grants import (
     get_grant_row,
     load_activity_season,
     load_grant_deadlines,
-    load_grant_detail,
     load_grants,
-    load_grants_overview,
-    load_unlinked_income,
 )
+from secretariat.features.grants.queries.overview import load_grants_overview, load_unlinked_income
 from secretariat.features.grants.report_figures import load_grant_year_figures
 from secretariat.features.grants.rows import (
     DossierFile,
@@ -86,15 +83,16 @@ from secretariat.features.grants.rules import (
     AHEAD_DAYS,
     DOCUMENTS_BY_STEP,
     MULTI_FILE_KINDS,
-    PROPOSED,
     QUESTIONS,
     REVIEWED_COST_KEY,
     STORY_KEY,
+    UNEDITED_DRAFT,
     ZERO,
     AidType,
     GrantDocumentKind,
     GrantStatus,
     GrantStepKind,
+    format_reviewed_cost,
 )
 from secretariat.features.grants.text import draft_grant_narrative
 from secretariat.features.ledger.models import Transaction
@@ -408,7 +406,7 @@ class GrantDossierActions(GrantServiceBase):
                 season = load_activity_season(unit.session, detail.row)
                 proposed = draft_grant_narrative(detail, self._load_activity(unit.session, season))
                 is_unedited = story.split() == proposed.split()
-                answers[REVIEWED_COST_KEY] = PROPOSED if is_unedited else f"{detail.actual_cost:.2f}"
+                answers[REVIEWED_COST_KEY] = UNEDITED_DRAFT if is_unedited else format_reviewed_cost(detail.actual_cost)
             grant.answers = answers
 
     def set_required_documents(

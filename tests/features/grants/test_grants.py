@@ -36,7 +36,7 @@ from secretariat.features.grants.commands import (
 from secretariat.features.grants.dashboard import iter_grant_todos
 from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.expense_matching import ExpenseMatcher
-from secretariat.features.grants.queries.grants import load_accounts_votes
+from secretariat.features.grants.queries.grant_detail import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rules import GAP_KEY_PREFIX, AidType, GrantDocumentKind, GrantStatus, GrantStepKind
 from secretariat.features.grants.service import GrantSettledError, GrantsService

@@ -53,19 +53,19 @@ class GrantAward(NamedTuple):
     given_up: Decimal = ZERO
 
 
-def load_awards(session: Session) -> dict[int, GrantAward]:
-    """Load the awards by grant id. An automatic adjustment is a part given up."""
-    granted: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+def load_awards(session: Session) -> dict[int | None, GrantAward]:
+    """Load the awards by grant id, or under None without a grant. An automatic adjustment is a part given up."""
+    granted: defaultdict[int | None, Decimal] = defaultdict(lambda: ZERO)
     for grant_id, amount in session.execute(select(GrantReceivable.grant_id, GrantReceivable.amount)):
-        granted[grant_id or 0] += amount
+        granted[grant_id] += amount
 
-    given_up: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+    given_up: defaultdict[int | None, Decimal] = defaultdict(lambda: ZERO)
     changes = select(GrantReceivable.grant_id, ReceivableAdjustment).join_from(ReceivableAdjustment, GrantReceivable)
     for grant_id, change in session.execute(changes):
         if change.is_automatic:
-            given_up[grant_id or 0] -= change.amount
+            given_up[grant_id] -= change.amount
         else:
-            granted[grant_id or 0] += change.amount
+            granted[grant_id] += change.amount
     return {grant_id: GrantAward(amount, given_up[grant_id]) for grant_id, amount in granted.items() if amount}
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
@@ -19,19 +19,14 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.models import Funder, GrantFile
-from secretariat.features.grants.queries.grants import (
-    compute_grant_year_total,
-    load_accounts_votes,
-    load_activity_season,
-    load_grants,
-)
+from secretariat.features.grants.queries.grant_detail import load_accounts_votes
+from secretariat.features.grants.queries.grants import load_activity_season, load_grants
+from secretariat.features.grants.queries.overview import compute_grant_year_total
 from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, YearActivitySummary
 from secretariat.features.grants.rules import (
     DOCUMENTS_BY_STEP,
     FORM_NUMBER_KEYS,
-    PROPOSED,
     QUESTIONS,
-    REVIEWED_COST_KEY,
     STORY_KEY,
     DocumentReadiness,
     GrantDocumentKind,
@@ -48,10 +43,13 @@ ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")
 _REUSABLE_KINDS = (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR, GrantDocumentKind.BUDGET)
 _MAX_BUDGET_AGE = timedelta(days=400)  # an older budget belongs to another year
+_DOCUMENT_KIND_BY_SUBJECT = {
+    AgendaSubject.ACCOUNTS: GrantDocumentKind.ACCOUNTS,
+    AgendaSubject.BUDGET: GrantDocumentKind.BUDGET,
+}
 
 
 class _MeetingFile(NamedTuple):
-    title: str
     name: str
     digest: str
     held_on: date
@@ -71,6 +69,8 @@ def load_grant_dossier(
     ``load_activity`` returns the activity report figures of the season that starts in a year.
     """
     finder = _DossierDocumentFinder(session, grant_detail, step, load_activity)
+
+    # The user may have set, for this funder, which documents are required.
     requirements = session.get_one(Funder, grant_detail.row.funder_id).papers.get(step.value, {})
     documents = (
         replace(document, is_wanted=requirements.get(document.kind.value, document.is_wanted))
@@ -116,23 +116,23 @@ class _DossierDocumentFinder:
             self.year = load_activity_season(session, grant_detail.row)
             self._accounts_year = self._years.find(grant_detail.row.closed_on)
 
-        self._votes = load_accounts_votes(session)
-        self._vote = grant_detail.vote
+        # An application gives the latest approved accounts, and a report those of the grant's last year.
+        self._all_accounts_votes = load_accounts_votes(session)
         if self._is_request:
-            self._vote = next((vote for vote in self._votes if vote.is_approved), None)
+            self._accounts_vote = next((vote for vote in self._all_accounts_votes if vote.is_approved), None)
+        else:
+            self._accounts_vote = grant_detail.vote
 
         # A draft that the user has not edited is written again from the current figures.
         self._activity = load_activity(session, self.year)
-        is_edited = grant_detail.answers.get(REVIEWED_COST_KEY) != PROPOSED
-        edited_story = grant_detail.answers.get(STORY_KEY) if is_edited else ""
-        self.story = edited_story or grants_text.draft_grant_narrative(grant_detail, self._activity)
+        self.story = grant_detail.edited_story or grants_text.draft_grant_narrative(grant_detail, self._activity)
 
         self._representative_name = ""
         self.representative = ""
         if self._officers:
-            first = self._officers[0]
-            self._representative_name = f"{first.first_name} {first.last_name}".strip()
-            self.representative = ", ".join((self._representative_name, *first.functions[:1]))
+            highest = self._officers[0]
+            self._representative_name = f"{highest.first_name} {highest.last_name}".strip()
+            self.representative = ", ".join((self._representative_name, *highest.functions[:1]))
 
     def iter_documents(self) -> Iterator[DossierDocumentRow]:
         """Yield a checklist row for each document that applies to the dossier's step."""
@@ -143,7 +143,7 @@ class _DossierDocumentFinder:
             row = self._find_document(document_kind)
 
             if document_kind is GrantDocumentKind.VOUCHERS and (attached or self._grant_detail.receipts):
-                yield self._describe_vouchers()
+                yield _build_attached_vouchers_row(self._grant_detail)
             elif attached:
                 yield DossierDocumentRow(
                     kind=document_kind,
@@ -181,8 +181,8 @@ class _DossierDocumentFinder:
             return row
 
         since = self._years.find_start(self._today)
-        if self._vote is not None and row.kind in (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR):
-            since = max(since, self._vote.held_on)
+        if self._accounts_vote is not None and row.kind in (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR):
+            since = max(since, self._accounts_vote.held_on)
 
         query = select(GrantFile).filter_by(step=GrantStepKind.REQUEST, paper=row.kind)
         file = self._session.scalar(query.where(GrantFile.added_on >= since).order_by(GrantFile.id.desc()).limit(1))
@@ -198,21 +198,19 @@ class _DossierDocumentFinder:
 
     def build_remark(self) -> str:
         """Return a note that newer accounts are about to be voted on, or an empty string."""
-        coming = self._votes[0] if self._votes else None
-        if not self._is_request or coming is None or coming.is_approved or self._vote is None:
+        approved = self._accounts_vote
+        if not self._is_request or approved is None:
             return ""
+
+        newest = self._all_accounts_votes[0]  # The latest financial year comes first.
+        if newest.is_approved:
+            return ""
+
         return _(
             "The {year} accounts will replace those of {before} once approved, on {day}.",
-            year=coming.label,
-            before=self._vote.label,
-            day=grants_text.format_grant_date(coming.held_on, self._today),
-        )
-
-    def _build_row(
-        self, document_kind: GrantDocumentKind, detail: str, readiness: DocumentReadiness, title: str = "", **more: Any
-    ) -> DossierDocumentRow:
-        return DossierDocumentRow(
-            kind=document_kind, title=title or _(document_kind.label), detail=detail, readiness=readiness, **more
+            year=newest.label,
+            before=approved.label,
+            day=grants_text.format_grant_date(newest.held_on, self._today),
         )
 
     def _collect_form_answers(self) -> dict[str, object]:
@@ -251,7 +249,7 @@ class _DossierDocumentFinder:
             all=len(answers),
         )
         title = _("Grant application") if self._is_request else _("Grant financial report")
-        return self._build_row(
+        return _build_row(
             GrantDocumentKind.FORM,
             detail,
             DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
@@ -261,75 +259,60 @@ class _DossierDocumentFinder:
 
     def _build_statutes_row(self) -> DossierDocumentRow:
         if (text := load_statute_text(self._session, self._today)) is None:
-            return self._build_row(
-                GrantDocumentKind.STATUTES, _("add the PDF in the settings"), DocumentReadiness.MISSING
-            )
+            return _build_row(GrantDocumentKind.STATUTES, _("add the PDF in the settings"), DocumentReadiness.MISSING)
 
         detail = _("Settings, in force since {day}", day=locale_formatting.format_date(text.effective_on))
         if text.effective_on == SINCE_ALWAYS:
             detail = _("Settings")
-        return self._build_row(
+        return _build_row(
             GrantDocumentKind.STATUTES, detail, DocumentReadiness.READY, files=((text.file_name, text.digest),)
         )
 
     def _build_officers_row(self) -> DossierDocumentRow:
         if not self._officers:
-            return self._build_row(
+            return _build_row(
                 GrantDocumentKind.OFFICERS, _("enter the mandates in “Officers and board”"), DocumentReadiness.MISSING
             )
         detail = ngettext(
             "Officers and board, {count} person", "Officers and board, {count} people", len(self._officers)
         )
-        return self._build_row(GrantDocumentKind.OFFICERS, detail, DocumentReadiness.READY)
+        return _build_row(GrantDocumentKind.OFFICERS, detail, DocumentReadiness.READY)
 
-    def _iter_meeting_documents(self, *conditions: Any) -> Iterator[_MeetingFile]:
-        """Yield the meeting documents, then the annexes, latest first."""
-        for kind in (MeetingDocument, Annex):
-            query = select(kind.title, kind.file_name, kind.digest, Meeting.held_on).join(Meeting)
-            query = query.where(kind.digest.is_not(None), *conditions).order_by(Meeting.held_on.desc(), kind.id)
-            for title, name, digest, day in self._session.execute(query):
-                yield _MeetingFile(title, name, digest or "", day)
-
-    def _find_assembly_document(self, document_kind: GrantDocumentKind, title: str, **more: Any) -> DossierDocumentRow:
-        if (vote := self._vote) is None:
-            return self._build_row(
-                document_kind, _("no assembly has approved the accounts yet"), DocumentReadiness.MISSING, title, **more
-            )
+    def _find_assembly_document(self, document_kind: GrantDocumentKind, title: str = "") -> DossierDocumentRow:
+        """Return the row of a document that is expected among those of the assembly that votes on the accounts."""
+        vote = self._accounts_vote
+        if vote is None:
+            detail = _("no assembly has approved the accounts yet")
+            return _build_row(document_kind, detail, DocumentReadiness.MISSING, title)
 
         day = grants_text.format_grant_date(vote.held_on, self._today)
         if not vote.is_approved:
-            return self._build_row(
-                document_kind, _("at the assembly of {day}", day=day), DocumentReadiness.AWAITED, title, **more
-            )
+            return _build_row(document_kind, _("at the assembly of {day}", day=day), DocumentReadiness.AWAITED, title)
 
-        files = tuple(
-            dict.fromkeys(
-                (file.name, file.digest)
-                for file in self._iter_meeting_documents(Meeting.id == vote.meeting_id)
-                if _guess_document_kind(file.title) is document_kind
-            )
-        )
-        if not files:
+        found = _load_meeting_files(self._session, document_kind, Meeting.id == vote.meeting_id)
+        if not found:
             detail = _("not among the documents of the assembly of {day}", day=day)
-            return self._build_row(document_kind, detail, DocumentReadiness.MISSING, title, **more)
+            return _build_row(document_kind, detail, DocumentReadiness.MISSING, title)
 
-        return self._build_row(
-            document_kind, _("Assembly of {day}", day=day), DocumentReadiness.READY, title, files=files
-        )
+        files = tuple(dict.fromkeys((file.name, file.digest) for file in found))  # each file once
+        return _build_row(document_kind, _("Assembly of {day}", day=day), DocumentReadiness.READY, title, files=files)
 
     def _build_accounts_row(self) -> DossierDocumentRow:
-        year = self._vote.label if self._vote else self._accounts_year.label
+        year = self._accounts_vote.label if self._accounts_vote else self._accounts_year.label
         return self._find_assembly_document(GrantDocumentKind.ACCOUNTS, _("Approved accounts of {year}", year=year))
 
     def _build_auditor_row(self) -> DossierDocumentRow | None:
-        """Return the row of the auditor's report, required if that year's grants exceed the threshold.
+        """Return the row of the auditor's report, which is wanted if it exists or the year's grants require one.
 
-        An existing report is always included.
+        If it is not wanted, an application still lists it, and a financial report leaves it out.
         """
-        period = self._years.get(self._vote.year) if self._vote else self._accounts_year
+        period = self._years.get(self._accounts_vote.year) if self._accounts_vote else self._accounts_year
         total = compute_grant_year_total(self._session, load_grants(self._session, self._today), period)
-        row = self._find_assembly_document(GrantDocumentKind.AUDITOR, "", is_wanted=total.needs_auditor)
-        return row if self._is_request or row.is_wanted else None
+
+        row = self._find_assembly_document(GrantDocumentKind.AUDITOR)
+        if row.readiness is DocumentReadiness.READY or total.needs_auditor:
+            return row
+        return replace(row, is_wanted=False) if self._is_request else None
 
     def _build_activity_row(self) -> DossierDocumentRow:
         title = _("Activity report of {year}", year=self._activity.label)
@@ -340,27 +323,23 @@ class _DossierDocumentFinder:
         # The report of a season that is still running would cover only part of it.
         if not self._activity.is_frozen and self._today < ends_on:
             detail = _("the whole year, after {day}", day=grants_text.format_grant_date(ends_on, self._today))
-        return self._build_row(GrantDocumentKind.ACTIVITY, detail, readiness, title)
+        return _build_row(GrantDocumentKind.ACTIVITY, detail, readiness, title)
 
     def _build_budget_row(self) -> DossierDocumentRow:
-        conditions = (
+        budgets = _load_meeting_files(
+            self._session,
+            GrantDocumentKind.BUDGET,
             Meeting.held_on.between(self._today - _MAX_BUDGET_AGE, self._today),
             Meeting.state != MeetingState.CANCELLED,
             Meeting.kind != MeetingKind.COMMISSION,
         )
-        budgets = [
-            file
-            for file in self._iter_meeting_documents(*conditions)
-            if _guess_document_kind(file.title) is GrantDocumentKind.BUDGET
-        ]
-
         if not budgets:
-            return self._build_row(
+            return _build_row(
                 GrantDocumentKind.BUDGET, _("not among any meeting’s documents"), DocumentReadiness.MISSING
             )
 
         latest = max(budgets, key=lambda file: (file.held_on, file.name, file.digest))
-        return self._build_row(
+        return _build_row(
             GrantDocumentKind.BUDGET,
             _("Meeting of {day}", day=locale_formatting.format_date(latest.held_on)),
             DocumentReadiness.READY,
@@ -369,92 +348,125 @@ class _DossierDocumentFinder:
 
     def _build_bank_row(self) -> DossierDocumentRow:
         if not self._association.iban:
-            return self._build_row(
-                GrantDocumentKind.BANK, _("enter the IBAN in the settings"), DocumentReadiness.MISSING
-            )
-        return self._build_row(
+            return _build_row(GrantDocumentKind.BANK, _("enter the IBAN in the settings"), DocumentReadiness.MISSING)
+        return _build_row(
             GrantDocumentKind.BANK,
             _("Settings, IBAN ending in {end}", end=self._association.iban[-4:]),
             DocumentReadiness.READY,
         )
 
     def _build_power_row(self) -> DossierDocumentRow | None:
+        """Return the row of the power to sign, if somebody else than the legal representative signs."""
         signer = self._grant_detail.answers.get("signer", "")
-        signer_name, _comma, _function = signer.partition(",")
+        signer_name, _comma, _function = signer.partition(",")  # typed as « name, function »
         if not signer or is_same_name(signer_name, self._representative_name):
             return None
-        return self._build_row(
-            GrantDocumentKind.POWER, _("In the name of {name}", name=signer), DocumentReadiness.TO_SIGN
-        )
+        return _build_row(GrantDocumentKind.POWER, _("In the name of {name}", name=signer), DocumentReadiness.TO_SIGN)
 
     def _build_convention_row(self) -> DossierDocumentRow:
         row = self._grant_detail.row
         is_wanted = row.needs_convention or row.step(GrantStepKind.CONVENTION).done_on is not None
-        return self._build_row(
+        return _build_row(
             GrantDocumentKind.CONVENTION, _("add the file"), DocumentReadiness.MISSING, is_wanted=is_wanted
         )
 
     def _build_vouchers_row(self) -> DossierDocumentRow:
-        return self._build_row(
+        return _build_row(
             GrantDocumentKind.VOUCHERS,
             _("invoices and pay slips"),
             DocumentReadiness.MISSING,
             _("Expense receipts"),
         )
 
-    def _describe_vouchers(self) -> DossierDocumentRow:
-        """Build the row of expense receipts, numbered like the expense table; unassigned ones come last."""
-        grant_detail = self._grant_detail
-        numbers = {cost.id: cost.number for cost in grant_detail.costs}
-
-        def get_number(voucher: _Voucher) -> int:
-            return numbers.get(voucher.expense_id or 0, len(numbers) + 1)
-
-        vouchers = [_Voucher(expense_id, name, digest) for expense_id, (name, digest) in grant_detail.receipts.items()]
-        for file in grant_detail.files:
-            if file.paper is GrantDocumentKind.VOUCHERS:
-                vouchers.append(_Voucher(file.expense_id, file.name, file.digest))
-        vouchers.sort(key=get_number)
-
-        # An unassigned receipt may be that of any expense, so nothing is then reported as missing.
-        expense_ids = {voucher.expense_id for voucher in vouchers}
-        missing: tuple[str, ...] = ()
-        if expense_ids <= numbers.keys():
-            missing = tuple(
-                cost.label for cost in grant_detail.costs if cost.action_share.charged and cost.id not in expense_ids
-            )
-
-        return self._build_row(
-            GrantDocumentKind.VOUCHERS,
-            _("missing for: {lines}", lines=", ".join(missing)) if missing else _("invoices and pay slips"),
-            DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
-            ngettext("{count} expense receipt", "{count} expense receipts", len(vouchers)),
-            files=tuple((f"{get_number(voucher):02}-{voucher.name}", voucher.digest) for voucher in vouchers),
-            lacks=missing,
-        )
-
     def _build_story_row(self) -> DossierDocumentRow:
         grant_detail = self._grant_detail
         if not grant_detail.answers.get(STORY_KEY):
-            return self._build_row(GrantDocumentKind.STORY, _("suggested from the figures"), DocumentReadiness.TO_READ)
-        if grant_detail.answers.get(REVIEWED_COST_KEY, PROPOSED) not in (PROPOSED, f"{grant_detail.actual_cost:.2f}"):
-            return self._build_row(
-                GrantDocumentKind.STORY, _("the expenses have changed since it was written"), DocumentReadiness.TO_READ
-            )
+            return _build_row(GrantDocumentKind.STORY, _("suggested from the figures"), DocumentReadiness.TO_READ)
+        if grant_detail.is_story_outdated:
+            detail = _("the expenses have changed since it was written")
+            return _build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_READ)
 
-        if unexplained := tuple(
+        unexplained = tuple(
             line.label
             for line in grant_detail.lines_to_explain
             if not grant_detail.answers.get(build_variance_key(line.id))
-        ):
+        )
+        if unexplained:
             detail = _("variance to explain: {lines}", lines=", ".join(unexplained))
-            return self._build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_COMPLETE, lacks=unexplained)
-        return self._build_row(GrantDocumentKind.STORY, _("reviewed"), DocumentReadiness.READY)
+            return _build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_COMPLETE, lacks=unexplained)
+        return _build_row(GrantDocumentKind.STORY, _("reviewed"), DocumentReadiness.READY)
+
+
+def _build_row(
+    kind: GrantDocumentKind,
+    detail: str,
+    readiness: DocumentReadiness,
+    title: str = "",
+    *,
+    is_wanted: bool = True,
+    lacks: tuple[str, ...] = (),
+    files: tuple[tuple[str, str], ...] = (),
+) -> DossierDocumentRow:
+    """Build a checklist row, whose title is by default the label of its kind."""
+    return DossierDocumentRow(
+        kind=kind,
+        title=title or _(kind.label),
+        detail=detail,
+        readiness=readiness,
+        is_wanted=is_wanted,
+        lacks=lacks,
+        files=files,
+    )
+
+
+def _build_attached_vouchers_row(grant_detail: GrantDetail) -> DossierDocumentRow:
+    """Build the row of expense receipts, numbered like the expense table; unassigned ones come last."""
+    numbers: dict[int | None, int] = {cost.id: cost.number for cost in grant_detail.costs}
+    unassigned_number = len(numbers) + 1
+
+    def get_number(voucher: _Voucher) -> int:
+        return numbers.get(voucher.expense_id, unassigned_number)
+
+    vouchers = [_Voucher(expense_id, name, digest) for expense_id, (name, digest) in grant_detail.receipts.items()]
+    for file in grant_detail.files:
+        if file.paper is GrantDocumentKind.VOUCHERS:
+            vouchers.append(_Voucher(file.expense_id, file.name, file.digest))
+    vouchers.sort(key=get_number)
+
+    # An unassigned receipt may be that of any expense, so nothing is then reported as missing.
+    expense_ids = {voucher.expense_id for voucher in vouchers}
+    are_all_assigned = expense_ids <= numbers.keys()
+    missing: tuple[str, ...] = ()
+    if are_all_assigned:
+        missing = tuple(
+            cost.label for cost in grant_detail.costs if cost.action_share.charged and cost.id not in expense_ids
+        )
+
+    return _build_row(
+        GrantDocumentKind.VOUCHERS,
+        _("missing for: {lines}", lines=", ".join(missing)) if missing else _("invoices and pay slips"),
+        DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
+        ngettext("{count} expense receipt", "{count} expense receipts", len(vouchers)),
+        files=tuple((f"{get_number(voucher):02}-{voucher.name}", voucher.digest) for voucher in vouchers),
+        lacks=missing,
+    )
+
+
+def _load_meeting_files(
+    session: Session, document_kind: GrantDocumentKind, *conditions: ColumnElement[bool]
+) -> list[_MeetingFile]:
+    """Load the meetings' documents, then their annexes, whose title suggests a kind of document; latest first."""
+    files = []
+    for model in (MeetingDocument, Annex):
+        query = select(model.title, model.file_name, model.digest, Meeting.held_on).join(Meeting)
+        query = query.where(model.digest.is_not(None), *conditions).order_by(Meeting.held_on.desc(), model.id)
+        for title, name, digest, held_on in session.execute(query):
+            if _guess_document_kind(title) is document_kind:
+                files.append(_MeetingFile(name, digest or "", held_on))
+    return files
 
 
 def _guess_document_kind(title: str) -> GrantDocumentKind | None:
     if any(keyword in normalize(title) for keyword in _AUDITOR_KEYWORDS):
         return GrantDocumentKind.AUDITOR
-    return {AgendaSubject.ACCOUNTS: GrantDocumentKind.ACCOUNTS, AgendaSubject.BUDGET: GrantDocumentKind.BUDGET}.get(
-        guess_subject(title)
-    )
+    return _DOCUMENT_KIND_BY_SUBJECT.get(guess_subject(title))
