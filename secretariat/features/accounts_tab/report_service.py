@@ -25,7 +25,8 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod, choose_d
 from secretariat.features.ledger.service import render_financial_report
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.models.meetings import MeetingAgendaItem, MeetingDocument
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, find_accounts_year, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import find_accounts_year, guess_subject
 from secretariat.features.meetings.service.meetings import MeetingsService
 from secretariat.features.reports.queries.report_versions import find_next_report_assembly
 from secretariat.features.reports.rows import ReportAssembly

@@ -8,7 +8,8 @@ from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import electoral_roll
-from secretariat.features.meetings.queries.meetings import load_meeting_detail, load_meeting_statutes
+from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
 

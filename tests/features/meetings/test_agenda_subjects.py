@@ -13,7 +13,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import PlanningStep
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, omit_standard_text
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
+from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at

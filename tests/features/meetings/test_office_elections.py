@@ -15,7 +15,7 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectOpening
 from secretariat.features.meetings.offices.commands import StatedCandidate
 from secretariat.features.meetings.offices.text import format_winner
-from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
+from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.merge.commands import MergeRecords

@@ -25,7 +25,8 @@ from secretariat.features.meetings.planning.text import (
     format_deadline_status,
     format_late_warning,
 )
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.text.meeting_phrases import format_article
 from tests.helpers.statutes import usual_statutes

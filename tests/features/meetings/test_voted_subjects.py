@@ -10,8 +10,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectVote
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_voted_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
+from secretariat.features.meetings.rules.voted_subjects import guess_voted_subject
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.services.paper_assembly import HELD_ON, PaperAssembly, type_up_assembly
 from tests.helpers.services.voting_sample import set_rule

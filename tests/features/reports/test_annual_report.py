@@ -24,7 +24,7 @@ from secretariat.features.events.rules.events import EventKind, EventState, Regi
 from secretariat.features.grants.report_figures import load_grant_year_figures
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.rules.agenda_subjects import parse_report_year
+from secretariat.features.meetings.rules.agenda_titles import parse_report_year
 from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose, State

@@ -35,7 +35,8 @@ from secretariat.features.grants.rules import (
     get_cerfa_number,
 )
 from secretariat.features.meetings.models.meetings import Annex, Meeting, MeetingDocument
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.reports.queries.report_versions import find_association_year
 

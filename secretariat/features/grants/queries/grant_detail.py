@@ -31,7 +31,8 @@ from secretariat.features.grants.rules import (
 )
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Resolution
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, find_accounts_year
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import find_accounts_year
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.members.models import Membership, Party

@@ -19,8 +19,9 @@ from secretariat.features.meetings.live_meeting.commands import (
     TakeNote,
 )
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text, guess_subject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.presence import ParticipationMode
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.voting.commands import RecordRound, SaveCandidate, SaveElection
 

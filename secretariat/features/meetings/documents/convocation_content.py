@@ -35,8 +35,9 @@ from secretariat.features.meetings.documents.reply_page import (
 )
 from secretariat.features.meetings.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
 from secretariat.features.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
+from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text
 from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, AssemblyPart, Ballot
 from secretariat.features.meetings.text.letter_templates import PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import (

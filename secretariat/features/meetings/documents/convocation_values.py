@@ -24,7 +24,8 @@ from secretariat.features.mail.text.merge_fields import (
     build_recipient_values,
 )
 from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail, RecipientRow
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, DocumentState

@@ -31,7 +31,7 @@ from secretariat.features.meetings.offices.text import (
     needs_neutral_office,
 )
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
-from secretariat.features.meetings.rules.agenda_subjects import is_board_election_title, is_office_election_title
+from secretariat.features.meetings.rules.agenda_titles import is_board_election_title, is_office_election_title
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.text.name_formatting import build_formatted_name, format_deciding_committee
 from secretariat.features.meetings.voting.queries import elections as election_queries

@@ -37,7 +37,7 @@ from secretariat.features.meetings.offices.count_checks import (
     load_list_rules,
 )
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
-from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
+from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.mandate_sync import (

@@ -16,7 +16,8 @@ from secretariat.features.association.rules import (
     compute_earliest_second_meeting_date,
 )
 from secretariat.features.association.rules.financial_years import FinancialYears
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 

@@ -27,11 +27,8 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.queries import proxies as proxy_queries
-from secretariat.features.meetings.queries.meetings import (
-    load_attendance_records,
-    load_meeting_detail,
-    load_meeting_statutes,
-)
+from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
+from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import (
     FormerRoll,

@@ -13,11 +13,8 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.queries.meetings import (
-    load_meeting_detail,
-    load_meeting_statutes,
-    load_minutes_association,
-)
+from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_minutes_association
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.members.rules.members import Channel

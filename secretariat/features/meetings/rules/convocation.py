@@ -24,6 +24,9 @@ CONVOCATION_WAYS: Mapping[str, str] = {
     Channel.HAND.value: N_("by hand"),
     VERBAL_CONVOCATION: N_("by word of mouth"),
 }
+# Two of the gaps that ``find_convocation_gaps`` reports.
+NO_ADDRESS = N_("the address of the association")
+NO_SIGNATORY = N_("the name of the person who signs")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,10 +108,6 @@ def compute_proxy_due_date(held_on: date, statutes: Statutes, chosen_on: date | 
     if chosen_on is None and statutes.proxies_days:
         return held_on - timedelta(days=statutes.proxies_days)
     return chosen_on
-
-
-NO_ADDRESS = N_("the address of the association")
-NO_SIGNATORY = N_("the name of the person who signs")
 
 
 def find_convocation_gaps(

@@ -20,22 +20,13 @@ from secretariat.features.meetings.models.meetings import Meeting, MeetingAgenda
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
-from secretariat.features.meetings.queries.meetings import (
-    load_agenda_records,
-    load_document_records,
-    load_meeting_detail,
-)
-from secretariat.features.meetings.rules.agenda_subjects import (
-    SPECIAL_RULE_SUBJECTS,
-    AgendaSubject,
-    get_default_part,
-    get_standard_resolution_text,
-    guess_subject,
-    guess_voted_subject,
-    names_both_reports,
-    omit_standard_text,
-)
+from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_document_records
+from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject, get_default_part
+from secretariat.features.meetings.rules.agenda_titles import guess_subject, names_both_reports
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text, omit_standard_text
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, DocumentState, MeetingState
+from secretariat.features.meetings.rules.voted_subjects import guess_voted_subject
 from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
     check_agenda_not_fixed,

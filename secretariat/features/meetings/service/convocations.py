@@ -37,11 +37,10 @@ from secretariat.features.meetings.queries.convocation_send_log import (
     select_all_convocations,
     select_current_convocations,
 )
+from secretariat.features.meetings.queries.meeting_detail import compute_convocation_digest, load_meeting_detail
 from secretariat.features.meetings.queries.meetings import (
-    compute_convocation_digest,
     find_failed_quorum_date,
     load_agenda_records,
-    load_meeting_detail,
     load_postponement_records,
 )
 from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients

@@ -32,13 +32,13 @@ from secretariat.features.meetings.queries.absences import load_absence_rows, lo
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import can_replace_roll
+from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
+from secretariat.features.meetings.queries.meeting_list import load_meeting_rows
 from secretariat.features.meetings.queries.meetings import (
     find_meeting_by_reference,
     has_dependent_records,
     load_agenda_records,
     load_document_records,
-    load_meeting_detail,
-    load_meeting_rows,
     load_meeting_statutes,
     load_minutes_record,
     load_minutes_row,

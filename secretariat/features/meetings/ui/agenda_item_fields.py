@@ -12,14 +12,9 @@ from secretariat.core.i18n import _, get_choice_labels
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
-from secretariat.features.meetings.rules.agenda_subjects import (
-    AgendaSubject,
-    get_default_ballot,
-    get_default_part,
-    get_standard_resolution_text,
-    guess_subject,
-    omit_standard_text,
-)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_default_ballot, get_default_part
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text, omit_standard_text
 from secretariat.features.meetings.rules.states import BALLOT_LABELS, AssemblyPart, Ballot
 from secretariat.features.meetings.text.meeting_phrases import format_majority_share
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule

@@ -11,7 +11,8 @@ from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.rows import DocumentRow
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.states import DocumentState
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (

@@ -32,9 +32,10 @@ from secretariat.features.meetings.planning.rows import AgendaSuggestion, Meetin
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
 from secretariat.features.meetings.rules.presence import QuorumCount
+from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
     HELD_MEETING_STATES,

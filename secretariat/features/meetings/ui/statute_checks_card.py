@@ -12,7 +12,8 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, lacks_amended_statutes
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.standard_resolutions import lacks_amended_statutes
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import (
     explain_sending_deadline,

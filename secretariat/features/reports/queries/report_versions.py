@@ -28,7 +28,8 @@ from secretariat.features.dues.models import Campaign
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, parse_report_year
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject, parse_report_year
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage

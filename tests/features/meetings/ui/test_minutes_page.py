@@ -26,7 +26,8 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.routes import SendMinutesRoute
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView

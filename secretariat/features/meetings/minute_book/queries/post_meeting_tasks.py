@@ -28,13 +28,10 @@ from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import RecipientRow
-from secretariat.features.meetings.rules.agenda_subjects import (
-    AgendaSubject,
-    guess_subject,
-    guess_voted_subject,
-    may_decide,
-)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, may_decide
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.rules.voted_subjects import guess_voted_subject
 from secretariat.features.meetings.text.letter_templates import MINUTES
 
 _DECLARABLE_SUBJECTS = (

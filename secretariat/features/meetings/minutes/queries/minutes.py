@@ -67,12 +67,12 @@ from secretariat.features.meetings.queries.advance_voters import (
     load_voters_imported_after,
 )
 from secretariat.features.meetings.queries.attendance_totals import load_totals_requirements
+from secretariat.features.meetings.queries.convocation_progress import load_former_convocation_ways
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import (
     find_failed_quorum_date,
     load_agenda_records,
     load_attendance_records,
-    load_former_convocation_ways,
     load_minutes_association,
     load_minutes_row,
     load_resolutions,
@@ -80,15 +80,13 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
 from secretariat.features.meetings.queries.roll_update import load_roll_differences
 from secretariat.features.meetings.rows import AgendaRow, LiveMeetingDetail
-from secretariat.features.meetings.rules.agenda_subjects import (
-    AgendaSubject,
-    get_standard_resolution_text,
-    is_office_election_title,
-)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
 from secretariat.features.meetings.rules.presence import ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.rules.proxies import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_notice_warning, format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, prefix_with_to

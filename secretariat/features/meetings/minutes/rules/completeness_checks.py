@@ -35,13 +35,8 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import (
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.features.meetings.minutes.rules.result_wording import alters_result, replaces_figure, replaces_signer
-from secretariat.features.meetings.rules.agenda_subjects import (
-    SPECIAL_RULE_SUBJECTS,
-    AgendaSubject,
-    guess_subject,
-    lacks_amended_statutes,
-    omit_standard_text,
-)
+from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.attendance_totals import (
     AttendanceTotals,
     TotalsRequirements,
@@ -50,6 +45,7 @@ from secretariat.features.meetings.rules.attendance_totals import (
 )
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.rules.standard_resolutions import lacks_amended_statutes, omit_standard_text
 from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)

@@ -51,8 +51,8 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     build_usual_rule_blocks,
     find_usual_rules,
 )
-from secretariat.features.meetings.rules.agenda_subjects import omit_standard_text
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text
 from secretariat.features.meetings.rules.states import AssemblyPart
 
 _VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)

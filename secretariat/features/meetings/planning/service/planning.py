@@ -43,11 +43,8 @@ from secretariat.features.meetings.planning.rules import (
 from secretariat.features.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
 from secretariat.features.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
-from secretariat.features.meetings.rules.agenda_subjects import (
-    AgendaSubject,
-    get_default_ballot,
-    get_standard_resolution_text,
-)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_default_ballot
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import (
     SERIES,
     AssemblyPart,

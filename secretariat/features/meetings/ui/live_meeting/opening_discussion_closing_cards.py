@@ -15,7 +15,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
+from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
@@ -24,7 +24,7 @@ from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import 
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.features.meetings.ui.shared.vote_text import format_quorum_margin
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker, VoterSearchIndex
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -42,6 +42,7 @@ from secretariat.ui.widgets.name_picker import PersonNameEdit
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")  # The group makes ``split`` keep the separators.
+_NAMES = slice(None, None, 2)  # In the result of ``split``, names and separators alternate.
 _MIN_PREFIX_LENGTH = 3
 
 
@@ -77,13 +78,13 @@ def _has_word_prefixes(name: str, prefixes: Sequence[str]) -> bool:
 def complete_names(typed: str, known_names: Collection[str]) -> str:
     """Complete each partial name in a typed list, keeping the separators."""
     parts = _NAME_SEPARATOR.split(typed.strip())
-    parts[::2] = [complete_name(name, known_names) for name in parts[::2]]
+    parts[_NAMES] = [complete_name(name, known_names) for name in parts[_NAMES]]
     return "".join(parts)
 
 
 def find_incomplete_names(typed: str) -> list[str]:
     """Return the names in a typed list that have a single word or no capital letter."""
-    names = _NAME_SEPARATOR.split(typed.strip())[::2]
+    names = _NAME_SEPARATOR.split(typed.strip())[_NAMES]
     return [name for name in names if len(name.split()) == 1 or name.islower()]
 
 
@@ -100,7 +101,7 @@ class OpeningCard(CardPanel):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(24, 20, 24, 20), spacing=14, parent=parent)
-        self._meeting_id = 0
+        self._meeting_id = 0  # set by ``show_live``, before the card is shown
         self._chair_id: int | None = None
         self._live: LiveMeetingState | None = None
         self._in_office: tuple[MandateRow, ...] = ()
@@ -383,7 +384,7 @@ class OpeningCard(CardPanel):
 
     def _choose_chair(self, party_id: int, _with_control: bool) -> None:
         live = self._live
-        if live is not None and party_id:
+        if live is not None and party_id != NOBODY:
             self._chair_id = party_id
             self.chair.field.setText(_get_person_name(live, party_id))
             self.chair.results.hide()
@@ -424,6 +425,7 @@ class MeetingClosedCard(CardPanel):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(24, 20, 24, 20), spacing=12, parent=parent)
+        self._has_quorum_failed = True
         self.title = label("", "title", wrap=True)
         self.text = label("", "muted", wrap=True)
         self.minutes = button(_("Open the minutes"), "primary", large=True, icon="file", on=self.minutes_requested.emit)
@@ -438,21 +440,22 @@ class MeetingClosedCard(CardPanel):
 
     def take_focus(self) -> None:
         """Focus the button for the minutes or the second convocation."""
-        target = self.minutes if self.second.isHidden() else self.second
+        target = self.second if self._has_quorum_failed else self.minutes
         target.setFocus()
 
     def act(self) -> None:
         """Handle Enter: go to the minutes, or to the second convocation."""
-        if self.second.isHidden():
-            self.minutes_requested.emit()
-        else:
+        if self._has_quorum_failed:
             self.second_meeting_requested.emit()
+        else:
+            self.minutes_requested.emit()
 
     def show_live(self, live: LiveMeetingState) -> None:
         """Show when the meeting was closed and whether its quorum failed."""
         detail = live.detail
         assert detail.closed_at is not None
         has_failed = detail.meeting.state is MeetingState.QUORUM_FAILED
+        self._has_quorum_failed = has_failed
 
         closed_time = live.format_time(detail.closed_at)
         if has_failed:
@@ -512,7 +515,7 @@ class DiscussionCard(CardPanel):
         lines = [item.presenter, strip_markdown_marks(item.details)] if item is not None else []
         self.text.setText("\n".join(part for part in lines if part))
         self.text.setVisible(any(lines))
-        self._set_next_action(_("Go to item {number}", number=following) if following else "")
+        self._show_next_button(following)
 
     def show_end(self) -> None:
         """Show that the agenda is finished and offer to close the meeting."""
@@ -522,7 +525,7 @@ class DiscussionCard(CardPanel):
         self.title.setText(_("All items have been dealt with"))
         self.text.setText(_("Add your last notes, then close the meeting (F9)."))
         self.text.show()
-        self._set_next_action("")
+        self._show_next_button(following="")
 
     def act(self) -> None:
         """Handle Enter: go to the next point, or close the meeting after the last one."""
@@ -531,6 +534,7 @@ class DiscussionCard(CardPanel):
         else:
             self.next_requested.emit()
 
-    def _set_next_action(self, verb: str) -> None:
-        self._is_last = not verb
-        self.next.setText(verb or _("Close the meeting"))
+    def _show_next_button(self, following: str) -> None:
+        """Offer to go to the point named ``following`` or, if it is empty, to close the meeting."""
+        self._is_last = not following
+        self.next.setText(_("Go to item {number}", number=following) if following else _("Close the meeting"))

@@ -8,7 +8,8 @@ from functools import cached_property
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document
 from secretariat.core.progress import Progress
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, is_office_election_title
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint, build_election_key

@@ -33,8 +33,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 from secretariat.features.meetings.minutes.rules.result_wording import FieldEdit
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import TotalsFormData
-from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts

@@ -27,7 +27,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     RoundFact,
 )
 from secretariat.features.meetings.rows import AgendaRow
-from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, get_standard_resolution_text
+from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint

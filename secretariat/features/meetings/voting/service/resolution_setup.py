@@ -19,12 +19,8 @@ from secretariat.features.meetings.models.voting import Election, NamedVote, Onl
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part, load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes, load_resolutions
-from secretariat.features.meetings.rules.agenda_subjects import (
-    SPECIAL_RULE_SUBJECTS,
-    AgendaSubject,
-    guess_voted_subject,
-    is_office_election_title,
-)
+from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.rules.vote_enums import (
     ADVANCE_CHANNELS,
@@ -32,6 +28,7 @@ from secretariat.features.meetings.rules.vote_enums import (
     ResolutionState,
     VoteProcedure,
 )
+from secretariat.features.meetings.rules.voted_subjects import guess_voted_subject
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
