@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.features.dues.queries.deposits import load_slip_lines
+from secretariat.features.dues.queries.payment_batches import load_slip_lines
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
 
 

@@ -15,7 +15,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import EditPayment, SaveEnrolment, StartSeason
 from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document
-from secretariat.features.dues.queries.deposits import load_slip_lines
+from secretariat.features.dues.queries.payment_batches import load_slip_lines
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft

@@ -1,4 +1,4 @@
-"""Define the ORM models of dues: scales, campaigns, enrolments, dues and instalments."""
+"""Define the ORM models of dues (scales, campaigns, enrolments, dues, online orders) and their personal data."""
 
 from datetime import date
 from decimal import Decimal

@@ -3,7 +3,7 @@
 import csv
 
 from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document
-from secretariat.features.dues.queries.deposits import load_slip_lines
+from secretariat.features.dues.queries.payment_batches import load_slip_lines
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
 from secretariat.features.grants.report_figures import load_grant_year_figures

@@ -66,8 +66,8 @@ def load_advance_holder_ids(
     )
 
     followed_ids = union(
-        select(Receivable.payment_id).where(Receivable.payment_id > 0),
-        select(Transaction.payment_id).where(Transaction.payment_id > 0).correlate(None),
+        select(Receivable.payment_id).where(_is_set(Receivable.payment_id)),
+        select(Transaction.payment_id).where(_is_set(Transaction.payment_id)).correlate(None),
     )
     query = select(Transaction.party_id).where(
         Transaction.party_id.in_(concerned_ids), Transaction.id.in_(followed_ids)
@@ -88,7 +88,7 @@ def load_payments_to_resplit(session: Session, party_ids: Collection[int], since
     """
     due_ids = select(Enrolment.due_id).where(_is_among(Enrolment.party_id, party_ids)).correlate(None)
     sharer_ids = select(Enrolment.party_id).where(Enrolment.due_id.in_(due_ids))
-    moved_ids = select(Reallocation.payment_id).where(Reallocation.payment_id > 0, ~Reallocation.is_automatic)
+    moved_ids = select(Reallocation.payment_id).where(_is_set(Reallocation.payment_id), ~Reallocation.is_automatic)
     query = select(Payment).where(
         _is_among(Payment.party_id, party_ids) | Payment.party_id.in_(sharer_ids),
         Payment.paid_on >= max(since, load_first_unlocked_date(session)),
@@ -98,6 +98,11 @@ def load_payments_to_resplit(session: Session, party_ids: Collection[int], since
         Payment.id.not_in(moved_ids.correlate(None)),
     )
     return list(session.scalars(query.order_by(Payment.paid_on, Payment.id)))
+
+
+def _is_set(id_column: InstrumentedAttribute[int | None]) -> ColumnElement[bool]:
+    """Build the SQL condition that a column holds an id. Ids are positive, so it leaves out only NULL."""
+    return id_column > 0
 
 
 def _is_among(column: InstrumentedAttribute[Any], ids: Collection[int]) -> ColumnElement[bool]:
@@ -112,13 +117,14 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
 
     history = AdvanceHistory(dues=_load_timelines(session, due_ids, today))
     for payment in payments:
+        payer_due_ids = () if payment.party_id is None else due_ids_by_party.get(payment.party_id, ())
         history.payments[payment.id] = AdvanceSource(
             id=payment.id,
             paid_on=payment.paid_on,
             reserved_on=payment.reserved_on,
             reserved_year=payment.reserved_year,
             season_year=payment.season_year,
-            due_ids=set(due_ids_by_party.get(payment.party_id or 0, ())),
+            due_ids=set(payer_due_ids),
         )
     _add_moves(session, history, open_on)
     _add_limits(history)
@@ -166,6 +172,10 @@ def _load_timelines(session: Session, due_ids: Collection[int], today: date) -> 
 
 
 def _add_moves(session: Session, history: AdvanceHistory, open_on: date) -> None:
+    """Add to the history what each payment put on a due or kept as an advance, and what held cheques covered.
+
+    An automatic move that was booked before ``open_on`` counts as fixed.
+    """
     query = (
         select_splits(Transaction, Split.receivable_id, Split.amount)
         .join(Receivable, Receivable.id == Split.receivable_id)

@@ -43,10 +43,9 @@ def load_default_year(session: Session, on: date) -> int:
 
 def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
     """Sum the called, collected, upcoming and overdue amounts of dues, ignoring cancelled ones."""
-    called = collected = to_come = late = ZERO
-    held = ZERO
+    called = collected = held = to_come = late = ZERO
     called_count = settled_count = to_come_count = late_count = partly_count = 0
-    overdue = DuesStatus.LATE  # looked up once
+    late_status = DuesStatus.LATE  # looked up once
 
     for row in rows:
         if row.is_cancelled:
@@ -58,7 +57,7 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
         if row.paid > ZERO and row.unpaid > ZERO:
             partly_count += 1
 
-        if row.standing is overdue:
+        if row.standing is late_status:
             late += row.overdue
             to_come += row.balance - row.overdue
             late_count += 1

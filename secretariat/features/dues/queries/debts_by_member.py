@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -54,11 +54,7 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
         party_id: sum((credit.amount for credit in allocations), ZERO) for party_id, allocations in credits.items()
     }
 
-    newcomer_ids: set[int] = set()
-    if any(due.is_automatic for debtor in all_debtors for due in debtor.dues):
-        newcomer_ids.update(
-            session.scalars(select(Membership.party_id).where(Membership.joined_on > on - _NEWCOMER_PERIOD))
-        )
+    newcomer_ids = _load_newcomer_ids(session, on, all_debtors)
     rows = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, newcomer_ids) for debtor in all_debtors]
     rows.sort(key=lambda row: row.since)
 
@@ -80,6 +76,13 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
         on=on,
         settled_count=settled_count,
     )
+
+
+def _load_newcomer_ids(session: Session, on: date, debtors: Iterable[Debtor]) -> set[int]:
+    """Load the ids of the parties who have just joined; none unless some due is owed without a request."""
+    if not any(due.is_automatic for debtor in debtors for due in debtor.dues):
+        return set()
+    return set(session.scalars(select(Membership.party_id).where(Membership.joined_on > on - _NEWCOMER_PERIOD)))
 
 
 def load_debtor_summary(session: Session, on: date) -> tuple[int, str]:
@@ -118,10 +121,12 @@ def _build_debt_row(
     if late.dues and hold is None and not (can_email or reader.address_lines):
         hold = ReminderHold(ReminderHoldReason.NO_ADDRESS)
 
+    is_about_dues = debtor.dues[0].is_due  # a debtor has either dues or other debts
+    latest_due = debtor.dues[-1]
     return DebtRow(
-        id=reader.party_id if debtor.dues[0].is_due else OtherDebtsRowId.for_debts(debtor.dues),
+        id=reader.party_id if is_about_dues else OtherDebtsRowId.for_debts(debtor.dues),
         number=reader.number,
-        name=debtor.dues[-1].names if debtor.dues[-1].covered else reader.name,
+        name=latest_due.names if latest_due.covered else reader.name,
         sort_key=reader.sort_key,
         search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
         person=reader.representative,

@@ -1,9 +1,8 @@
-"""Load deposit slips, payment batches and undeposited cheques."""
+"""Load deposit slips, and the cheques that are still to be deposited or are held."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -12,13 +11,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.other_debts import is_other_debt
-from secretariat.features.dues.queries.payments import build_payment_part, join_part_names
 from secretariat.features.dues.rows.deposits import (
     DepositSlipRow,
     HeldCheque,
-    PaymentBatchDetail,
-    PaymentBatchLine,
-    PaymentShare,
     UndepositedCheques,
 )
 from secretariat.features.ledger.models import (
@@ -28,16 +23,9 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import (
-    is_of_payments,
-    load_allocations,
-    select_splits,
-)
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentMethod, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
-
-_LATEST_DEPOSIT_SLIPS = 3
 
 
 def format_deposit_slip_prefix(on: date) -> str:
@@ -152,86 +140,3 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
             spare=spare,
         )
     return tuple(cheques.values())
-
-
-def _load_payment_shares(session: Session, *conditions: ColumnElement[bool]) -> dict[int, list[PaymentShare]]:
-    """Load by payment id what the payments matching SQL conditions pay, without their credit."""
-    of_payments = is_of_payments(select(Payment.id).where(*conditions).correlate(None))
-    debtor = func.coalesce(Party.name, Receivable.counterparty, "")
-    splits = select_splits(Split.receivable_id, Split.category_id, Receivable.party_id, debtor).where(of_payments)
-    splits = join_part_names(splits).outerjoin(Party, Party.id == Receivable.party_id)
-    targets = {
-        (receivable_id, category_id): details for receivable_id, category_id, *details in session.execute(splits)
-    }
-    balances = load_open_balances(session, {receivable_id for receivable_id, _category_id in targets if receivable_id})
-
-    shares: dict[int, list[PaymentShare]] = {}
-    for allocation in load_allocations(session, of_payments):
-        if allocation.is_credit:
-            continue
-        party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
-        balance = ZERO if allocation.receivable_id is None else balances.get(allocation.receivable_id, ZERO)
-        share = PaymentShare(
-            part=build_payment_part(allocation.amount, names),
-            party_id=party_id,
-            name=name,
-            # for a held cheque, the balance after its deposit
-            left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
-            receivable_id=allocation.receivable_id,
-            category_id=allocation.category_id,
-            event_id=allocation.event_id,
-        )
-        shares.setdefault(allocation.payment_id, []).append(share)
-    return shares
-
-
-def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
-    """Load the payments matching SQL conditions with their allocations, in order of entry."""
-    shares = _load_payment_shares(session, *conditions)
-
-    query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*conditions)
-    return tuple(
-        PaymentBatchLine(
-            id=payment.id,
-            version=payment.version,
-            party_id=payment.party_id,
-            name=name or payment.payer,
-            paid_on=payment.paid_on,
-            amount=payment.amount,
-            method=payment.method,
-            cheque_number=payment.cheque_number,
-            bank=payment.bank,
-            reference=payment.reference,
-            shares=tuple(shares.get(payment.id, ())),
-            account_id=payment.account_id,
-            deposit_from=payment.deposit_from,
-            description=payment.description,
-            payer_name=payment.payer_name,
-            guardian_id=payment.guardian_id,
-            kept_until=payment.deposit_from if (payment.deposit_from or on) > on else None,
-        )
-        for payment, name in session.execute(query.order_by(Payment.id))
-    )
-
-
-def load_slip_lines(session: Session, on: date, slip_id: int) -> tuple[PaymentBatchLine, ...]:
-    """Load the cheques of a deposit slip under the names that they bear."""
-    lines = load_batch_lines(session, on, Payment.slip_id == slip_id)
-    return tuple(replace(line, name=line.payer_name or line.name) for line in lines)
-
-
-def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) -> PaymentBatchDetail:
-    """Load the batch entry screen: the given payments not yet deposited, other cheques, recent slips."""
-    is_of_this_year = DepositSlip.number.startswith(f"{format_deposit_slip_prefix(on)}-")
-    year_count = session.scalar(select(func.count(DepositSlip.id)).where(is_of_this_year)) or 0
-
-    # A cheque without ``deposit_from`` was deposited without a slip.
-    is_in_batch = Payment.deposit_from.is_not(None) | (Payment.method != PaymentMethod.CHEQUE)
-    return PaymentBatchDetail(
-        lines=load_batch_lines(session, on, Payment.id.in_(ids), is_undeposited(), is_in_batch),
-        waiting=load_undeposited_cheques(session, on, ids),
-        deposit_slips=load_deposit_slip_rows(session, DepositSlip.cancelled_on.is_(None), limit=_LATEST_DEPOSIT_SLIPS),
-        number=format_deposit_slip_number(on, year_count + 1),
-        currency=load_currency(session).code,
-        on=on,
-    )

@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, case, exists, func, select
+from sqlalchemy import ColumnElement, Select, SQLColumnExpression, case, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
@@ -137,7 +137,7 @@ def load_due_rows(
     session: Session,
     on: date,
     *conditions: ColumnElement[bool],
-    order_by: Sequence[Any] = (Due.due_on, Due.id),
+    order_by: Sequence[SQLColumnExpression[Any]] = (Due.due_on, Due.id),
     is_owed: bool = False,
 ) -> tuple[DueRow, ...]:
     """Load the dues matching SQL conditions, with their balances as of a date.
@@ -240,7 +240,7 @@ def _build_due_row(
     if is_cancelled:
         standing = DuesStatus.EXEMPT
     elif not due.amount and sum_settled(lines):
-        standing = DuesStatus.UP_TO_DATE
+        standing = DuesStatus.UP_TO_DATE  # it was settled before the import, so it is not a free due
     else:
         standing = compute_single_due_status(due.amount, due.paid, next_due_on if instalments else last_day, on, held)
 
@@ -342,7 +342,7 @@ def _load_adjustments(
 
 
 @cache_statement
-def _select_call_sent_on() -> ColumnElement[Any]:
+def _select_call_sent_on() -> ColumnElement[date | None]:
     """Build the SQL expression for the date on which a due's call was sent, alone or with its campaign's."""
     own_letter = (
         select(func.max(Message.sent_on))
@@ -368,7 +368,7 @@ def _get_reminder_date(reminded_on: date | None, due_on: date, origin: DuesOrigi
 
 
 @cache_statement
-def _select_reminded_on() -> ColumnElement[Any]:
+def _select_reminded_on() -> ColumnElement[date | None]:
     """Build the SQL expression for the date of the last reminder or formal notice sent to a due's holder."""
     return (
         select(func.max(Message.sent_on))
@@ -379,7 +379,7 @@ def _select_reminded_on() -> ColumnElement[Any]:
 
 
 @cache_statement
-def _select_kept_until() -> ColumnElement[Any]:
+def _select_kept_until() -> ColumnElement[date | None]:
     """Build the SQL expression for the deposit date of a due's last held cheque."""
     query = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Due.id, is_held())
     return query.scalar_subquery()
@@ -392,12 +392,13 @@ def _select_is_member() -> ColumnElement[bool]:
 
 
 @cache_statement
-def _select_invoice_number() -> ColumnElement[Any]:
+def _select_invoice_number() -> ColumnElement[str | None]:
     return select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Due.id).scalar_subquery()
 
 
 @cache_statement
-def _select_awaited_online_until() -> ColumnElement[Any]:
+def _select_awaited_online_until() -> ColumnElement[date | None]:
+    """Build the SQL expression for the date until which HelloAsso is expected to collect an instalment of a due."""
     enrolment = alias(Enrolment, "ordered")
     query = select(func.max(OrderItem.awaited_until)).join(enrolment, enrolment.party_id == OrderItem.party_id)
     return query.where(

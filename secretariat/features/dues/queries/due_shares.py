@@ -70,6 +70,7 @@ def load_activity_totals(session: Session, year: int, on: date) -> dict[int, Dec
     )
     totals = {activity_id: total for activity_id, total in session.execute(sums) if activity_id is not None}
 
+    # The others are split one by one: those changed by hand, and those with activities but no stored lines.
     has_activities = exists().where(Enrolment.due_id == Due.id, EnrolmentActivity.enrolment_id == Enrolment.id)
     other_ids = session.scalars(dues.where(is_set_by_hand | (~has_rows & has_activities))).all()
     for shares in load_due_shares(session, other_ids).values():
@@ -135,8 +136,9 @@ def _split_from_enrolments(session: Session, by_due: dict[int, _DueParts]) -> No
     for parts in by_due.values():
         parts.priced = [(ShareKey(parts.holder_id), parts.price)]
 
-    has_more = exists().where(EnrolmentActivity.enrolment_id == Enrolment.id) | (Enrolment.surcharge != ZERO)
-    older_ids = set(session.scalars(select(Enrolment.due_id).where(Enrolment.due_id.in_(by_due), has_more)))
+    has_activities = exists().where(EnrolmentActivity.enrolment_id == Enrolment.id)
+    is_more_than_rate = has_activities | (Enrolment.surcharge != ZERO)
+    older_ids = set(session.scalars(select(Enrolment.due_id).where(Enrolment.due_id.in_(by_due), is_more_than_rate)))
     if not older_ids:
         return
 
