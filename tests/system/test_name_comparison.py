@@ -44,7 +44,7 @@ from secretariat.core.text_normalization import (
     split_words,
 )
 from secretariat.features.meetings.rules.presence import MeetingOfficers
-from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_name
+from secretariat.features.meetings.ui.live_meeting.name_completion import complete_name
 from secretariat.features.tasks.rules.tasks import find_colleague
 from tests.helpers.discovery import (
     read_sources,

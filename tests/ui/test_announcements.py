@@ -6,7 +6,7 @@ import pytest
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
-from secretariat.features.meetings.ui.live_meeting.presence_column import MeetingCheckInPanel
+from secretariat.features.meetings.ui.live_meeting.check_in_panel import MeetingCheckInPanel
 from secretariat.ui.context import Notice
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.notice_bar import NoticeBar

@@ -198,10 +198,10 @@ def test_imported_advance_votes_make_the_quorum_and_a_second_file_replaces_the_f
 ) -> None:
     set_assembly_rules(sitting, quorum="1/2", quorum_counts_advance=True, postal_vote_allowed=True)
     check_in_members(sitting, "8")
-    assert not sitting.page.opening.open.isEnabled()
+    assert not sitting.page.opening.open_button.isEnabled()
 
     sitting.page.context.ask_open = lambda *_args, **_more: FILES / "google-forms.csv"
-    sitting.page.opening.advance.click()
+    sitting.page.opening.import_button.click()
     sitting.settle()
     dialog = find_evoting_dialog()
     assert dialog is not None
@@ -210,7 +210,7 @@ def test_imported_advance_votes_make_the_quorum_and_a_second_file_replaces_the_f
     assert dialog.import_view.channel.isVisible()
     QTest.keyClick(dialog.main, ENTER, Qt.KeyboardModifier.ControlModifier)
     assert record(dialog, sitting.settle)
-    assert sitting.page.opening.open.isEnabled()
+    assert sitting.page.opening.open_button.isEnabled()
 
     dialog = drop(sitting.page, sitting.settle, FILES / "limesurvey.csv")
     assert "Déjà importé le 20 mai : 5 votes" in read_labels(dialog.import_view.note)
@@ -224,7 +224,7 @@ def test_the_i_key_imports_a_generic_choice_column_into_the_current_vote(
 ) -> None:
     second = sitting.app.voting.resolutions(sitting.meeting)[1].id
     check_in_members(sitting, "1", "2")
-    sitting.page.opening.open.click()
+    sitting.page.opening.open_button.click()
     sitting.settle()
     sitting.app.voting.open_vote(second)
     sitting.page.choose_point(f"resolution:{second}")
@@ -244,7 +244,7 @@ def test_the_i_key_imports_a_generic_choice_column_into_the_current_vote(
 def test_importing_is_not_offered_if_the_statutes_allow_no_advance_vote(sitting: LiveMeetingDriver) -> None:
     set_assembly_rules(sitting, electronic_vote_allowed=False)
     check_in_members(sitting, "1")
-    assert sitting.page.opening.advance.isHidden()
+    assert sitting.page.opening.import_button.isHidden()
     dialog = drop(sitting.page, sitting.settle, FILES / "google-forms.csv")
     assert "vos statuts ne prévoient pas le vote électronique" in read_labels(dialog.import_view)
     assert (record(dialog, sitting.settle), load_stored_totals(sitting)) == (False, [])
@@ -310,7 +310,7 @@ def test_an_unreadable_file_shows_an_error_in_the_dialog_and_changes_nothing(
 
 
 def test_the_voters_and_the_questions_can_be_copied_or_saved(sitting: LiveMeetingDriver, tmp_path: Path) -> None:
-    sitting.page.opening.advance.click()
+    sitting.page.opening.import_button.click()
     sitting.settle()
     dialog = find_evoting_dialog()
     assert dialog is not None
@@ -452,7 +452,7 @@ def test_meetings_offer_online_voting_only_if_it_is_switched_on(sitting: LiveMee
     for live in show_page(LiveMeetingPage(context), sitting.settle):
         live.show_record(sitting.meeting)
         sitting.settle()
-        assert (live.opening.advance.isVisible(), live.acceptDrops()) == (is_on, is_on)
+        assert (live.opening.import_button.isVisible(), live.acceptDrops()) == (is_on, is_on)
         sitting.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sitting.meeting, chaired_by="Claire Aubert"))
         sitting.settle()
         assert (live.vote.card.import_button.isVisible(), live.vote.card.allows_import) == (is_on, is_on)

@@ -87,8 +87,8 @@ def test_digit_chooses_a_search_result_and_ctrl_enter_checks_in_by_video(driver:
 
 def test_open_button_is_enabled_only_with_a_quorum(driver: LiveMeetingDriver) -> None:
     check_in_people(driver, 8)
-    assert not driver.page.opening.open.isEnabled()
-    assert not driver.page.opening.failed.isHidden()
+    assert not driver.page.opening.open_button.isEnabled()
+    assert not driver.page.opening.quorum_failure_button.isHidden()
     assert "8 pour un quorum de 9" in driver.page.opening.strip.detail.text()
 
     check_in_people(driver, 0)
@@ -103,16 +103,16 @@ def test_open_button_is_enabled_only_with_a_quorum(driver: LiveMeetingDriver) ->
 
 
 def test_opening_panel_warns_until_the_meeting_is_convened(driver: LiveMeetingDriver) -> None:
-    assert driver.page.opening.unsent.isVisible()
+    assert driver.page.opening.unsent_strip.isVisible()
     driver.app.meetings.convene(driver.meeting)
     driver.settle()
-    assert not driver.page.opening.unsent.isVisible()
+    assert not driver.page.opening.unsent_strip.isVisible()
 
 
 def test_quorum_failure_is_recorded_and_offers_a_second_meeting(driver: LiveMeetingDriver) -> None:
     check_in_people(driver, 5)
     driver.page.context.ask = lambda *_args, **_more: True
-    driver.page.opening.failed.click()
+    driver.page.opening.quorum_failure_button.click()
     driver.settle()
     assert driver.app.meetings.detail(driver.meeting).state is MeetingState.QUORUM_FAILED
     assert driver.page.closed.isVisible()
@@ -122,7 +122,7 @@ def test_quorum_failure_is_recorded_and_offers_a_second_meeting(driver: LiveMeet
 def test_undoing_a_quorum_failure_returns_to_check_in(driver: LiveMeetingDriver) -> None:
     check_in_people(driver, 5)
     driver.page.context.ask = lambda *_args, **_more: True
-    driver.page.opening.failed.click()
+    driver.page.opening.quorum_failure_button.click()
     driver.settle()
     driver.app.undo()
     driver.settle()

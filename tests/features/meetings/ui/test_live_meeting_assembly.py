@@ -59,7 +59,7 @@ def test_number_typed_while_a_button_has_the_focus_checks_the_member_in(assembly
 
     assert page.live is not None
     numbers = {elector.party_id: elector.number for elector in page.live.detail.electors}
-    for name, focused in (("Abeille", page.header.leave), ("Tramontane", page.opening.open)):
+    for name, focused in (("Abeille", page.header.leave), ("Tramontane", page.opening.open_button)):
         focused.setFocus()
         assembly.type(numbers[assembly.people[name]])
         assembly.key(ENTER)

@@ -14,7 +14,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules.presence import ParticipationMode
-from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_names
+from secretariat.features.meetings.ui.live_meeting.name_completion import complete_names
 from tests.helpers.services.meeting_newcomers import join
 from tests.helpers.services.meetings_sample import build_assembly
 from tests.helpers.ui.live_meeting_keyboard import ENTER, Typist, typist  # noqa: F401
@@ -119,7 +119,7 @@ def test_success_notice_is_not_overwritten_by_what_follows(typist: Typist) -> No
     """Regression: the notice was overwritten at once by the next thing that the same key recorded."""
     notice = typist.main.overlay.notice.text
     typist.enter("abei", "tram", "perd")
-    typist.page.opening.open.click()
+    typist.page.opening.open_button.click()
     settle(typist.main)
     assert notice.text().startswith("Séance ouverte")
 

@@ -15,7 +15,7 @@ from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.ui.live_meeting.captions import format_arrival_advance_warning
-from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import find_incomplete_names
+from secretariat.features.meetings.ui.live_meeting.name_completion import find_incomplete_names
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from secretariat.features.meetings.voting.service.service_base import InvalidVoteTimeError, VoteStateError

@@ -110,7 +110,7 @@ def test_a_failed_quorum_is_recorded_from_the_keyboard_alone(typist: Typist) -> 
     typist.main.context.ask = lambda *_args, **_more: True
     typist.press(Qt.Key.Key_F6)
     typist.enter("aub", "Camille Morel", "")
-    assert typist.main.focusWidget() is typist.page.opening.failed
+    assert typist.main.focusWidget() is typist.page.opening.quorum_failure_button
     typist.press(ENTER)
     assert typist.app.meetings.detail(typist.sample.meeting_id).state is MeetingState.QUORUM_FAILED
     assert typist.main.focusWidget() is typist.page.closed.second

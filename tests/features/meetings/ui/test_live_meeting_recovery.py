@@ -143,7 +143,7 @@ def test_enter_in_the_empty_arrival_field_opens_the_meeting_unless_pressed_twice
     page.resize(*SMALL)
     page.activateWindow()
     check_in_people(driver)
-    assert is_fully_visible(page.opening.open)
+    assert is_fully_visible(page.opening.open_button)
     page.presence.check_in._repeat_guard.setInterval(60_000)  # however slow the computer
 
     user.type("gue")

@@ -86,8 +86,8 @@ def test_quorum_failure_leads_to_a_second_meeting_with_the_same_agenda(window: M
     settle(window)
     page = window.current_page()
     assert isinstance(page, LiveMeetingPage)
-    assert not page.opening.open.isEnabled()
-    page.opening.failed.click()
+    assert not page.opening.open_button.isEnabled()
+    page.opening.quorum_failure_button.click()
     settle(window)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.QUORUM_FAILED
 

@@ -287,8 +287,9 @@ class Secretary:
                 self.key(Qt.Key.Key_Return)
             self.key(Qt.Key.Key_Return)
 
-        assert self.app.proxies.detail(self.meeting).counting + self.app.proxies.detail(self.meeting).open_count >= 0
-        assert len(self.app.proxies.detail(self.meeting).rows) == len(pairs)
+        detail = self.app.proxies.detail(self.meeting)
+        assert len(detail.rows) == len(pairs)
+        assert (detail.counting, detail.open_count, detail.refused) == (len(pairs), 0, 0)
 
     # The day
 
@@ -462,7 +463,7 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     secretary.set_time(18, 35)
     opening = secretary.live_meeting.opening
     secretary.fill(opening.secretary, "Basile Bonneau-Aubert")
-    secretary.click(opening.open)
+    secretary.click(opening.open_button)
     assert app.meetings.detail(secretary.meeting).state is MeetingState.OPEN
     assert len(app.voting.resolutions(secretary.meeting)) == 10
 

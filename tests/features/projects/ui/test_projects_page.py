@@ -200,7 +200,7 @@ def test_presences_marked_beforehand_are_checked_in_with_one_key(demo_window: Ma
     user.press("Return")
     settle(demo_window)
     assert app.live_meeting.snapshot(meeting).present.keys() == set(noted)
-    assert (page.opening.premarked_strip.isHidden(), page.opening.open.isEnabled()) == (True, True)
+    assert (page.opening.premarked_strip.isHidden(), page.opening.open_button.isEnabled()) == (True, True)
     assert page.presence.check_in.isAncestorOf(demo_window.focusWidget())
 
 

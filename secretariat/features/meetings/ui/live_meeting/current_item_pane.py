@@ -8,15 +8,13 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.closed_card import MeetingClosedCard
+from secretariat.features.meetings.ui.live_meeting.discussion_card import DiscussionCard
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
 from secretariat.features.meetings.ui.live_meeting.meeting_data import LiveMeetingData
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
-from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import (
-    DiscussionCard,
-    MeetingClosedCard,
-    OpeningCard,
-)
+from secretariat.features.meetings.ui.live_meeting.opening_card import OpeningCard
 from secretariat.features.meetings.ui.live_meeting.resolution_card import DisputedBallotsStrip, NoCandidatesStrip
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import RecusalPanel, SecretBallotRequestPanel
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView

@@ -178,13 +178,18 @@ def handle_key(page: LiveMeetingPage, event: QKeyEvent) -> bool:
     Letters are shortcuts only outside text fields.
     """
     key = event.key()
-    if event.text() and page.typed_ahead.buffer_key(event):
-        return True
+    if event.text():
+        was_buffered = page.typed_ahead.buffer_key(event)
+        if was_buffered:
+            return True
 
     is_letter = event.text().isalpha() and not get_key_digit(event)
-    if not is_letter and key not in _SHIFT_KEYS and page.name_detector.end():
-        # The pending letter may have moved the focus.
-        return QCoreApplication.sendEvent(page.focusWidget() or page, event)
+    if not is_letter and key not in _SHIFT_KEYS:
+        ran_pending_shortcut = page.name_detector.end()
+        if ran_pending_shortcut:
+            # The shortcut may have moved the focus.
+            return QCoreApplication.sendEvent(page.focusWidget() or page, event)
+
     return _handle_function_key(page, key) or _handle_plain_key(page, event, is_letter=is_letter)
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from PySide6.QtCore import QAbstractListModel, QModelIndex, QPersistentModelIndex, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QFontMetrics, QKeyEvent, QPainter, QPen
+from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QPainter, QPen
 from PySide6.QtWidgets import (
     QListView,
     QStyle,
@@ -116,7 +116,7 @@ class _PersonDelegate(QStyledItemDelegate):
         painter.restore()
 
     @staticmethod
-    def _paint_text(painter: QPainter, box: QRect, text: str, font: Any, token: str) -> None:
+    def _paint_text(painter: QPainter, box: QRect, text: str, font: QFont, token: str) -> None:
         painter.setFont(font)
         painter.setPen(theme.current().color(token))
         elided = QFontMetrics(font).elidedText(text, Qt.TextElideMode.ElideRight, box.width())

@@ -78,8 +78,8 @@ class ProjectorWindow(QWidget):
             counts.addWidget(card, 1)
 
         self.lines: Sequence[ProjectorLine] = ()
-        self._lines = QGridLayout()
-        self._lines.setHorizontalSpacing(48)
+        self._grid = QGridLayout()
+        self._grid.setHorizontalSpacing(48)
         self.progress = label("", "title", wrap=True)
         self.gauge = Gauge(226)
         self.legend = Legend()
@@ -93,7 +93,7 @@ class ProjectorWindow(QWidget):
                 self.text,
                 None,
                 self._counts,
-                self._lines,
+                self._grid,
                 None,
                 foot,
                 spacing=16,
@@ -191,7 +191,7 @@ class ProjectorWindow(QWidget):
         if lines == self.lines:
             return
         self.lines = lines
-        clear_layout(self._lines)
+        clear_layout(self._grid)
 
         column_count = min(_MAX_COLUMNS, _divide_rounding_up(len(lines), _ROWS_PER_COLUMN))
         for index, (text, figure, has_won) in enumerate(lines):
@@ -200,8 +200,8 @@ class ProjectorWindow(QWidget):
             text_label = label(text, "title" if len(text) > _LONG_TEXT_LENGTH else role, tone=tone, wrap=True)
             parts = row((text_label, 1), label(figure, role, tone=tone), spacing=20)
             column_index, row_index = divmod(index, _divide_rounding_up(len(lines), column_count))
-            self._lines.addWidget(wrap_layout(parts), row_index, column_index)
-        show_added_widgets(self._lines)
+            self._grid.addWidget(wrap_layout(parts), row_index, column_index)
+        show_added_widgets(self._grid)
 
     def _show_counts(self, tally: VoteTally) -> None:
         for choice, figure in self.figures.items():

@@ -15,12 +15,13 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting.agenda_column import AgendaColumn
 from secretariat.features.meetings.ui.live_meeting.agenda_points import END_POINT_KEY, AgendaPoint, build_agenda_points
+from secretariat.features.meetings.ui.live_meeting.check_in_panel import MeetingCheckInPanel
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import CurrentItemPane
 from secretariat.features.meetings.ui.live_meeting.header import LiveMeetingHeader
 from secretariat.features.meetings.ui.live_meeting.key_hints import KeyHintsStrip, list_key_hints
 from secretariat.features.meetings.ui.live_meeting.meeting_data import LiveMeetingData, load_live_meeting_data
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
-from secretariat.features.meetings.ui.live_meeting.presence_column import MeetingCheckInPanel, PresenceColumn
+from secretariat.features.meetings.ui.live_meeting.presence_column import PresenceColumn
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
 from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex

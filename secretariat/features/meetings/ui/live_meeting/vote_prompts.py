@@ -14,7 +14,7 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
-from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_names
+from secretariat.features.meetings.ui.live_meeting.name_completion import complete_names
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.features.meetings.voting.rows import CandidateRow, ResolutionRow, VoteDetail

@@ -39,6 +39,7 @@ from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import column, label
 
+NOBODY = 0  # the party id that ``VoterPicker.picked`` carries for Enter in the empty field
 MAX_NUMBERED_RESULTS = 9
 """Number of search results that can be chosen with a digit key."""
 
@@ -282,7 +283,7 @@ class VoterSearchField(QLineEdit):
 class VoterPicker(QWidget):
     """Search voters as the user types; ``picked`` carries the party id and whether Ctrl was held.
 
-    Enter in the empty field emits ``picked`` with the id 0. With ``accepts_proxy_forms`` a scanned proxy form selects
+    Enter in the empty field emits ``picked`` with ``NOBODY``. With ``accepts_proxy_forms`` a scanned proxy form selects
     its giver. ``keep`` filters the party ids, ``last`` returns those to list last, ``describe`` builds a row.
     ``not_found`` carries the explanation when nobody matches.
     """
@@ -381,7 +382,7 @@ class VoterPicker(QWidget):
     def _on_enter(self, with_control: bool) -> None:
         text = self.field.text().strip()
         if not text:
-            self.picked.emit(0, with_control)
+            self.picked.emit(NOBODY, with_control)
             return
 
         matches = self.find_matches()

@@ -1,34 +1,26 @@
-"""Show the live meeting cards without a vote: opening, discussion item and closing."""
+"""Open a live meeting, and name its officers."""
 
 from __future__ import annotations
-
-import re
-from collections.abc import Collection, Sequence
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import join_texts
-from secretariat.core.text_normalization import is_name_prefix, is_same_name, name_key, split_words
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
-from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.name_completion import complete_names, find_incomplete_names
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
-from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.features.meetings.ui.shared.vote_text import format_quorum_margin
 from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker, VoterSearchIndex
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
-    Pill,
     button,
     column,
     label,
@@ -40,52 +32,6 @@ from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.name_picker import PersonNameEdit
 from secretariat.ui.widgets.notice_bar import ResultStrip
-
-_NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")  # The group makes ``split`` keep the separators.
-_NAMES = slice(None, None, 2)  # In the result of ``split``, names and separators alternate.
-_MIN_PREFIX_LENGTH = 3
-
-
-def complete_name(typed: str, known_names: Collection[str]) -> str:
-    """Expand a partial name to the only known name that matches, else return it as typed.
-
-    Two capitalised words only get their case and accents fixed: Paul Martin is not Jean-Paul Martin. In lower case each
-    word may be a prefix: « celine jar ».
-    """
-    typed = typed.strip()
-    matches = {name for name in known_names if name_key(name) == name_key(typed)}
-    if not matches:
-        matches = {name for name in known_names if is_same_name(typed, name)}
-    if not matches and len(typed.split()) == 1 and len(name_key(typed)) >= _MIN_PREFIX_LENGTH:
-        matches = {name for name in known_names if is_name_prefix(typed, name)}
-
-    if not matches and typed.islower():
-        prefixes = split_words(typed)
-        if len(prefixes) > 1:
-            matches = {name for name in known_names if _has_word_prefixes(name, prefixes)}
-
-    return matches.pop() if len(matches) == 1 else typed
-
-
-def _has_word_prefixes(name: str, prefixes: Sequence[str]) -> bool:
-    """Return whether a name has one word for each prefix, which starts with that prefix."""
-    words = split_words(name)
-    if len(words) != len(prefixes):
-        return False
-    return all(word.startswith(prefix) for word, prefix in zip(words, prefixes, strict=True))
-
-
-def complete_names(typed: str, known_names: Collection[str]) -> str:
-    """Complete each partial name in a typed list, keeping the separators."""
-    parts = _NAME_SEPARATOR.split(typed.strip())
-    parts[_NAMES] = [complete_name(name, known_names) for name in parts[_NAMES]]
-    return "".join(parts)
-
-
-def find_incomplete_names(typed: str) -> list[str]:
-    """Return the names in a typed list that have a single word or no capital letter."""
-    names = _NAME_SEPARATOR.split(typed.strip())[_NAMES]
-    return [name for name in names if len(name.split()) == 1 or name.islower()]
 
 
 class OpeningCard(CardPanel):
@@ -112,18 +58,20 @@ class OpeningCard(CardPanel):
         grid = self._build_officer_grid()
 
         self.strip = ResultStrip()
-        self.unsent = ResultStrip(
+        self.unsent_strip = ResultStrip(
             "warn",
             _("No convocation is recorded as sent"),
             _("Decisions taken without a convocation may be annulled."),
         )
 
-        self.open = button(_("Start the meeting"), "primary", icon="play", large=True, on=self.act)
+        self.open_button = button(_("Start the meeting"), "primary", icon="play", large=True, on=self.act)
         self.anyway = button(_("Open anyway…"), icon="play", large=True, on=self._request_open_anyway)
-        self.failed = button(_("Close for lack of quorum"), icon="x", large=True, on=self._request_quorum_failure)
+        self.quorum_failure_button = button(
+            _("Close for lack of quorum"), icon="x", large=True, on=self._request_quorum_failure
+        )
         self.save_button = button(_("Record the officers"), "primary", large=True, on=self._submit_officers)
         self.back = button(_("Back"), "quiet", on=self.back_requested.emit)
-        self.advance = button(_("Import the votes"), icon="download", on=self.advance_import_requested.emit)
+        self.import_button = button(_("Import the votes"), icon="download", on=self.advance_import_requested.emit)
 
         self.premarked_strip = ResultStrip("info")
         self.check_in_button = button(_("Check them in"), icon="check", compact=True, on=self._check_in_premarked)
@@ -131,7 +79,17 @@ class OpeningCard(CardPanel):
 
         self._key = KeyCap(pgettext("key", "Enter"))
         self.strip_slot = ResultStripSlot(
-            wrap_layout(row(self.open, self._key, self.anyway, self.failed, self.save_button, self.back, None))
+            wrap_layout(
+                row(
+                    self.open_button,
+                    self._key,
+                    self.anyway,
+                    self.quorum_failure_button,
+                    self.save_button,
+                    self.back,
+                    None,
+                )
+            )
         )
         self.add(
             self.title,
@@ -139,8 +97,8 @@ class OpeningCard(CardPanel):
             self.premarked_strip,
             grid,
             self.strip,
-            self.unsent,
-            row(self.advance, None),
+            self.unsent_strip,
+            row(self.import_button, None),
             self.strip_slot,
         )
         self.anyway.hide()
@@ -204,7 +162,7 @@ class OpeningCard(CardPanel):
         self._show_quorum(live)
         self._show_premarked(live)
         meeting = live.detail.meeting
-        self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
+        self.unsent_strip.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
 
         if is_open:
             hint = _(
@@ -255,19 +213,19 @@ class OpeningCard(CardPanel):
 
     def _update_buttons(self, live: LiveMeetingState) -> None:
         is_open = live.is_open
-        self.advance.setVisible(not is_open and live.can_import_votes)
+        self.import_button.setVisible(not is_open and live.can_import_votes)
 
         quorum = live.snapshot.quorum
         has_quorum = quorum.is_reached and not quorum.is_in_doubt
-        with_quorum = (self.open, self._key)
-        without_quorum = (self.anyway, self.failed)
+        with_quorum = (self.open_button, self._key)
+        without_quorum = (self.anyway, self.quorum_failure_button)
         # Hide first: all at once would widen the window.
         for widget in without_quorum if has_quorum else with_quorum:
             widget.hide()
         for widget in with_quorum if has_quorum else without_quorum:
             widget.setVisible(not is_open)
 
-        self.open.setEnabled(has_quorum)
+        self.open_button.setEnabled(has_quorum)
         self.save_button.setVisible(is_open)
         self.back.setVisible(is_open)
 
@@ -344,7 +302,7 @@ class OpeningCard(CardPanel):
 
     def act(self) -> None:
         """Handle Enter: trigger the focused button, or open the meeting if the quorum is reached."""
-        if self.failed.hasFocus():
+        if self.quorum_failure_button.hasFocus():
             self._request_quorum_failure()
         elif self.anyway.hasFocus():
             self._request_open_anyway()
@@ -352,7 +310,7 @@ class OpeningCard(CardPanel):
             self._check_in_premarked()
         elif self.save_button.hasFocus():
             self._submit_officers()
-        elif not self.open.isHidden() and self.open.isEnabled():
+        elif not self.open_button.isHidden() and self.open_button.isEnabled():
             self.open_requested.emit(self.build_command())
 
     def _check_in_premarked(self) -> None:
@@ -369,13 +327,13 @@ class OpeningCard(CardPanel):
         self.officers_submitted.emit(self.build_command())
 
     def _focus_main_button(self) -> None:
-        target = self.open if self.save_button.isHidden() else self.save_button
+        target = self.open_button if self.save_button.isHidden() else self.save_button
         if target.isEnabled():
             wanted = target
-        elif self.failed.isHidden():
+        elif self.quorum_failure_button.isHidden():
             wanted = self.anyway
         else:
-            wanted = self.failed
+            wanted = self.quorum_failure_button
         # Defer the focus, so that this Enter key does not also press the button.
         QTimer.singleShot(0, wanted, wanted.setFocus)
 
@@ -415,126 +373,3 @@ def _get_person_name(live: LiveMeetingState, party_id: int) -> str:
     if elector is not None and live.detail.meeting.kind in ASSEMBLIES and elector.representative:
         return elector.representative
     return live.name(party_id)
-
-
-class MeetingClosedCard(CardPanel):
-    """Show how the meeting ended, with a button to the minutes or the second convocation."""
-
-    minutes_requested = Signal()
-    second_meeting_requested = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(24, 20, 24, 20), spacing=12, parent=parent)
-        self._has_quorum_failed = True
-        self.title = label("", "title", wrap=True)
-        self.text = label("", "muted", wrap=True)
-        self.minutes = button(_("Open the minutes"), "primary", large=True, icon="file", on=self.minutes_requested.emit)
-        self.second = button(
-            _("Prepare the second convocation"),
-            "primary",
-            large=True,
-            icon="send",
-            on=self.second_meeting_requested.emit,
-        )
-        self.add(self.title, self.text, row(self.minutes, self.second, None))
-
-    def take_focus(self) -> None:
-        """Focus the button for the minutes or the second convocation."""
-        target = self.second if self._has_quorum_failed else self.minutes
-        target.setFocus()
-
-    def act(self) -> None:
-        """Handle Enter: go to the minutes, or to the second convocation."""
-        if self._has_quorum_failed:
-            self.second_meeting_requested.emit()
-        else:
-            self.minutes_requested.emit()
-
-    def show_live(self, live: LiveMeetingState) -> None:
-        """Show when the meeting was closed and whether its quorum failed."""
-        detail = live.detail
-        assert detail.closed_at is not None
-        has_failed = detail.meeting.state is MeetingState.QUORUM_FAILED
-        self._has_quorum_failed = has_failed
-
-        closed_time = live.format_time(detail.closed_at)
-        if has_failed:
-            figures = captions.format_quorum_progress(live.snapshot.quorum)
-            self.title.setText(_("The quorum was not reached at {time}", time=closed_time))
-            self.text.setText(_("{figures} Convene a second meeting with the same agenda.", figures=figures))
-        else:
-            self.title.setText(_("The meeting was closed at {time}", time=closed_time))
-            self.text.setText(_("The minutes include the arrivals, departures, votes and your notes."))
-
-        self.minutes.setVisible(not has_failed)
-        self.second.setVisible(has_failed)
-
-
-class DiscussionCard(CardPanel):
-    """Show an agenda item without a vote, or the end of the agenda."""
-
-    next_requested = Signal()
-    close_requested = Signal()
-    offices_requested = Signal()
-    candidates_requested = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(20, 16, 20, 16), spacing=10, parent=parent)
-        self._is_last = False
-        self.number_pill = Pill()
-        self.kind = Pill()
-        self.title = label("", "title", wrap=True)
-        self.text = label("", "lead", wrap=True)
-
-        self.next = button("", "primary", icon="right", large=True, on=self.act)
-        self.key = KeyCap(pgettext("key", "Enter"))
-        self.offices = button(
-            _("Enter the officers elected…"), icon="people", large=True, on=self.offices_requested.emit
-        )
-        self.candidates = button(_("Enter the candidates…"), "quiet", on=self.candidates_requested.emit)
-        self._election_buttons = wrap_layout(row(self.offices, self.candidates, None))
-        self._election_buttons.hide()
-
-        self.add(
-            row(self.number_pill, self.kind, None),
-            self.title,
-            self.text,
-            self._election_buttons,
-            row(self.next, self.key, None),
-        )
-
-    def show_point(self, point: AgendaPoint, *, following: str) -> None:
-        """Show an agenda item without a counted vote; ``following`` names the next point."""
-        fills_offices = is_office_election_title(point.title)
-        self._election_buttons.setVisible(fills_offices)
-        self.number_pill.set_state(_("Item {number}", number=point.number), "info")
-        self.kind.set_state(_("Election") if fills_offices else _("No vote"), "neutral")
-        self.title.setText(point.title)
-
-        item = point.item
-        lines = [item.presenter, strip_markdown_marks(item.details)] if item is not None else []
-        self.text.setText("\n".join(part for part in lines if part))
-        self.text.setVisible(any(lines))
-        self._show_next_button(following)
-
-    def show_end(self) -> None:
-        """Show that the agenda is finished and offer to close the meeting."""
-        self.number_pill.set_state("")
-        self._election_buttons.hide()
-        self.kind.set_state(_("Agenda completed"), "ok", "done")
-        self.title.setText(_("All items have been dealt with"))
-        self.text.setText(_("Add your last notes, then close the meeting (F9)."))
-        self.text.show()
-        self._show_next_button(following="")
-
-    def act(self) -> None:
-        """Handle Enter: go to the next point, or close the meeting after the last one."""
-        if self._is_last:
-            self.close_requested.emit()
-        else:
-            self.next_requested.emit()
-
-    def _show_next_button(self, following: str) -> None:
-        """Offer to go to the point named ``following`` or, if it is empty, to close the meeting."""
-        self._is_last = not following
-        self.next.setText(_("Go to item {number}", number=following) if following else _("Close the meeting"))
