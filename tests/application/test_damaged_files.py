@@ -28,7 +28,6 @@ import pytest
 from PIL import Image
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
-from secretariat.features.count_members.models import Membership
 from sqlalchemy import func, select
 
 import secretariat.features.bank.reading.sandboxed_statement_reader
@@ -58,6 +57,7 @@ from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.members.models import Membership
 from secretariat.features.newsletter.service import NewsletterService, UnknownReaderError
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
 from secretariat.formats.table_writer import write_table

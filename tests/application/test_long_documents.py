@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 import pypdfium2
 import pytest
-from secretariat.features.members.list_rule_heights.members import ContactRoleKind, State
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -16,6 +15,7 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.members.commands import NewContact, NewMemberData
+from secretariat.features.members.rules.members import ContactRoleKind, State
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts

@@ -169,7 +169,7 @@ def test_cards_are_written_as_folded_vcard_3_and_read_back(tmp_path: Path) -> No
 TEXT = st.text(st.characters(blacklist_categories=("Cs", "Cc", "Cn", "Zs", "Zl", "Zp", "Cf")), max_size=60)
 
 
-@given(st.special_values(TEXT.filter(bool), min_size=4, max_size=4))
+@given(st.lists(TEXT.filter(bool), min_size=4, max_size=4))
 def test_cards_read_back_as_written(texts: list[str]) -> None:
     name, street, note, telephone = texts
     card = VCard(
