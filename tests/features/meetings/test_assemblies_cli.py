@@ -96,13 +96,14 @@ def test_extract_of_an_unknown_resolution_is_refused(run: Run, demo: Path, tmp_p
 
 def test_minute_book_is_listed_printed_and_verified(run: Run, demo: Path, tmp_path: Path) -> None:
     rows = json.loads(run("--db", demo, "register", "list", "--json").out)
-    assert all(len(row["fingerprint"]) == 64 for row in rows)
+    assert {len(row["fingerprint"]) for row in rows} == {64}
     assert run("--db", demo, "register", "list").code == 0
     assert run("--db", demo, "register", "verify").code == 0
 
     target = tmp_path / "registre.pdf"
     printed = run("--db", demo, "register", "print", target)
-    assert printed.code == (0 if rows else printed.code)
+    assert printed.code == 0, printed.err
+    assert target.read_bytes().startswith(b"%PDF")
 
 
 def test_decisions_are_listed(run: Run, demo: Path) -> None:

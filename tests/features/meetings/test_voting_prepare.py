@@ -226,12 +226,16 @@ def test_the_convened_meeting_keeps_its_rules(app: Application) -> None:
 
 def test_a_meeting_that_is_over_takes_no_resolution(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    (resolution_id, *_others) = app.voting.create_resolutions_from_agenda(sample.meeting_id)
+    (resolution_id, *other_ids) = app.voting.create_resolutions_from_agenda(sample.meeting_id)
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+
     with pytest.raises(MeetingEndedError):
         app.voting.create_resolutions_from_agenda(sample.meeting_id)
     with pytest.raises(MeetingEndedError):
         add_resolution(app, sample.meeting_id)
     with pytest.raises(MeetingEndedError):
         app.voting.mark_voted(MarkVoted(resolution_id=resolution_id, party_ids=(sample.members["Abeille"],)))
-    assert date(2027, 6, 17) == HELD_ON
+
+    # The cancellation alone refused them: the meeting's date is still to come.
+    assert app.today < HELD_ON
+    assert [row.id for row in app.voting.resolutions(sample.meeting_id)] == [resolution_id, *other_ids]
