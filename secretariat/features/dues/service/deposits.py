@@ -221,7 +221,7 @@ class DepositSlipActions(PaymentActions):
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Cheque of {name} deposited"), name=get_payer_name(unit, payment))
 
-            _check_deposit_date(unit, payment, command.banked_on)
+            self._check_deposit_date(unit, payment, command.banked_on)
             (cheque,) = self._deposit_cheques(unit, (payment.id,), command.banked_on)
             _move_to_bank(unit, cheque, command.banked_on)
 
@@ -230,6 +230,25 @@ class DepositSlipActions(PaymentActions):
         with self._store.write(N_("Cheques marked as already deposited")) as unit:
             for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
                 _move_to_bank(unit, cheque, self._today(unit))
+
+    def _check_deposit_date(self, unit: WriteUnit, cheque: Payment, banked_on: date) -> None:
+        """Raise ``ValidationError`` if a date is before the cheque may be deposited, in the future, or locked."""
+        first_on = cheque.deposit_from
+        if first_on is not None and not first_on <= banked_on <= self._today(unit):
+            error = UserError(
+                N_("This cheque cannot be deposited before {date}. Enter a date between then and today."),
+                date=format_short_date(first_on),
+            )
+            raise ValidationError({"banked_on": error})
+
+        open_on = load_first_unlocked_date(unit.session)
+        if banked_on < open_on:
+            error = UserError(
+                N_("The accounts are locked until {until}. Enter {first} or a later date."),
+                until=format_short_date(open_on - DAY),
+                first=format_short_date(open_on),
+            )
+            raise ValidationError({"banked_on": error})
 
     def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
         """Lock and load a payment, checking that it is neither cancelled nor deposited."""
@@ -281,26 +300,6 @@ def _check_can_deposit(unit: WriteUnit, cheque: Payment, on: date) -> None:
         raise NoFundsAvailableError(
             message, name=get_payer_name(unit, cheque), date=format_short_date(cheque.deposit_from)
         )
-
-
-def _check_deposit_date(unit: WriteUnit, cheque: Payment, banked_on: date) -> None:
-    """Raise ``ValidationError`` if a date is before the cheque may be deposited, in the future, or locked."""
-    first_on = cheque.deposit_from
-    if first_on is not None and not first_on <= banked_on <= load_today(unit):
-        error = UserError(
-            N_("This cheque cannot be deposited before {date}. Enter a date between then and today."),
-            date=format_short_date(first_on),
-        )
-        raise ValidationError({"banked_on": error})
-
-    open_on = load_first_unlocked_date(unit.session)
-    if banked_on < open_on:
-        error = UserError(
-            N_("The accounts are locked until {until}. Enter {first} or a later date."),
-            until=format_short_date(open_on - DAY),
-            first=format_short_date(open_on),
-        )
-        raise ValidationError({"banked_on": error})
 
 
 def _release_unneeded_parts(unit: WriteUnit, payment_ids: Collection[int], on: date) -> None:

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from sqlalchemy import func, select
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due, Enrolment
@@ -22,14 +22,11 @@ from secretariat.features.dues.service.due_changes import lock_due_creation, red
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.payment_resplitting import (
-    load_original_excess,
     load_original_splits,
-    spend_excess,
 )
 from secretariat.features.dues.service.payments import lock_debts
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
-    Credit,
     InvoiceItem,
     Payment,
     Reallocation,
@@ -39,8 +36,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.mutations import delete_transaction, replace_splits
-from secretariat.features.ledger.queries.allocations import is_booked, is_held, load_held_amounts, select_splits
-from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.queries.allocations import is_booked, is_held, select_splits
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 
 
@@ -53,8 +49,8 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
     lock_due_creation(unit)
     changed = _resplit_in_order(unit, payments, edited)
 
-    _follow_first_payments(unit, {payment.party_id or 0 for payment in payments})
-    redo_allocations(unit, {payment.party_id or 0 for payment in changed})
+    _follow_first_payments(unit, {_get_member_id(payment) for payment in payments})
+    redo_allocations(unit, {_get_member_id(payment) for payment in changed})
 
     if count := sum(payment is not edited for payment in changed):
         notice = ngettext(
@@ -65,12 +61,18 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
         unit.notices.append(notice)
 
 
+def _get_member_id(payment: Payment) -> int:
+    assert payment.party_id is not None  # the payments to split again are selected by their member
+    return payment.party_id
+
+
 def _resplit_in_order(unit: WriteUnit, payments: Sequence[Payment], edited: Payment | None) -> set[Payment]:
     """Split payments one by one, and return those that changed."""
     changed = set[Payment]()
     for rank, payment in enumerate(payments):
         resplit = _Resplit(unit, payment, is_edited=payment is edited)
-        if resplit.apply():
+        has_changed = resplit.apply()
+        if has_changed:
             end_unpaid_enrolments(unit)
             changed.add(payment)
 
@@ -78,32 +80,6 @@ def _resplit_in_order(unit: WriteUnit, payments: Sequence[Payment], edited: Paym
         if resplit.has_reopened_other_debt:
             changed |= _resplit_in_order(unit, payments[:rank], edited)
     return changed
-
-
-def complete_places(unit: WriteUnit, receivable_ids: Collection[int | None]) -> None:
-    """Give places whose price was too low the excess of their own payments, unless a user has disposed of it."""
-    session = unit.session
-    followed_ids = select(Transaction.payment_id).where(Transaction.payment_id > 0, ~Transaction.is_automatic)
-    later_changes = select(ReceivableAdjustment.id).where(
-        ReceivableAdjustment.receivable_id == Split.receivable_id, ReceivableAdjustment.noted_on > Payment.paid_on
-    )
-    query = select(Payment, Split.receivable_id).join(Split, Split.transaction_id == Payment.id)
-    query = query.where(
-        Split.receivable_id.in_(receivable_ids),
-        Payment.booked_on >= load_first_unlocked_date(session),
-        Payment.reserved_on.is_(None),
-        Payment.id.in_(select(Credit.payment_id)),
-        Payment.id.not_in(followed_ids.correlate(None)),
-        ~later_changes.exists(),
-    )
-
-    for payment, debt_id in session.execute(query.order_by(Payment.paid_on, Payment.id)).all():
-        assert debt_id is not None
-        amount, paid = load_amount_and_paid(session, debt_id)
-        held = load_held_amounts(session, Split.receivable_id == debt_id).get(debt_id, ZERO)
-        if (part := min(amount - paid - held, load_original_excess(unit, payment))) > 0:
-            spend_excess(unit, payment, {debt_id: part})
-            unit.notices.append(_("The excess of payment {number} goes to the new price.", number=payment.number))
 
 
 def _follow_first_payments(unit: WriteUnit, party_ids: Collection[int]) -> None:
@@ -133,7 +109,7 @@ class _Resplit:
         self._unit = unit
         self._payment = payment
         self._is_edited = is_edited
-        self._party_id = payment.party_id or 0
+        self._party_id = _get_member_id(payment)
         self._season = load_payment_season(unit.session, load_today(unit), payment.season_year, payment.paid_on)
         self._splits = load_original_splits(unit, payment)
         self._paid = {split.receivable_id: split.amount for split in self._splits if split.receivable_id}
@@ -171,7 +147,8 @@ class _Resplit:
 
         # Avoid the parts that held cheques cover, unless that leaves more unused of a payment booked on its day.
         uncovered = apply_allocations(debts, {debt.id: debt.held for debt in debts})
-        around_cheques = split_payment(amount, uncovered, first_ids=list(split.parts)[:1])
+        first_paid_ids = list(split.parts)[:1]
+        around_cheques = split_payment(amount, uncovered, first_ids=first_paid_ids)
         if around_cheques.rest == split.rest or payment.booked_on != payment.paid_on:
             return around_cheques.parts
         return split.parts

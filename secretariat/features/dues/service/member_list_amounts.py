@@ -80,7 +80,8 @@ class ListedAmounts:
 
         activities: dict[int, Decimal] = defaultdict(Decimal)
         for column, name in line.activity_columns:
-            activities[column] += member.activities.get(season.activity_ids.get(name, 0), ZERO)
+            activity_id = season.activity_ids.get(name)
+            activities[column] += ZERO if activity_id is None else member.activities.get(activity_id, ZERO)
         price = self._reader.add_prices(cells, rate, activities)
 
         # The club's own rules say which prices a discount leaves alone.

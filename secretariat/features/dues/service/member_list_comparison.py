@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.recorded_payments import compute_new_amounts
+from secretariat.features.dues.queries.payments import CalledDueTotals
 from secretariat.features.dues.service.member_list_claims import ListedAccount, ListedClaim
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_findings import ListFindings
@@ -31,7 +31,7 @@ def find_other_season(context: ListImportContext, member: ListedMember, entry: P
     paid: dict[int, Decimal] = {}  # by starting year
     if entry.paid_on is not None:
         for ref in refs:
-            paid |= context.ledger.by_day.get((ref, entry.paid_on), {})
+            paid |= context.ledger.get_paid_by_year(ref, entry.paid_on)
     elif context.source.was_imported:
         paid = {year: context.ledger.sum_imported(refs, year) for year in context.years}
 
@@ -73,7 +73,7 @@ def list_new_amounts(
 
 
 def describe_payment(
-    context: ListImportContext, label: str, entry: ParsedDuesEntry, amount: Decimal, dues: Sequence[Any]
+    context: ListImportContext, label: str, entry: ParsedDuesEntry, amount: Decimal, dues: Sequence[CalledDueTotals]
 ) -> Difference:
     """Return the preview of a payment: what was owed before, then how much was paid, when and how."""
     amount_text = _("{amount} paid", amount=format_money(amount, context.currency))
@@ -90,23 +90,15 @@ def describe_payment(
 
 
 def explain_skipped_payment(
-    context: ListImportContext, findings: ListFindings, label: str, account: ListedAccount, claim: ListedClaim, due: Any
+    context: ListImportContext, label: str, account: ListedAccount, claim: ListedClaim, due: CalledDueTotals
 ) -> str:
-    """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate.
-
-    A payment of another day than those recorded is also noted as left out.
-    """
+    """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate."""
     party_id = claim.member.ref
     entry = claim.entry
-    if due.received < min(due.amount, due.ever, entry.amount or due.amount):
+    if _was_cancelled(entry, due):
         return _("{label}: this payment was already cancelled. It is not imported.", label=label)
 
-    is_other_day = entry.paid_on and not any(
-        (ref, entry.paid_on) in context.ledger.payment_dates or (ref, entry.paid_on) in context.ledger.by_day
-        for ref in account.refs
-    )
-    if is_other_day:
-        findings.left_out.add(claim.member.position)
+    is_other_day = _is_of_other_day(context, account, entry)
     if entry.paid_on and is_other_day and due.received < due.amount:
         return _(
             "{label}: this amount is already recorded on a date other than {day}. If it is a second payment, enter it.",
@@ -136,8 +128,29 @@ def explain_skipped_payment(
     return ""
 
 
+def is_payment_left_out(
+    context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry, due: CalledDueTotals
+) -> bool:
+    """Return whether a listed payment that adds nothing may be another one than those recorded, given its date."""
+    return not _was_cancelled(entry, due) and _is_of_other_day(context, account, entry)
+
+
+def _was_cancelled(entry: ParsedDuesEntry, due: CalledDueTotals) -> bool:
+    return due.received < min(due.amount, due.ever, entry.amount or due.amount)
+
+
+def _is_of_other_day(context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry) -> bool:
+    """Return whether an entry is dated, and no member of its account has a payment on that day."""
+    day = entry.paid_on
+    return day is not None and not any(context.ledger.has_payment_on(ref, day) for ref in account.refs)
+
+
 def warn_of_credit(
-    context: ListImportContext, findings: ListFindings, account: ListedAccount, dues: Sequence[Any], new_total: Decimal
+    context: ListImportContext,
+    findings: ListFindings,
+    account: ListedAccount,
+    dues: Sequence[CalledDueTotals],
+    new_total: Decimal,
 ) -> None:
     """Warn if the new payments of an account exceed what is left to pay on its dues."""
     owed = account.price

@@ -132,7 +132,7 @@ class ListImportContext:
     def _build_dues_columns(self, keys: list[str], payment_columns: list[int]) -> DuesColumns:
         seasons = tuple(self.years.values())
         club_season = self.years[self.year] if self.is_club else None
-        named_season = self.years.get(self.answers.year or 0)
+        named_season = None if self.answers.year is None else self.years.get(self.answers.year)
         return DuesColumns(
             self.source.table, keys, seasons, self.currency, self.today, club_season, named_season, payment_columns
         )

@@ -10,8 +10,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.enrolments import DueState, load_due_states, load_enrollees
+from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to_amount, remove_discounts
@@ -72,6 +73,11 @@ class ListedDue:
         return is_one_due and not self.has_known_edit and self.listed_price is None
 
 
+def _build_provisional_id(index: int) -> int:
+    """Return an id for a rate, an activity or a household that the import will create. No stored one is negative."""
+    return -1 - index
+
+
 def _is_same_but_for_household(member: Enrollee, before: Enrollee) -> bool:
     return replace(member, household_id=before.household_id) == before
 
@@ -123,25 +129,31 @@ class ListedSeason:
         return list(dict.fromkeys(self.dues[ref] for ref in refs if ref in self.dues))
 
     def find_saved_rate_ids(self, session: Session) -> dict[int, int]:
-        """Return the ids that the new rates have got, by their negative ones."""
+        """Return the ids that the new rates have got, by their provisional ones; 0 for one that was not created."""
         find_category = build_category_finder(session)
-        return {rate_id: find_category(name)[0] for name, rate_id in self._new_rate_ids.items()}
+        rate_ids = {}
+        for name, provisional_id in self._new_rate_ids.items():
+            rate_ids[provisional_id], _name = find_category(name)
+        return rate_ids
 
     def _assume_prices(self, new_prices: NewPrices) -> None:
         """Add to ``prices`` the rates and activities that the import will create, under provisional ids."""
         for rate in new_prices.rates:
             self._assume_rate(rate)
-        for number, activity in enumerate(new_prices.activities, start=1):
-            activity_id = self.activity_ids.setdefault(activity.name, -number)
+        for index, activity in enumerate(new_prices.activities):
+            activity_id = self.activity_ids.setdefault(activity.name, _build_provisional_id(index))
             self.prices.activities[activity_id] = activity.amount or ZERO
 
     def _assume_rate(self, rate: RateAnswer) -> int:
-        rate_id = self._new_rate_ids.setdefault(rate.name, -1 - len(self._new_rate_ids))
+        rate_id = self._new_rate_ids.setdefault(rate.name, _build_provisional_id(len(self._new_rate_ids)))
         self.prices.assume_rate(rate_id, rate.name, rate.amount, is_per_household=rate.is_per_household)
         return rate_id
 
-    def _find_rate_id(self, name: str) -> int:
-        return self._new_rate_ids.get(name) or self._find_category(name)[0] or self._assume_rate(RateAnswer(name=name))
+    def _find_or_assume_rate_id(self, name: str) -> int:
+        if name in self._new_rate_ids:
+            return self._new_rate_ids[name]
+        category_id, _name = self._find_category(name)
+        return category_id or self._assume_rate(RateAnswer(name=name))
 
     def _build_joiners(self, members: Mapping[int, Enrollee]) -> dict[int, Enrollee]:
         """Build by reference the members whom the list adds or makes active."""
@@ -155,8 +167,9 @@ class ListedSeason:
             if joined_on is None or joined_on <= self.terms.ends_on:
                 joiners[ref] = Enrollee(
                     party_id=ref,
+                    # Rank her after the stored members and in the list's order, for the choice of a due's holder.
                     membership_id=last_id + 1 + line.position,
-                    category_id=self._find_rate_id(line.former_rate),
+                    category_id=self._find_or_assume_rate_id(line.former_rate),
                     name=line.name,
                     is_minor=is_younger_than(AGE_OF_MAJORITY, line.values.get("born_on"), self.terms.today),
                     joined_on=joined_on,
@@ -165,11 +178,12 @@ class ListedSeason:
 
     def _apply_line(self, member: Enrollee, line: ListedMember) -> Enrollee:
         if rate := line.values.get("category"):
-            member = replace(member, category_id=self._find_rate_id(rate))
+            member = replace(member, category_id=self._find_or_assume_rate_id(rate))
         if "headcount" in line.values and member.party_id not in self.enrolled:
             member = replace(member, headcount=line.values["headcount"])
         if line.activities is not None:
-            prices = self.prices.price_activities(self.activity_ids.get(name, 0) for name in line.activities)
+            activity_ids = [self.activity_ids[name] for name in line.activities if name in self.activity_ids]
+            prices = self.prices.price_activities(activity_ids)
             member = replace(member, activities={id_: member.activities.get(id_, prices[id_]) for id_ in prices})
         if line.discount is not None and line.discount.applies_to(self.terms.year):
             member = replace(member, discount=line.discount)
@@ -177,8 +191,9 @@ class ListedSeason:
 
     def _group(self, stored: Mapping[int, Enrollee]) -> None:
         """Fill ``dues``. Those who share a due go on sharing it unless their rate or their household changes."""
-        # A new household gets a provisional id that no stored one has.
-        household_ids = {ref: -1 - line.position for line in self.lines.values() for ref in line.new_household}
+        household_ids = {
+            ref: _build_provisional_id(line.position) for line in self.lines.values() for ref in line.new_household
+        }
         by_key: dict[Hashable, ListedDue] = {}
         for ref, before in stored.items():
             member = before
@@ -226,8 +241,11 @@ class ListedSeason:
         if due.states:
             due.total = compute_new_total(due.states[0], due.total - due.states[0].price, self.prices.currency)
 
-    def find_differing_amount(self, due: ListedDue, amounts: Mapping[int, Sequence[Decimal]]) -> Decimal | None:
-        """Return what the list asks for a due, given its amounts by reference; None if the prices explain them."""
+    def reconcile_amounts(self, due: ListedDue, amounts: Mapping[int, Sequence[Decimal]]) -> Decimal | None:
+        """Return what the list asks for a due, given its amounts by reference; None if the prices explain them.
+
+        Sets the due's ``is_listed_in_full`` if they explain them only without the lines' own discounts.
+        """
         listed = [amount for ref in due.refs for amount in amounts.get(ref, ())]
         total = due.total
         if total is None or due.problem or not listed:

@@ -55,11 +55,9 @@ class ListedEnrolments:
 
     def _plan(self, due: ListedDue) -> None:
         lines = [self._season.lines[ref] for ref in due.refs if ref in self._season.lines]
-        amount = self._season.find_differing_amount(due, self._amounts)
-        if amount is not None and self._may_impose(due, lines):
-            self._season.impose_amount(due, amount)
-        elif amount is not None:
-            self._warn_of_kept_amount(lines[0], amount, due.total)
+        amount = self._season.reconcile_amounts(due, self._amounts)
+        if amount is not None:
+            self._plan_differing_amount(due, lines, amount)
         elif due.total is None and lines[0].ref in self._amounts and self._season.terms.scale_id is None:
             self.warnings[lines[0].position].append(_("This person’s rate has no amount."))
 
@@ -83,12 +81,19 @@ class ListedEnrolments:
         """Return the date from which a due changes, if the list gives one."""
         return None
 
-    def _may_impose(self, due: ListedDue, lines: Sequence[ListedMember]) -> bool:
+    def _plan_differing_amount(self, due: ListedDue, lines: Sequence[ListedMember], amount: Decimal) -> None:
+        """Give a due the amount of the list, or warn that it keeps its own."""
         # The amount of a household that is only proposed is not that of any one of its members.
-        if any(not line.rate_sharers <= set(due.refs) for line in lines):
+        is_for_proposed_household = any(not line.rate_sharers <= set(due.refs) for line in lines)
+        if is_for_proposed_household:
             self.kept_refs.update(due.refs)
-            return False
 
+        if not is_for_proposed_household and self._has_new_amount(lines):
+            self._season.impose_amount(due, amount)
+        else:
+            self._warn_of_kept_amount(lines[0], amount, due.total)
+
+    def _has_new_amount(self, lines: Sequence[ListedMember]) -> bool:
         # An amount that was imported before, and differs now, was changed by hand since.
         for line in lines:
             for amount in self._amounts.get(line.ref, ()):

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import NamedTuple
 
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
@@ -17,7 +17,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.recorded_payments import RecordedPayment
 from secretariat.features.dues.models import LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.household_dues import select_covered
-from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.queries.payments import CalledDueTotals, load_called_dues
 from secretariat.features.ledger.models import (
     Payment,
     Split,
@@ -30,6 +30,17 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.rules.kinds import ZERO, TransactionKind
 
+_DailyAmounts = dict[tuple[int, date], dict[int, Decimal]]
+"""Amounts by (party id, day), then by year."""
+
+
+class _DuePart(NamedTuple):
+    """Hold what one typed payment gave to a due."""
+
+    due: CalledDueTotals
+    payment_id: int
+    amount: Decimal
+
 
 class ListedLedger:
     """Hold what members owe for a season, and how much of it has ever been recorded.
@@ -37,90 +48,68 @@ class ListedLedger:
     Every ``year`` is the starting year of a season. A payment is either imported from a list, or typed.
 
     Attributes:
-        dues: The rows of ``load_called_dues`` by (party id, year), also for those who share a household's due.
-        payment_dates: The (party id, day) of every payment, and of the planned deposit of every cheque.
-        by_day: What was paid for each year, by (party id, day).
+        dues: The uncancelled dues by (party id, year), also for those who share a household's due.
+        payment_dates: The (party id, day) of every member's payments, and of the planned deposit of her cheques.
     """
 
     def __init__(self, session: Session, years: Mapping[int, MembershipPeriod]) -> None:
-        self._session = session
         self._years = years
+        self.dues = _load_dues(session, years)
+        dues_by_id = {due.id: due for due in self.dues.values()}
+
         self.payment_dates: set[tuple[int, date]] = set()
-        self.by_day: dict[tuple[int, date], dict[int, Decimal]] = defaultdict(dict)
-        self._imported_payments: dict[tuple[int, int], list[RecordedPayment]] = defaultdict(list)
+        self._imported_payments: dict[tuple[int, int], list[RecordedPayment]] = defaultdict(list)  # like ``dues``
+        payments = self._note_payments(session)
+
+        self._typed_by_due = _load_typed_totals(session)
+        self._paid_by_day = _merge_daily_amounts(self._imported_payments, _load_typed_by_day(session, dues_by_id))
+
         self._typed_payments: dict[int, list[RecordedPayment]] = defaultdict(list)  # by due id
-        self._typed_by_due: dict[int, Decimal] = defaultdict(Decimal)
         self._excess_by_due: dict[int, Decimal] = defaultdict(Decimal)
-        self._typed_credits: dict[int, list[tuple[date, Decimal]]] = defaultdict(list)  # by party id
+        self._note_typed_parts(_load_typed_parts(session, dues_by_id), payments)
 
-        self.dues: dict[tuple[int, int], Any] = load_called_dues(session, years)
-        self._dues_by_id = {due.id: due for due in self.dues.values()}
-        for due_id, party_id in session.execute(select_covered()):
-            if due_id in self._dues_by_id:
-                due = self._dues_by_id[due_id]
-                self.dues.setdefault((party_id, due.year), due)
+        self._typed_credits = _load_typed_credits(session)
 
-        payments = self._load_payments()
-        self._load_typed_splits(payments)
-        self._load_typed_credits()
-
-    def _load_payments(self) -> dict[int, RecordedPayment]:
-        """Return all payments by id, after noting their dates and those that were imported."""
+    def _note_payments(self, session: Session) -> dict[int, RecordedPayment]:
+        """Return all payments by id, after noting the dates of members' payments and those that were imported."""
         query = select(Payment.id, Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
         detailed = query.add_columns(Payment.method, Payment.cheque_number, Payment.deposit_from).order_by(Payment.id)
 
         payments = {}
-        for row in self._session.execute(detailed):
+        for row in session.execute(detailed):
             payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from = row
-            payer_id = party_id or 0
             payments[payment_id] = RecordedPayment(amount, method, cheque_number, day)
-            self.payment_dates |= {(payer_id, day), (payer_id, deposit_from or day)}
+            if party_id is None:
+                continue
 
+            self.payment_dates |= {(party_id, day), (party_id, deposit_from or day)}
             year = _parse_imported_year(operation)
             if year is not None:
-                self._imported_payments[payer_id, year].append(payments[payment_id])
-                paid = self.by_day[payer_id, day]
-                paid[year] = paid.get(year, ZERO) + amount
+                self._imported_payments[party_id, year].append(payments[payment_id])
         return payments
 
-    def _load_typed_splits(self, payments: Mapping[int, RecordedPayment]) -> None:
-        """Note what the typed payments gave to each due: in all, by day and by payment."""
-        session = self._session
-        dues = self._dues_by_id
-        payment = alias(Payment, "original")
-        imported_ids = _select_imported_ids().correlate(None)
-        typed = (
-            select_splits(Split.receivable_id, func.sum(Split.amount, type_=Cents))
-            .join(payment, payment.id == original_payment_id())
-            .where(Transaction.kind != TransactionKind.REVERSAL, payment.id.not_in(imported_ids))
-        )
-        self._typed_by_due |= dict(session.execute(typed.group_by(Split.receivable_id)).all())
+    def _note_typed_parts(self, parts: Iterable[_DuePart], payments: Mapping[int, RecordedPayment]) -> None:
+        """Count each typed payment for the earliest season that it pays, and what it gives later ones as an excess."""
+        first_years: dict[int, int] = {}  # by payment id
+        for part in sorted(parts, key=lambda part: part.due.year):
+            if part.payment_id not in first_years:
+                first_years[part.payment_id] = part.due.year
 
-        by_due_and_day = typed.add_columns(payment.paid_on).group_by(Split.receivable_id, payment.paid_on)
-        for due_id, amount, day in session.execute(by_due_and_day):
-            if amount and due_id in dues:
-                self.by_day[dues[due_id].party_id, day].setdefault(dues[due_id].year, amount)
-
-        # A payment is for the earliest season that it pays. What it gives to later ones is an excess.
-        by_payment = typed.add_columns(payment.id).group_by(Split.receivable_id, payment.id)
-        parts = [part for part in session.execute(by_payment) if part.receivable_id in dues]
-        parts.sort(key=lambda part: dues[part.receivable_id].year)
-        first_years: dict[int, int] = {}
-        for due_id, amount, payment_id in parts:
-            if not amount:
-                continue
-            if first_years.setdefault(payment_id, dues[due_id].year) < dues[due_id].year:
-                self._excess_by_due[due_id] += amount
+            if part.due.year == first_years[part.payment_id]:
+                self._typed_payments[part.due.id].append(payments[part.payment_id]._replace(amount=part.amount))
             else:
-                self._typed_payments[due_id].append(payments[payment_id]._replace(amount=amount))
+                self._excess_by_due[part.due.id] += part.amount
 
-    def _load_typed_credits(self) -> None:
-        imported_ids = set(self._session.scalars(_select_imported_ids()))
-        for payer_id, credits in load_credits(self._session).items():
-            typed = [credit for credit in credits if credit.allocation.payment_id not in imported_ids]
-            self._typed_credits[payer_id] = [(credit.paid_on, credit.amount) for credit in typed]
+    def get_paid_by_year(self, party_id: int, day: date) -> Mapping[int, Decimal]:
+        """Return by year what was imported for a member on a day or, failing that, what was typed for her due."""
+        return self._paid_by_day.get((party_id, day), {})
 
-    def list_dues(self, party_ids: Iterable[int], year: int) -> list[Any]:
+    def has_payment_on(self, party_id: int, day: date) -> bool:
+        """Return whether a member or the payer of her due paid on a day, or one of her cheques is planned for it."""
+        return (party_id, day) in self.payment_dates or (party_id, day) in self._paid_by_day
+
+    def list_dues(self, party_ids: Iterable[int], year: int) -> list[CalledDueTotals]:
+        """Return the distinct dues of some members for a year."""
         dues = (self.dues.get((party_id, year)) for party_id in party_ids)
         return list({due.id: due for due in dues if due is not None}.values())
 
@@ -147,6 +136,86 @@ class ListedLedger:
             credits = self._typed_credits.get(party_id, ())
             typed += [amount for day, amount in credits if period.starts_on <= day <= period.ends_on]
         return sum(typed, self.sum_imported(party_ids, year))
+
+
+def _load_dues(session: Session, years: Collection[int]) -> dict[tuple[int, int], CalledDueTotals]:
+    """Load by (party id, year) the due that each member holds or, failing that, shares with her household."""
+    dues = load_called_dues(session, years)
+    dues_by_id = {due.id: due for due in dues.values()}
+    for due_id, party_id in session.execute(select_covered()):
+        if due_id in dues_by_id:
+            due = dues_by_id[due_id]
+            dues.setdefault((party_id, due.year), due)
+    return dues
+
+
+def _load_typed_totals(session: Session) -> dict[int | None, Decimal]:
+    """Load by receivable id what the typed payments gave in all."""
+    query = _select_typed_amounts().group_by(Split.receivable_id)
+    return dict(session.execute(query).all())
+
+
+def _load_typed_by_day(session: Session, dues_by_id: Mapping[int, CalledDueTotals]) -> _DailyAmounts:
+    """Load what the typed payments of each day gave to each due, under the party id of its holder."""
+    paid_on = _get_original_payment().paid_on
+    query = _select_typed_amounts().add_columns(paid_on).group_by(Split.receivable_id, paid_on)
+
+    amounts: _DailyAmounts = defaultdict(dict)
+    for due_id, amount, day in session.execute(query):
+        if amount and due_id in dues_by_id:
+            due = dues_by_id[due_id]
+            amounts[due.party_id, day][due.year] = amount
+    return amounts
+
+
+def _load_typed_parts(session: Session, dues_by_id: Mapping[int, CalledDueTotals]) -> list[_DuePart]:
+    """Load what each typed payment gave to each of some dues."""
+    original_id = _get_original_payment().id
+    query = _select_typed_amounts().add_columns(original_id).group_by(Split.receivable_id, original_id)
+    return [
+        _DuePart(dues_by_id[due_id], payment_id, amount)
+        for due_id, amount, payment_id in session.execute(query)
+        if amount and due_id in dues_by_id
+    ]
+
+
+def _load_typed_credits(session: Session) -> dict[int, list[tuple[date, Decimal]]]:
+    """Load by party id the (payment date, amount) of the credits that typed payments left."""
+    imported_ids = set(session.scalars(_select_imported_ids()))
+    credits_by_party = {}
+    for party_id, credits in load_credits(session).items():
+        typed = [credit for credit in credits if credit.allocation.payment_id not in imported_ids]
+        credits_by_party[party_id] = [(credit.paid_on, credit.amount) for credit in typed]
+    return credits_by_party
+
+
+def _merge_daily_amounts(
+    imported: Mapping[tuple[int, int], Iterable[RecordedPayment]], typed: _DailyAmounts
+) -> _DailyAmounts:
+    """Add up by day the ``imported`` payments of each (party id, year); ``typed`` fills the years that have none."""
+    amounts: _DailyAmounts = defaultdict(dict)
+    for (party_id, year), payments in imported.items():
+        for payment in payments:
+            by_year = amounts[party_id, payment.paid_on]
+            by_year[year] = by_year.get(year, ZERO) + payment.amount
+
+    for party_and_day, typed_by_year in typed.items():
+        amounts[party_and_day] = typed_by_year | amounts[party_and_day]
+    return amounts
+
+
+def _get_original_payment() -> type[Payment]:
+    return alias(Payment, "original")
+
+
+def _select_typed_amounts() -> Select[int | None, Decimal]:
+    """Select each receivable's id with the sum that typed payments gave it, ignoring reversals. It needs a grouping."""
+    payment = _get_original_payment()
+    return (
+        select_splits(Split.receivable_id, func.sum(Split.amount, type_=Cents))
+        .join(payment, payment.id == original_payment_id())
+        .where(Transaction.kind != TransactionKind.REVERSAL, payment.id.not_in(_select_imported_ids().correlate(None)))
+    )
 
 
 def _select_imported_ids() -> Select[int]:

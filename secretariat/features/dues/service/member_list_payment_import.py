@@ -9,45 +9,35 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 from itertools import chain
-from typing import Any
-from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list, format_money, format_short_date
-from secretariat.core.text_normalization import group_key
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_today
-from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.importing.dues_entries import PAYMENT_CHOICES, ParsedDuesEntry
-from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
+from secretariat.features.dues.importing.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
+from secretariat.features.dues.models import LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.rates import (
     find_open_next_season,
     load_activities,
-    load_rates,
 )
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
-from secretariat.features.dues.rules.rates import PricedActivity, Rate
-from secretariat.features.dues.service.activities import write_activities
-from secretariat.features.dues.service.collection import waive_due
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.dues.service.member_list_amounts import ListedAmounts
 from secretariat.features.dues.service.member_list_claims import (
     ListedAccount,
     ListedClaim,
     drop_repeated_claims,
-    merge_payment_parts,
     sum_account_dues,
-    sum_claims,
 )
 from secretariat.features.dues.service.member_list_comparison import (
     describe_payment,
     explain_skipped_payment,
     find_other_season,
+    is_payment_left_out,
     list_new_amounts,
     warn_of_credit,
     warn_of_repeated_payment,
@@ -55,33 +45,29 @@ from secretariat.features.dues.service.member_list_comparison import (
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_dues import ListedSeason
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
+from secretariat.features.dues.service.member_list_families import check_family_balances, share_family_payments
 from secretariat.features.dues.service.member_list_findings import ListFindings
-from secretariat.features.dues.service.member_list_ledger import ListedLedger
+from secretariat.features.dues.service.member_list_prices import list_answered_rates, write_new_prices
+from secretariat.features.dues.service.member_list_recording import ListedPaymentWriter
+from secretariat.features.dues.service.member_list_settlements import reopen_paid_dues, sum_by_debtors
 from secretariat.features.dues.service.member_list_summary import (
     format_payment_headers,
     list_caught_up_seasons,
     summarize_payments,
 )
 from secretariat.features.dues.service.member_list_totals import load_listed_totals, settle_new_dues
-from secretariat.features.dues.service.payments import insert_payments
-from secretariat.features.dues.service.price_following import following_prices
-from secretariat.features.dues.service.prior_settlements import reopen_dues
 from secretariat.features.dues.service.rates import (
     add_past_season,
     load_season_to_price,
     retire_default_category,
-    write_rates,
 )
 from secretariat.features.dues.service.record_following import follow_record_changes, mark_followed
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.duplicates import load_cheques_by_number
 from secretariat.features.ledger.models import Transaction
-from secretariat.features.ledger.named_means import get_means_account_id
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.member_import.apply_import import build_category_finder
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.errors import UnpricedSeasonError
 from secretariat.features.member_import.hookspecs import (
     LinePaymentsPreview,
     ListedDuesSource,
@@ -313,11 +299,11 @@ class DuesPaymentImporter:
         """Keep the first line of each member whose due the list may affect, and return the amounts due by reference."""
         amounts: dict[int, list[Decimal]] = {}
         is_about_dues = (
-            self.context.dues_columns.groups
+            bool(self.context.dues_columns.groups)
             or self.context.amount_column is not None
             or self.context.answers.year is not None
+            or self.context.itemised.is_used
         )
-        is_about_dues = is_about_dues or self.context.itemised.is_used
 
         for line in lines:
             has_new_rate = is_saved_ref(line.ref) and "category" in line.values
@@ -395,64 +381,6 @@ class DuesPaymentImporter:
             stated = self.context.itemised.read_missing_balance(member.cells)
         yield from self.context.itemised.list_payments(member.cells, stated, due)
 
-    def _share_family_payments(self) -> None:
-        """Let what one line pays beyond its own due settle the dues of its family."""
-        for key, account in list(self.findings.accounts.items()):
-            if (
-                key not in self.findings.accounts
-                or account.price is None
-                or sum_claims(account.claims) <= account.price
-            ):
-                continue
-            year = account.year
-            relatives = account.refs | (account.claims[0].member.relatives & self._lines.keys())
-            accounts = [
-                other for other in self.findings.accounts.values() if other.year == year and other.refs & relatives
-            ]
-
-            dues = self._get_season(year).list_dues(relatives)
-            price = sum((due.total or ZERO for due in dues), ZERO)
-            if relatives == account.refs or any(other.is_household for other in accounts):
-                continue
-
-            # « oui » on a child's line is her parent's payment only if that one is large enough.
-            excess = sum_claims(account.claims) - account.price
-            if any(not sum_claims(other.claims) and excess < (other.price or ZERO) for other in accounts):
-                continue
-
-            # Own payments are allocated first, so that the family's goes to what is left.
-            accounts.sort(key=lambda other: other is account)
-            claims = [claim for other in accounts for claim in other.claims if claim.entry.amount]
-            if sum_claims(account.claims) == price:
-                for claim in claims[: -len(account.claims)]:
-                    warn_of_repeated_payment(self.findings, claim)
-                claims = account.claims
-
-            for other in accounts:
-                del self.findings.accounts[year, other.refs]
-            self.findings.accounts[year, relatives] = ListedAccount(
-                year, relatives, is_household=False, price=price, claims=claims
-            )
-            if sum(other.price or ZERO for other in accounts) < price:
-                names = format_list([self._lines[ref].name for ref in sorted(relatives - account.refs)])
-                self.findings.warnings[account.claims[0].member.position].append(
-                    _("This payment also goes towards the dues of {names}.", names=names)
-                )
-
-    def _check_balances(self, listed: ListedAmounts) -> None:
-        """Warn where the list's own « Reste dû » disagrees with what is read."""
-        paid: dict[int, Decimal] = defaultdict(Decimal)
-        for account in self.findings.accounts.values():
-            if account.year == self.context.year:
-                paid[account.claims[0].member.ref] += sum_claims(account.claims) or account.price or ZERO
-
-        for lines in listed.families.values():
-            refs = {line.ref for line in lines}
-            dues = self._get_season(self.context.year).list_dues(refs)
-            left = sum((due.total or ZERO for due in dues), ZERO) - sum(paid[ref] for ref in refs)
-            if dues and (warning := self.context.itemised.check_balance([line.cells for line in lines], left)):
-                self.findings.warnings[lines[0].position].append(warning)
-
     def _compare_payments(self, lines: Iterable[ListedMember]) -> None:
         skipped_columns: set[int] = set()
         has_paid = False
@@ -460,13 +388,14 @@ class DuesPaymentImporter:
         for line in lines:
             member = line._replace(rate_sharers=self._lines.get(line.ref, line).rate_sharers)
             for entry in self._parse_payments(member):
-                if self._report_known_payment(member, entry):
+                is_known = self._report_known_payment(member, entry)
+                if is_known:
                     has_paid = True
                 elif self._can_take(member, entry.year):
                     has_entries = True
                     has_paid |= entry.is_paid or entry.is_exempt
                     self._add_entry(member, entry)
-                elif entry.is_paid and entry.year:
+                elif entry.is_paid and entry.year != NO_SEASON:
                     warning = _(
                         "This payment is not imported, because the member cannot be enrolled for {season}.",
                         season=self.context.years[entry.year].label,
@@ -478,11 +407,12 @@ class DuesPaymentImporter:
                     if len(self.context.dues_columns.groups) == 1 and self.context.years:
                         self.findings.left_out.add(member.position)
 
-        self._share_family_payments()
+        share_family_payments(self.findings, self._lines, self._get_season)
         for account in self.findings.accounts.values():
             self._preview_account(account)
         if self._listed_amounts is not None:
-            self._check_balances(self._listed_amounts)
+            season = self._get_season(self.context.year)
+            check_family_balances(self.context, self.findings, self._listed_amounts, season)
 
         self._note_known_payments()
         if titles := format_payment_headers(self.context, skipped_columns):
@@ -535,7 +465,7 @@ class DuesPaymentImporter:
 
         A list names no bank, so the payer or the amount must agree besides the number.
         """
-        if not (entry.is_paid and entry.cheque_number and entry.year):
+        if not (entry.is_paid and entry.cheque_number) or entry.year == NO_SEASON:
             return None
         if self.context.ledger.sum_recorded({member.ref, *member.rate_sharers}, entry.year):
             return None  # the amounts tell what is new
@@ -558,7 +488,7 @@ class DuesPaymentImporter:
 
     def _can_take(self, member: ListedMember, year: int) -> bool:
         """Return whether a member's dues for a year exist or can be created. Other payments stay as text."""
-        if not year:
+        if year == NO_SEASON:
             return False
         if (member.ref, year) in self.context.ledger.dues:
             return True
@@ -654,20 +584,21 @@ class DuesPaymentImporter:
                 return [_("“{text}” is not a past date. The payment gets the date chosen for all.", text=entry.unclear)]
             return []
 
+        is_later_part = bool(entry.part)  # the first payment of a line has rank 0
         due = self.context.ledger.dues.get((member.ref, entry.year))
-        if due is not None and due.received and not entry.part:
+        if due is not None and due.received and not is_later_part:
             label = self.context.years[entry.year].label
             warning = _("The list does not show {year} as paid, but a payment is already recorded.", year=label)
             return [] if len(member.rate_sharers) > 1 else [warning]
 
-        if not (entry.part or entry.is_exempt) and self._is_settled(member, entry.year):
+        if not (is_later_part or entry.is_exempt) and self._is_settled(member, entry.year):
             warning = _(
                 "The list does not show this due as paid, but it is marked as settled before the import. If it is "
                 "owed, choose “Mark as still owed” in “Dues”."
             )
             return [warning]
 
-        if entry.unclear and entry.part:
+        if entry.unclear and is_later_part:
             return [_("“{text}” is not recognised as a payment. The rest of the line is read.", text=entry.unclear)]
         if entry.unclear:
             return [_("“{text}” is not recognised as a payment. No payment is recorded.", text=entry.unclear)]
@@ -709,9 +640,11 @@ class DuesPaymentImporter:
                 )
                 continue
 
-            warning = (
-                explain_skipped_payment(self.context, self.findings, label, account, claim, dues[0]) if dues else ""
-            )
+            warning = ""
+            if dues:
+                warning = explain_skipped_payment(self.context, label, account, claim, dues[0])
+                if is_payment_left_out(self.context, account, claim.entry, dues[0]):
+                    self.findings.left_out.add(claim.member.position)
             if warning:
                 self.findings.warnings[claim.member.position].append(warning)
             elif not self._is_settled(claim.member, year):
@@ -758,78 +691,18 @@ class DuesPaymentImporter:
             self.context.is_club and self.context.scale is None and self.context.year < self.context.running.year
         )
         if is_unpriced and self._lines and not self.orders:
-            add_past_season(unit, self.context.year, self._list_answered_rates())
+            add_past_season(unit, self.context.year, list_answered_rates(self.context, self._lines))
             return _("The {season} season is added with these rates.", season=self.context.period.label)
 
-        return self._reopen_paid_dues(unit)
-
-    def _reopen_paid_dues(self, unit: WriteUnit) -> str:
-        """Reopen the settled dues whose payment the list gives; return a note that names those who owe again."""
-        new_amounts: dict[tuple[int, frozenset[int]], Decimal] = defaultdict(Decimal)
-        for claim, amount in self.findings.new_payments:
-            if not self._pays_for_season(claim):
-                continue
-            refs = claim.member.rate_sharers | claim.member.couple
-            if (claim.entry.year, claim.member.relatives) in self.findings.accounts:  # one payment for the family
-                refs |= claim.member.relatives
-            new_amounts[claim.entry.year, refs] += amount
-
-        due_ids = set[int]()
-        debts = []
-        for (year, refs), amount in new_amounts.items():
-            dues = self._get_season(year).list_dues(refs)
-            settled = [state for due in dues for state in due.states if state.settled and not state.is_invoiced]
-            received = sum(due.received for due in self.context.ledger.list_dues(refs, year))
-            unpaid = sum((due.total or ZERO for due in dues), ZERO) - received
-            is_supplement = amount <= unpaid and not self.orders  # an order says what it pays
-            if not settled or is_supplement:
-                continue
-
-            due_ids.update(state.due.id for state in settled)
-            left = unpaid + sum(state.settled for state in settled) - amount
-            if left > 0:
-                name = self._lines[min(refs & self._lines.keys())].name
-                debts.append(f"{name} ({format_money(left, self.context.currency)})")
-
-        if not due_ids:
-            return ""
-
-        reopen_dues(unit, due_ids)
-        note = ngettext(
-            "{count} due was marked as settled before the import. The payment of this list replaces that mark.",
-            "{count} dues were marked as settled before the import. The payments of this list replace that mark.",
-            len(due_ids),
+        payments = [(claim, amount) for claim, amount in self.findings.new_payments if self._pays_for_season(claim)]
+        amounts = sum_by_debtors(self.findings, payments)
+        return reopen_paid_dues(
+            unit, self.context, amounts, self._lines, self._get_season, is_order_list=bool(self.orders)
         )
-        if debts:
-            note += " " + _("This leaves something to pay for {names}.", names=format_list(debts))
-        return note
 
     def _pays_for_season(self, claim: ListedClaim) -> bool:
         """Return whether a new payment says how much was paid for the season. A mere « oui » does not."""
         return bool(self.context.source.records_payments and claim.entry.amount)
-
-    def _list_answered_rates(self) -> list[Rate]:
-        """Return the list's rates at the prices that the user gave. Raises ``UnpricedSeasonError`` if one lacks."""
-        find_category = build_category_finder(self.context.session)
-        names = set()
-        for line in self._lines.values():
-            _category_id, name = find_category(line.values.get("category") or line.former_rate)
-            names.add(name)
-        answers = {group_key(answer.name): answer for answer in self.context.answers.rates.values()}
-        current = {rate.name: rate for rate in load_rates(self.context.session, self.context.today)}
-
-        rates = []
-        for name in sorted(names):
-            answer = answers.get(group_key(name))
-            if answer is None or answer.amount is None:
-                raise UnpricedSeasonError(
-                    N_("What were the {season} rates ({names})? Enter them in “Dues”, then import the list again."),
-                    season=self.context.period.label,
-                    names=", ".join(sorted(names)),
-                )
-            is_per_household = current.get(name, answer).is_per_household
-            rates.append(Rate(name=name, amount=answer.amount, is_per_household=is_per_household))
-        return rates
 
     def settle(self, unit: WriteUnit, line_keys: Mapping[int, int]) -> tuple[ListedDebt, ...]:
         has_payments = self._lists_payments and self.columns and self.context.source.records_payments is not False
@@ -847,16 +720,7 @@ class DuesPaymentImporter:
 
         # What was ordered in a season that is over was on sale then.
         season = self.context.period if self.orders else load_season_to_price(unit, self.context.year)
-        rates = [
-            Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household)
-            for rate in self._new_prices.rates
-        ]
-        activities = [PricedActivity(name=new.name, amount=new.amount or ZERO) for new in self._new_prices.activities]
-        with following_prices(unit):
-            if rates:
-                write_rates(unit, [*load_rates(unit.session, season.starts_on), *rates], season)
-            if activities:
-                write_activities(unit, [*load_activities(unit.session, season.year), *activities], season.year)
+        write_new_prices(unit, self._new_prices, season)
 
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         """Enrol, record the payments, and return why some lines could not be recorded, by position."""
@@ -866,73 +730,16 @@ class DuesPaymentImporter:
         if not (self.findings.accounts or self._exemptions):
             return {}
 
-        ledger = ListedLedger(unit.session, self.context.years)
-        balances = {due.id: max(due.amount - due.received, ZERO) for due in ledger.dues.values()}
-        unrecorded = self._waive_exempt_dues(unit, ledger, new_ids, reasons, file_name)
+        writer = ListedPaymentWriter(unit, self.context, new_ids, reasons, file_name)
+        writer.waive_dues(self._exemptions)
+        self.recorded = writer.record_payments(
+            self.findings.accounts.values(), paid_on, keeps_unpriced=self._keeps_unpriced_payments
+        )
 
-        commands = []
-        credit = ZERO
-        for account in self.findings.accounts.values():
-            party_ids = [resolve_ref(ref, new_ids) for ref in sorted(account.refs)]
-            if dues := ledger.list_dues(party_ids, account.year):
-                account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
-            elif not self._keeps_unpriced_payments:
-                unrecorded |= {claim.member.position: reasons.get(party_ids[0], "") for claim in account.claims}
-                continue
-
-            for claim, amount in merge_payment_parts(list_new_amounts(self.context, account, party_ids, ledger)):
-                payer_id = resolve_ref(claim.member.ref, new_ids)
-                debtor_ids = [payer_id] if account.is_household else [payer_id, *party_ids]
-                allocation = _take_from_balances(amount, ledger.list_dues(debtor_ids, account.year), balances)
-                credit += amount - sum(allocation.values(), ZERO)
-
-                entry = claim.entry
-                means_id = get_means_account_id(unit, entry.other_means, may_add=entry.is_in_voucher_column)
-                command = RecordPayment(
-                    party_id=payer_id,
-                    operation=_build_operation_key(account.year, entry),
-                    paid_on=min(entry.received_on or paid_on, self.context.today),
-                    deposit_from=entry.planned_on if entry.is_held else None,
-                    amount=amount,
-                    method=PaymentMethod.VOUCHER if means_id else entry.method,
-                    account_id=means_id,
-                    cheque_number=entry.cheque_number,
-                    note=_("From the list “{file}”", file=file_name),
-                    allocation=allocation,
-                    keep_credit=True,
-                )
-                commands.append(command)
-
-        if commands:
-            self.recorded = len(insert_payments(unit, commands, self.context.today))
-        if credit and not self.findings.has_announced_credit:
-            amount_text = format_money(credit, self.context.currency)
+        if writer.credit and not self.findings.has_announced_credit:
+            amount_text = format_money(writer.credit, self.context.currency)
             self.notes.append(_("{amount} more than was due is kept as a credit.", amount=amount_text))
-        return unrecorded
-
-    def _waive_exempt_dues(
-        self,
-        unit: WriteUnit,
-        ledger: ListedLedger,
-        new_ids: Mapping[int, int],
-        reasons: Mapping[int, str],
-        file_name: str,
-    ) -> dict[int, str]:
-        """Waive the dues of those whom the list exempts, and return by position why some could not be."""
-        unrecorded = {}
-        for member, entry in self._exemptions:
-            party_id = resolve_ref(member.ref, new_ids)
-            due = ledger.dues.get((party_id, entry.year))
-            if due is None:
-                unrecorded[member.position] = reasons.get(party_id, "")
-                continue
-
-            try:
-                reason = _("Exempt according to the list “{file}”", file=file_name)
-                waive_due(unit, unit.get(Due, due.id), reason)
-            except UserError as error:  # the due was invoiced
-                unrecorded[member.position] = str(error)
-        return unrecorded
+        return writer.unrecorded
 
     def _retire_default_rate(self, unit: WriteUnit) -> None:
         if self.context.scale is None and self._new_prices.rates:
@@ -1008,21 +815,3 @@ class DuesPaymentImporter:
             plan = enrol(unit, terms, payers, with_household=False, is_from_payment=True)
             reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
         return reasons
-
-
-def _take_from_balances(amount: Decimal, dues: Iterable[Any], balances: dict[int, Decimal]) -> dict[int, Decimal]:
-    """Return by due id what an amount pays on dues, in their order, and deduct it from ``balances``."""
-    allocation = {}
-    rest = amount
-    for due in dues:
-        if part := min(rest, balances[due.id]):
-            allocation[due.id] = part
-            balances[due.id] -= part
-            rest -= part
-    return allocation
-
-
-def _build_operation_key(year: int, entry: ParsedDuesEntry) -> str:
-    """Build the unique key that marks a payment as imported for a season, and says whether the list dated it."""
-    suffix = DATED_OPERATION_SUFFIX if entry.paid_on else ""
-    return f"{LIST_OPERATION_PREFIX}{year}:{uuid4().hex}{suffix}"

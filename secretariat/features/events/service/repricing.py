@@ -16,7 +16,8 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.service.later_payments import complete_places, resplit_payments
+from secretariat.features.dues.service.later_payments import resplit_payments
+from secretariat.features.dues.service.repriced_places import complete_places
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
 from secretariat.features.events.rules.events import RegistrationState

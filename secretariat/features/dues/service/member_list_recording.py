@@ -1,0 +1,145 @@
+"""Record the payments and the exemptions of an imported member list, once its members are enrolled."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from uuid import uuid4
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
+from secretariat.features.dues.queries.payments import CalledDueTotals
+from secretariat.features.dues.service.collection import waive_due
+from secretariat.features.dues.service.member_list_claims import (
+    ListedAccount,
+    ListedClaim,
+    merge_payment_parts,
+    sum_account_dues,
+)
+from secretariat.features.dues.service.member_list_comparison import (
+    list_new_amounts,
+)
+from secretariat.features.dues.service.member_list_context import ListImportContext
+from secretariat.features.dues.service.member_list_ledger import ListedLedger
+from secretariat.features.dues.service.payments import insert_payments
+from secretariat.features.ledger.named_means import get_means_account_id
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.features.member_import.member_refs import resolve_ref
+
+
+class ListedPaymentWriter:
+    """Compare a list again with the dues as they are now, and write what is new.
+
+    Args:
+        new_ids: The party ids of the members just created, by reference.
+        reasons: Why some members got no due, by party id.
+
+    Attributes:
+        unrecorded: Why some lines could not be recorded, by position.
+        credit: What the payments leave beyond the dues.
+    """
+
+    def __init__(
+        self,
+        unit: WriteUnit,
+        context: ListImportContext,
+        new_ids: Mapping[int, int],
+        reasons: Mapping[int, str],
+        file_name: str,
+    ) -> None:
+        self._unit = unit
+        self._context = context
+        self._new_ids = new_ids
+        self._reasons = reasons
+        self._file_name = file_name
+        self._ledger = ListedLedger(unit.session, context.years)
+        self._balances = {due.id: max(due.amount - due.received, ZERO) for due in self._ledger.dues.values()}
+        self.unrecorded: dict[int, str] = {}
+        self.credit = ZERO
+
+    def waive_dues(self, exemptions: Iterable[ListedClaim]) -> None:
+        """Waive the dues of those whom the list exempts."""
+        for member, entry in exemptions:
+            party_id = resolve_ref(member.ref, self._new_ids)
+            due = self._ledger.dues.get((party_id, entry.year))
+            if due is None:
+                self.unrecorded[member.position] = self._reasons.get(party_id, "")
+                continue
+
+            try:
+                reason = _("Exempt according to the list “{file}”", file=self._file_name)
+                waive_due(self._unit, self._unit.get(Due, due.id), reason)
+            except UserError as error:  # the due was invoiced
+                self.unrecorded[member.position] = str(error)
+
+    def record_payments(self, accounts: Iterable[ListedAccount], paid_on: date, *, keeps_unpriced: bool) -> int:
+        """Record the new payments and return their number.
+
+        Args:
+            paid_on: The date of those for which the list gives none.
+            keeps_unpriced: Whether the payment of members without a due is recorded, as a credit.
+        """
+        commands = []
+        for account in accounts:
+            party_ids = [resolve_ref(ref, self._new_ids) for ref in sorted(account.refs)]
+            if dues := self._ledger.list_dues(party_ids, account.year):
+                account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
+            elif not keeps_unpriced:
+                reason = self._reasons.get(party_ids[0], "")
+                self.unrecorded |= {claim.member.position: reason for claim in account.claims}
+                continue
+
+            for claim, amount in merge_payment_parts(list_new_amounts(self._context, account, party_ids, self._ledger)):
+                commands.append(self._prepare_payment(account, party_ids, claim, amount, paid_on))
+
+        return len(insert_payments(self._unit, commands, self._context.today)) if commands else 0
+
+    def _prepare_payment(
+        self, account: ListedAccount, party_ids: Sequence[int], claim: ListedClaim, amount: Decimal, paid_on: date
+    ) -> RecordPayment:
+        """Take a payment off the balances of its dues, add its means if that is new, and return its command."""
+        payer_id = resolve_ref(claim.member.ref, self._new_ids)
+        debtor_ids = [payer_id] if account.is_household else [payer_id, *party_ids]
+        allocation = _take_from_balances(amount, self._ledger.list_dues(debtor_ids, account.year), self._balances)
+        self.credit += amount - sum(allocation.values(), ZERO)
+
+        entry = claim.entry
+        means_id = get_means_account_id(self._unit, entry.other_means, may_add=entry.is_in_voucher_column)
+        return RecordPayment(
+            party_id=payer_id,
+            operation=_build_operation_key(account.year, entry),
+            paid_on=min(entry.received_on or paid_on, self._context.today),
+            deposit_from=entry.planned_on if entry.is_held else None,
+            amount=amount,
+            method=PaymentMethod.VOUCHER if means_id else entry.method,
+            account_id=means_id,
+            cheque_number=entry.cheque_number,
+            note=_("From the list “{file}”", file=self._file_name),
+            allocation=allocation,
+            keep_credit=True,
+        )
+
+
+def _take_from_balances(
+    amount: Decimal, dues: Iterable[CalledDueTotals], balances: dict[int, Decimal]
+) -> dict[int, Decimal]:
+    """Return by due id what an amount pays on dues, in their order, and deduct it from ``balances``."""
+    allocation = {}
+    rest = amount
+    for due in dues:
+        if part := min(rest, balances[due.id]):
+            allocation[due.id] = part
+            balances[due.id] -= part
+            rest -= part
+    return allocation
+
+
+def _build_operation_key(year: int, entry: ParsedDuesEntry) -> str:
+    """Build the unique key that marks a payment as imported for a season, and says whether the list dated it."""
+    suffix = DATED_OPERATION_SUFFIX if entry.paid_on else ""
+    return f"{LIST_OPERATION_PREFIX}{year}:{uuid4().hex}{suffix}"
