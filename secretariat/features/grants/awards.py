@@ -16,9 +16,7 @@ from secretariat.features.association.queries import load_first_unlocked_date, l
 from secretariat.features.grants.models import Grant
 from secretariat.features.grants.mutations import add_notice
 from secretariat.features.grants.queries import book
-from secretariat.features.grants.queries.grants import (
-    load_grants,
-)
+from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind, compute_grant_period
 from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjustment, Split

@@ -12,11 +12,9 @@ from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years
+from secretariat.features.grants.commands import SaveGrant
 from secretariat.features.grants.models import ActionBudget, Funder, Grant
-from secretariat.features.grants.queries.grants import (
-    IS_FUNDABLE,
-    load_grant_currency,
-)
+from secretariat.features.grants.queries.grants import IS_FUNDABLE, load_grant_currency
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.rules.tasks import TaskTerm
 
@@ -72,3 +70,18 @@ def copy_budget(unit: WriteUnit, grant: Grant) -> bool:
     amounts = dict(unit.session.execute(query.filter_by(year=grant.year_from)).all())
     set_budget(unit, grant.action_id, grant.year_from, previous_amounts | amounts)
     return bool(previous_amounts.keys() - amounts.keys())
+
+
+def save_grant_record(unit: WriteUnit, command: SaveGrant) -> Grant:
+    """Create or update the record of a grant, with its funder and its action if they are new."""
+    funder = get_or_create_funder(unit, command.funder)
+    action = get_or_create_action(unit, command.action)
+
+    grant = Grant() if command.id is None else unit.edit(Grant, command.id, command.version)
+    grant.funder_id = funder.id
+    grant.action_id = action.id
+    grant.aid = command.aid
+    grant.year_from = command.year_from
+    grant.year_to = command.year_to or command.year_from
+    grant.asked = command.asked
+    return unit.add(grant)

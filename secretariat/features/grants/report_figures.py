@@ -1,10 +1,9 @@
-"""Count grants for the activity report, and quote the figures of that report to funders."""
+"""Count the grants received, for the activity report."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
-from datetime import datetime
 from decimal import Decimal
 
 from sqlalchemy import select
@@ -23,11 +22,6 @@ from secretariat.features.ledger.queries.financial_report import load_category_t
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
-from secretariat.features.reports.queries.counted_records import (
-    load_held_events,
-    load_participations,
-    load_year_span,
-)
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -35,34 +29,13 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
     to_hundredths,
 )
-from secretariat.features.reports.queries.report_versions import to_association_date
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
-from secretariat.features.reports.service import load_frozen_headlines
 from secretariat.features.reports.text import format_bullets, format_entry
 
-
-def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:
-    """Return ``(is_frozen, figures)`` for the annual report of the season that starts in ``year``.
-
-    The figures include ``came`` (members who attended an event), ``events`` and ``participations``.
-    """
-    frozen = load_frozen_headlines(session, year)
-    if frozen is not None and "came" in frozen:
-        return True, frozen
-
-    span = load_year_span(session, year)
-    attendances = load_participations(session, span, now)
-    elapsed = AccountingPeriod(span.first_on, min(span.last_on, to_association_date(session, now)))
-    context = ReportContext(session, now)
-    counted = context.members(elapsed) if context.knows_members(elapsed) else context.members_on(elapsed.last_on)
-    members = {attendance.member_id for attendance in attendances} & counted.keys()
-
-    counts = {
-        "came": len(members),
-        "events": len(load_held_events(session, span, now)),
-        "participations": len(attendances),
-    }
-    return frozen is not None, counts | (frozen or {})
+_OTHER_FUNDERS_ID = 0  # in the key of the figure for the income that is tied to no grant
+_RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it
+_RETIRED_SHARE_KEY = "funding"  # likewise
+_RECEIVED = N_("Grants received: the payments received during the period, whichever year they were granted for.")
 
 
 def _load_received(session: Session, span: AccountingPeriod) -> list[GrantIncomeRow]:
@@ -111,9 +84,15 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
             whole = max(to_hundredths(sum(income.values(), ZERO)), grants.value + to_hundredths(other))
             yield grants._replace(key="grant_share", whole=whole)
 
-    funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
-    for funder_id, receipts in group_by_key(received, lambda receipt: funders.get(receipt.subsidy_id or 0, 0)).items():
-        name = receipts[0].name if funder_id else _("Other funders")
+    funder_ids = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
+
+    def get_funder_id(receipt: GrantIncomeRow) -> int:
+        if receipt.subsidy_id is None:
+            return _OTHER_FUNDERS_ID
+        return funder_ids.get(receipt.subsidy_id, _OTHER_FUNDERS_ID)
+
+    for funder_id, receipts in group_by_key(received, get_funder_id).items():
+        name = _("Other funders") if funder_id == _OTHER_FUNDERS_ID else receipts[0].name
         yield build_sum_figure(f"funder:{funder_id}", (lines[receipt] for receipt in receipts), name=name)
 
 
@@ -133,9 +112,6 @@ def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
     return format_bullets(entries)
 
 
-_RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it
-_RETIRED_SHARE_KEY = "funding"  # likewise
-_RECEIVED = N_("Grants received: the payments received during the period, whichever year they were granted for.")
 REPORT_CONTRIBUTION = ReportContribution(
     indicators={
         "subsidies": Indicator(ReportCard.MONEY, N_("Grants received"), _RECEIVED, FigureUnit.MONEY),

@@ -127,7 +127,9 @@ class GrantRow:
     @property
     def awaited(self) -> Decimal:
         """Return the amount still to receive; zero after the final payment, even a reduced one."""
-        return max(ZERO, self.funding - self.received) if self.granted and self.aid is not AidType.IN_KIND else ZERO
+        if not self.granted or self.aid is AidType.IN_KIND:
+            return ZERO
+        return max(ZERO, self.funding - self.received)
 
     @property
     def funding(self) -> Decimal:
@@ -432,7 +434,9 @@ class GrantDetail:
     @property
     def cost(self) -> Decimal:
         """Return the cost on which the grant is assessed: actual spending or the budget."""
-        return self.actual_cost if self.uses_actual_cost else self.planned or self.actual_cost
+        if self.uses_actual_cost:
+            return self.actual_cost
+        return self.planned or self.actual_cost
 
     @property
     def co_funding_total(self) -> Decimal:
@@ -449,7 +453,9 @@ class GrantDetail:
     @property
     def over_ceiling(self) -> Decimal:
         """Return the funding above the ceiling, which the funder would withhold or reclaim."""
-        return max(ZERO, self.row.funding - self.ceiling) if self.cost and self.row.aid is not AidType.IN_KIND else ZERO
+        if not self.cost or self.row.aid is AidType.IN_KIND:
+            return ZERO
+        return max(ZERO, self.row.funding - self.ceiling)
 
     @property
     def withheld(self) -> Decimal:

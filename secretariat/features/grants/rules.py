@@ -25,6 +25,17 @@ SPARE_DAYS = 5
 PAYMENT_DAYS = 60
 GAP_PERCENT = 10
 MAX_GRANT_YEARS = 10
+ZERO = Decimal("0.00")
+
+# In euros. Each rule applies strictly above its threshold (NET-13).
+AGREEMENT_THRESHOLD = 23_000
+AUDITOR_THRESHOLD = 153_000
+SALARIES_THRESHOLD = 50_000
+SALARIES_BUDGET_THRESHOLD = 150_000
+DE_MINIMIS_THRESHOLD = 300_000
+
+_EUROS_PER_FRANC = Decimal("0.00838")
+_STAFF_POST_PATTERN = re.compile(r"(?P<percent>\d{1,3})\s*%(?:\D*(?P<months>\d{1,2})\s*\w+)?")
 
 
 class AidType(TextChoices):
@@ -213,6 +224,7 @@ GAP_KEY_PREFIX = "gap:"
 REVIEWED_COST_KEY = "story_read_at"
 UNEDITED_DRAFT = "proposed"
 
+# For each step, the (first date in force, number) pairs of its Cerfa form, oldest first.
 _FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT: ((date.min, "15059*02"),)}
 
 
@@ -229,19 +241,6 @@ def build_variance_key(category_id: int) -> str:
 def get_cerfa_number(step: GrantStepKind, on: date) -> str:
     """Return the number of the Cerfa form in force on a date, as known in December 2026."""
     return next(number for since, number in reversed(_FORMS[step]) if since <= on)
-
-
-ZERO = Decimal("0.00")
-
-# In euros. Each rule applies strictly above its threshold (NET-13).
-AGREEMENT_THRESHOLD = 23_000
-AUDITOR_THRESHOLD = 153_000
-SALARIES_THRESHOLD = 50_000
-SALARIES_BUDGET_THRESHOLD = 150_000
-DE_MINIMIS_THRESHOLD = 300_000
-
-_EUROS_PER_FRANC = Decimal("0.00838")
-_STAFF_POST_PATTERN = re.compile(r"(?P<percent>\d{1,3})\s*%(?:\D*(?P<months>\d{1,2})\s*\w+)?")
 
 
 def convert_threshold(euros: int, currency: Currency) -> Decimal:
@@ -267,7 +266,7 @@ def compute_funding_ceiling(
     if cap_percent is None:
         return cost
     cap = ((cost + volunteering) * cap_percent / 100).quantize(Decimal(1).scaleb(-currency.decimals), ROUND_DOWN)
-    return min(cost, cap) + ZERO
+    return min(cost, cap) + ZERO  # Adding ``ZERO`` gives the amount at least two decimal places.
 
 
 def ratio(part: Decimal, whole: Decimal) -> Fraction | None:
@@ -277,7 +276,10 @@ def ratio(part: Decimal, whole: Decimal) -> Fraction | None:
 
 def whole_percent(part: Decimal, whole: Decimal) -> int | None:
     """Return a percentage rounded half up, as on the forms (NET-24); None if ``whole`` is zero."""
-    return None if (fraction := ratio(part, whole)) is None else int(fraction * 100 + Fraction(1, 2))
+    fraction = ratio(part, whole)
+    if fraction is None:
+        return None
+    return int(fraction * 100 + Fraction(1, 2))
 
 
 def exceeds_budget_tolerance(planned: Decimal, actual: Decimal, gap_percent: int) -> bool:

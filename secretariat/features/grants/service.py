@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from datetime import date, timedelta
-from decimal import Decimal
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
@@ -16,11 +14,10 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _, document_language
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import check_amount
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.core.text_normalization import name_key
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import (
     MAX_ATTACHMENT_SIZE,
@@ -30,14 +27,10 @@ from secretariat.db.attachments import (
 )
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import (
-    load_association_detail,
-    load_first_unlocked_date,
-    load_logo,
-    load_year_starting_in,
-)
+from secretariat.features.association.queries import load_association_detail, load_logo, load_year_starting_in
 from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.grants.awards import give_up, set_award
+from secretariat.features.grants.checks import build_field_error, check_grant_year, check_granted, check_step_date
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -48,17 +41,18 @@ from secretariat.features.grants.commands import (
     SetGrantStepDates,
     ShareExpenses,
 )
-from secretariat.features.grants.models import ExpenseShare, Funder, Grant, GrantFile, GrantStep
-from secretariat.features.grants.mutations import (
-    add_notice,
-    check_amounts,
-    copy_budget,
-    get_or_create_action,
-    get_or_create_funder,
-    set_budget,
+from secretariat.features.grants.expense_shares import load_claims, resolve_shares, set_shares
+from secretariat.features.grants.instalments import (
+    check_instalment,
+    choose_given_up_with_notice,
+    fill_instalment_step,
+    find_instalment,
 )
+from secretariat.features.grants.models import ExpenseShare, Funder, Grant, GrantFile, GrantStep
+from secretariat.features.grants.mutations import check_amounts, copy_budget, save_grant_record, set_budget
 from secretariat.features.grants.payments import check_changeable, record_grant_payment
 from secretariat.features.grants.queries import book, dossier_readiness
+from secretariat.features.grants.queries.activity_figures import load_grant_year_figures
 from secretariat.features.grants.queries.grant_detail import load_grant_detail
 from secretariat.features.grants.queries.grants import (
     get_grant_row,
@@ -66,14 +60,12 @@ from secretariat.features.grants.queries.grants import (
     load_grant_deadlines,
     load_grants,
 )
-from secretariat.features.grants.queries.overview import load_grants_overview, load_unlinked_income
-from secretariat.features.grants.report_figures import load_grant_year_figures
+from secretariat.features.grants.queries.overview import load_grants_overview
 from secretariat.features.grants.rows import (
     DossierFile,
     GrantDeadline,
     GrantDetail,
     GrantDossier,
-    GrantExpenseRow,
     GrantRow,
     GrantsOverview,
     GrantStepRow,
@@ -105,6 +97,15 @@ if TYPE_CHECKING:
     from secretariat.features.grants.documents import DossierPdfWriter
     from secretariat.importing.proposal import ColumnProposal, PointedColumns
 
+N_("Expense “{label}” recorded")  # stays translated for the history of older files
+
+# The step that must be dated no later than each other one.
+_PREVIOUS_STEPS = {
+    GrantStepKind.DECISION: GrantStepKind.REQUEST,
+    GrantStepKind.CONVENTION: GrantStepKind.DECISION,
+    GrantStepKind.REPORT: GrantStepKind.DECISION,
+}
+
 
 class GrantSettledError(UserError):
     """Raised on changing a grant whose financial report was sent and whose payments were received."""
@@ -130,12 +131,12 @@ class GrantServiceBase(BaseService):
             for other in load_grants(unit.session, self._today(unit))
             if other.id != subsidy_id and other.step(GrantStepKind.REPORT).done_on
         ]
-        claims_before = [(row, _load_claims(unit, row)) for row in reported]
+        claims_before = [(row, load_claims(unit, row)) for row in reported]
 
         yield
 
         for row, before in claims_before:
-            after = _load_claims(unit, row)
+            after = load_claims(unit, row)
             if any(after.get(id_, 0) < claim for id_, claim in before.items()):
                 raise GrantSettledError(
                     N_(
@@ -145,19 +146,6 @@ class GrantServiceBase(BaseService):
                     title=row.title,
                     funder=row.funder,
                 )
-
-
-def _load_claims(unit: ReadUnit, row: GrantRow) -> dict[int, Decimal]:
-    """Load the percentage charged to a grant's action times the transaction's amount, by expense id."""
-    query = (
-        select(Transaction.id, Transaction.amount, ExpenseShare.percent)
-        .join(ExpenseShare, ExpenseShare.expense_id == Transaction.id)
-        .where(ExpenseShare.action_id == row.action_id, ExpenseShare.year.between(row.year_from, row.year_to))
-    )
-    return {id_: abs(amount) * percent for id_, amount, percent in unit.session.execute(query)}
-
-
-_MAX_LISTED = 3
 
 
 class ExpenseActions(GrantServiceBase):
@@ -171,7 +159,7 @@ class ExpenseActions(GrantServiceBase):
         with self._store.write() as unit:
             row = self._load_editable_row(unit, command.subsidy_id)
             unit.label(N_("“{title}”: budget recorded"), title=row.title)
-            _check_year(row, command.year)
+            check_grant_year(row, command.year)
 
             for category_id, amount in command.amounts.items():
                 try:
@@ -185,7 +173,9 @@ class ExpenseActions(GrantServiceBase):
     def copy_last_year_budget(self, subsidy_id: int) -> None:
         """Copy last year's budget of a grant's action. Raises ``UserError`` if there is nothing to copy."""
         with self._store.write(N_("Previous year’s budget copied")) as unit:
-            if not copy_budget(unit, unit.get(Grant, self._load_editable_row(unit, subsidy_id).id)):
+            row = self._load_editable_row(unit, subsidy_id)
+            has_copied = copy_budget(unit, unit.get(Grant, row.id))
+            if not has_copied:
                 raise UserError(N_("There is nothing left to copy from the previous year’s budget."))
 
     def share_expenses(self, command: ShareExpenses) -> None:
@@ -204,10 +194,10 @@ class ExpenseActions(GrantServiceBase):
             if not years.keys() >= set(command.expense_ids):
                 raise UserError(N_("This expense is no longer in {years}. Check the list again."), years=row.years)
 
-            percents = _resolve_shares(unit, row, command.shares)
+            percents = resolve_shares(unit, row, command.shares)
             for expense_id in command.expense_ids:
                 unit.touch(unit.load(Transaction, expense_id, command.version))
-                _set_shares(unit, expense_id, years[expense_id], percents, replaces=command.replaces)
+                set_shares(unit, expense_id, years[expense_id], percents, replaces=command.replaces)
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
         """Take an expense off a grant's action; its transaction stays in the ledger. Raises ``GrantSettledError``."""
@@ -246,8 +236,8 @@ class ExpenseActions(GrantServiceBase):
         percentage that other actions leave, and the planned amounts as its budget. Raises ``UserError`` or
         ``InfrastructureError``, and can be cancelled.
         """
+        from secretariat.features.grants.expense_charging import charge_imported_expenses
         from secretariat.features.grants.expense_import import parse_expense_table
-        from secretariat.features.grants.expense_matching import ExpenseMatcher
         from secretariat.formats.sandboxed_readers import open_table
 
         table = open_table(file, progress=progress)
@@ -258,106 +248,8 @@ class ExpenseActions(GrantServiceBase):
             row = self._load_editable_row(unit, subsidy_id)
             cells = [table_row.cells for table_row in table.rows]
             lines = parse_expense_table(table.headers, cells, row, table.title, pointed)
-            matcher = ExpenseMatcher(unit, row, lines, account_id)
-
-            fully_allocated = []
-            budgets: dict[tuple[int, int], Decimal] = {}  # by (year, category id)
-            for line in lines:
-                percents = {cost.id: _get_free_percent(cost) for cost in matcher.get_matches(line)}
-                if percents and not any(percents.values()):
-                    fully_allocated.append(line.label)
-                    continue
-
-                for expense_id in matcher.record(line):
-                    if percent := percents.get(expense_id, 100):
-                        _set_shares(unit, expense_id, line.year, {row.action_id: percent}, replaces=False)
-                if line.planned is not None:
-                    key = line.year, matcher.get_category_id(line)
-                    budgets[key] = budgets.get(key, ZERO) + line.planned
-
-            replaced = [*matcher.replaced, *_iter_replaced_budgets(unit, row, budgets)]
-            for (year, category_id), amount in budgets.items():
-                set_budget(unit, row.action_id, year, {category_id: amount})
-            _label_import(unit, file, fully_allocated, replaced)
+            charge_imported_expenses(unit, row, lines, account_id, file)
             return len(lines)
-
-
-def _check_year(row: GrantRow, year: int) -> None:
-    if not row.year_from <= year <= row.year_to:
-        raise _build_field_error(
-            "year", N_("This grant is for {years}. Choose a year in this period."), years=row.years
-        )
-
-
-def _get_free_percent(cost: GrantExpenseRow) -> int:
-    """Return the share of the grant's action, else the percentage that no action has."""
-    return cost.action_share.percent or max(0, 100 - sum(share.percent for share in cost.shares))
-
-
-def _resolve_shares(unit: WriteUnit, row: GrantRow, shares: Sequence[tuple[str, int]]) -> dict[int, int]:
-    """Return percentages by action id. Raises ``ValidationError`` if the grant's action has none."""
-    percents = {}
-    for name, percent in shares:
-        is_grant_action = name_key(name) == name_key(row.action)
-        action_id = row.action_id if is_grant_action else get_or_create_action(unit, name).id
-        percents[action_id] = percent
-
-    if row.action_id not in percents:
-        raise _build_field_error("shares", N_("Enter the share of “{action}”."), action=row.action)
-    return percents
-
-
-def _set_shares(unit: WriteUnit, expense_id: int, year: int, percents: Mapping[int, int], *, replaces: bool) -> None:
-    """Save shares by action id. All shares of an expense have one year, so ``year`` applies only if it has none yet."""
-    shares = unit.session.scalars(select(ExpenseShare).filter_by(expense_id=expense_id)).all()
-    existing = {share.action_id: share for share in shares}
-    year = shares[0].year if shares else year
-
-    for action_id, percent in percents.items():
-        share = existing.pop(action_id, None) or ExpenseShare(expense_id=expense_id, action_id=action_id, year=year)
-        share.percent = percent
-        unit.add(share)
-    if replaces:
-        for share in existing.values():
-            unit.delete(share)
-
-
-def _iter_replaced_budgets(unit: WriteUnit, row: GrantRow, budgets: Mapping[tuple[int, int], Decimal]) -> Iterator[str]:
-    for line in book.load_statement_lines(unit.session, row, ()):
-        for year, amount in line.budgets.items():
-            old = format_money(amount, row.currency)
-            new = format_money(budgets.get((year, line.id), amount), row.currency)
-            if old != new:
-                yield _("{label} (planned: {old} → {new})", label=line.label, old=old, new=new)
-
-
-def _format_short_list(names: list[str]) -> str:
-    listed = ", ".join(names[:_MAX_LISTED])
-    return f"{listed}…" if len(names) > _MAX_LISTED else listed
-
-
-def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], replaced: list[str]) -> None:
-    """Label an import with the amounts replaced and the expenses skipped.
-
-    Raises ``UserError`` if the import changed nothing.
-    """
-    unit.session.flush()
-    labels = _format_short_list(fully_allocated)
-    amounts = _format_short_list(replaced)
-
-    if replaced and fully_allocated:
-        message = N_("Amounts replaced ({count}): {amounts}. Skipped, as fully charged to other actions: {labels}")
-        unit.label(message, count=len(replaced), amounts=amounts, labels=labels)
-    elif replaced:
-        unit.label(N_("Expenses imported, amounts replaced ({count}): {amounts}"), count=len(replaced), amounts=amounts)
-    elif fully_allocated and unit.row_changes:
-        unit.label(N_("Expenses imported, except those fully charged to other actions: {labels}"), labels=labels)
-    elif fully_allocated:
-        raise UserError(
-            N_("Already fully charged to other actions: {labels}. Use “Choose expenses” to split them."), labels=labels
-        )
-    elif not unit.row_changes:
-        raise UserError(N_("The expenses in “{file}” were already imported. Nothing was changed."), file=file.name)
 
 
 class _DossierSource(NamedTuple):
@@ -636,9 +528,9 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             check_amounts(unit, command, "asked")
             before = None if command.id is None else self._load_editable_row(unit, command.id)
             if before and before.received and (before.aid is AidType.IN_KIND) != (command.aid is AidType.IN_KIND):
-                raise _build_field_error("aid", N_("Payments were received for this grant. Delete them first."))
+                raise build_field_error("aid", N_("Payments were received for this grant. Delete them first."))
 
-            saved = _save_grant_record(unit, command)
+            saved = save_grant_record(unit, command)
             row = self._load_row(unit, saved.id)
             set_award(unit, row, row.granted)
             unit.label(N_("Grant “{title}” saved"), title=row.title)
@@ -697,7 +589,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         with self._store.write() as unit:
             row = self._load_row(unit, command.subsidy_id)
             if command.kind is GrantStepKind.REPORT:
-                _check_granted(row)
+                check_granted(row)
             self._save_step_dates(unit, row, command.kind, command)
 
     def record_decision(self, command: RecordGrantDecision) -> None:
@@ -708,10 +600,10 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 self._load_editable_row(unit, row.id)  # only to refuse a settled grant
 
             if not command.granted and (row.instalments or row.step(GrantStepKind.REPORT).done_on):
-                raise _build_field_error("granted", N_("This grant has payments or a report. Delete them first."))
+                raise build_field_error("granted", N_("This grant has payments or a report. Delete them first."))
             check_amounts(unit, command, "granted")
             if command.granted and command.granted != row.granted and command.granted < row.received:
-                raise _build_field_error(
+                raise build_field_error(
                     "granted",
                     N_("You already received {amount}. Correct this amount, or correct the payments first."),
                     amount=format_money(row.received, row.currency),
@@ -726,7 +618,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         with self._store.write() as unit:
             row = self._load_editable_row(unit, command.subsidy_id)
             if command.done_on:
-                _check_granted(row)
+                check_granted(row)
             check_amounts(unit, command, "volunteering")
             grant = self._save_step_dates(unit, row, GrantStepKind.CONVENTION, command)
             grant.reference = command.reference
@@ -742,12 +634,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         command: SetGrantStepDates | RecordGrantDecision | RecordGrantAgreement,
     ) -> Grant:
         grant = unit.load(Grant, row.id, command.version)
-        previous_step = None
-        if kind is GrantStepKind.DECISION:
-            previous_step = GrantStepKind.REQUEST
-        elif kind is not GrantStepKind.REQUEST:
-            previous_step = GrantStepKind.DECISION
-        _check_step_date(row, command.done_on, previous_step)
+        check_step_date(row, command.done_on, _PREVIOUS_STEPS.get(kind))
 
         step_id = row.step(kind).id
         step = unit.get(GrantStep, step_id) if step_id else GrantStep(subsidy_id=row.id, kind=kind)
@@ -771,24 +658,24 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             amount = command.amount or ZERO
             on = command.done_on
 
-            _check_granted(row)
+            check_granted(row)
             check_amounts(unit, command, "amount")
-            existing = _find_instalment(row, command.id, command.transaction_id)
+            existing = find_instalment(row, command.id, command.transaction_id)
             others = [instalment for instalment in row.instalments if instalment is not existing]
             left = row.amount - sum(instalment.amount or 0 for instalment in others if instalment.done_on)
-            _check_instalment(unit, row, command, existing, left)
+            check_instalment(unit, row, command, existing, left)
 
             message = N_("“{title}”: payment of {amount} recorded")
             unit.label(message, title=row.title, amount=format_money(amount, row.currency))
-            last_id = unit.session.scalar(select(func.max(Transaction.id))) or 0
+            last_id = unit.session.scalar(select(func.max(Transaction.id))) or 0  # see ``GrantStep``
 
             if row.aid is AidType.IN_KIND:
-                unit.add(_build_or_edit_step(unit, command))
+                unit.add(fill_instalment_step(unit, command))
                 return
 
             if on is not None:
                 # What is no longer given up is restored first, so that the payment can settle it.
-                given_up = _choose_given_up(unit, row, command.kind, existing, left - amount)
+                given_up = choose_given_up_with_notice(unit, row, command.kind, existing, left - amount)
                 give_up(unit, row, min(row.given_up, given_up), on)
                 transaction_id = record_grant_payment(
                     unit, row, command.transaction_id, command.account_id, amount, on, is_another=command.is_another
@@ -801,7 +688,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
             # An advance that is received without having been planned needs no step.
             if on is None or command.id or command.due_on or command.kind is GrantStepKind.BALANCE:
-                step = _build_or_edit_step(unit, command)
+                step = fill_instalment_step(unit, command)
                 step.done_on = None
                 step.last_transaction_id = last_id
                 unit.add(step)
@@ -813,13 +700,18 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         """
         with self._store.write() as unit:
             row = self._load_row(unit, subsidy_id)
-            received = _find_instalment(row, None, payment_id)
+            received = find_instalment(row, None, payment_id)
             if received.done_on is None or not row.awaited:
                 return
 
             unit.label(N_("“{title}”: expected amount changed"), title=row.title)
             if step.kind is GrantStepKind.BALANCE:
-                give_up(unit, row, _choose_given_up(unit, row, step.kind, received, row.awaited), received.done_on)
+                give_up(
+                    unit,
+                    row,
+                    choose_given_up_with_notice(unit, row, step.kind, received, row.awaited),
+                    received.done_on,
+                )
             elif step.id is not None and received.id is None:
                 unit.get(GrantStep, step.id).amount = received.amount
 
@@ -840,114 +732,3 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                     delete_transaction(unit, transaction)
                 if step.kind is GrantStepKind.BALANCE:
                     give_up(unit, row, ZERO, transaction.paid_on)
-
-
-def _find_instalment(row: GrantRow, step_id: int | None, transaction_id: int | None) -> GrantStepRow:
-    """Return a grant's payment by its step or its transaction, else an empty one."""
-    for instalment in row.instalments:
-        if step_id and instalment.id == step_id:
-            return instalment
-        if not step_id and transaction_id and instalment.transaction_id == transaction_id:
-            return instalment
-    return GrantStepRow(kind=GrantStepKind.ADVANCE)
-
-
-def _check_instalment(
-    unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, existing: GrantStepRow, left: Decimal
-) -> None:
-    """Raise ``UserError`` unless ``command`` may replace ``existing`` while ``left`` is still to receive."""
-    unlinked_ids = {income.id for income in load_unlinked_income(unit.session)}
-    allowed_ids = {existing.transaction_id} if existing.transaction_id else {None, *unlinked_ids}
-    if command.id != existing.id or command.transaction_id not in allowed_ids:
-        raise UserError(N_("This payment no longer exists. Open the grant again."))
-
-    balance = row.step(GrantStepKind.BALANCE)
-    if command.kind is GrantStepKind.BALANCE and balance in row.instalments and balance is not existing:
-        raise _build_field_error("kind", N_("A final payment already exists. Edit it, or record an advance."))
-
-    if command.transaction_id is None:
-        _check_step_date(row, command.done_on, GrantStepKind.DECISION)
-    elif command.done_on is None:
-        raise _build_field_error("done_on", N_("Enter the date received, or delete this payment."))
-    else:
-        _check_step_date(row, command.done_on, None)
-
-    if (command.amount or ZERO) > left:
-        message = N_("Only {left} remains to be received. Correct this payment or the amount granted.")
-        raise _build_field_error("amount", message, left=format_money(left, row.currency))
-
-    open_on = load_first_unlocked_date(unit.session)
-    if command.done_on and command.done_on != existing.done_on and command.done_on < open_on:
-        message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
-        until = format_short_date(open_on - timedelta(days=1))
-        first = format_short_date(open_on)
-        raise _build_field_error("done_on", message, until=until, first=first)
-
-
-def _choose_given_up(
-    unit: WriteUnit, row: GrantRow, kind: GrantStepKind, existing: GrantStepRow, rest: Decimal
-) -> Decimal:
-    """Return how much of ``rest``, which a payment leaves unpaid, is no longer awaited, and tell the user."""
-    if kind is not GrantStepKind.BALANCE:
-        return ZERO if existing.kind is GrantStepKind.BALANCE else min(row.given_up, rest)
-
-    advances = [advance for advance in row.advances if advance is not existing]
-    is_final = bool(advances) and all(advance.done_on for advance in advances)
-    if rest:
-        if is_final:
-            message = N_(
-                "The remaining {amount} is no longer expected. If it will be paid, record this payment as an advance."
-            )
-        else:
-            message = N_("{amount} is still expected. Record the advance, or correct the amount granted.")
-        add_notice(unit, _(message, amount=format_money(rest, row.currency)))
-    return rest if is_final else ZERO
-
-
-def _build_field_error(field: str, message: str, **values: object) -> ValidationError:
-    return ValidationError({field: UserError(message, **values)})
-
-
-def _check_granted(row: GrantRow) -> None:
-    if not row.granted:
-        raise UserError(N_("Nothing has been granted yet. Record the funder’s decision first."))
-
-
-def _check_step_date(row: GrantRow, done_on: date | None, after: GrantStepKind | None) -> None:
-    if done_on is not None and done_on > row.today:
-        raise _build_field_error("done_on", N_("This date is in the future. Enter it as the expected date."))
-    if done_on and after and (earliest := row.step(after).done_on) and done_on < earliest:
-        raise _build_field_error(
-            "done_on",
-            N_("This date is before the “{step}” step ({day}). Correct one of the two dates."),
-            step=_(after.label),
-            day=format_short_date(earliest),
-        )
-
-
-N_("Expense “{label}” recorded")  # stays translated for the history of older files
-
-
-def _save_grant_record(unit: WriteUnit, command: SaveGrant) -> Grant:
-    funder = get_or_create_funder(unit, command.funder)
-    action = get_or_create_action(unit, command.action)
-
-    grant = Grant() if command.id is None else unit.edit(Grant, command.id, command.version)
-    grant.funder_id = funder.id
-    grant.action_id = action.id
-    grant.aid = command.aid
-    grant.year_from = command.year_from
-    grant.year_to = command.year_to or command.year_from
-    grant.asked = command.asked
-    return unit.add(grant)
-
-
-def _build_or_edit_step(unit: WriteUnit, command: SaveGrantInstalment) -> GrantStep:
-    """Return the step of an instalment with the values of the command, for the caller to save."""
-    step = GrantStep() if command.id is None else unit.edit(GrantStep, command.id, command.version)
-    step.subsidy_id = command.subsidy_id
-    step.kind = command.kind
-    step.due_on = command.due_on
-    step.done_on = command.done_on
-    step.amount = command.amount
-    return step

@@ -21,7 +21,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules.events import EventKind, EventState, RegistrationState
-from secretariat.features.grants.report_figures import load_grant_year_figures
+from secretariat.features.grants.queries.activity_figures import load_grant_year_figures
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.rules.agenda_titles import parse_report_year

@@ -6,7 +6,7 @@ from secretariat.features.dues.documents.deposit_slips import build_deposit_slip
 from secretariat.features.dues.queries.payment_batches import load_slip_lines
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
-from secretariat.features.grants.report_figures import load_grant_year_figures
+from secretariat.features.grants.queries.activity_figures import load_grant_year_figures
 from secretariat.features.members.queries.membership_cards import load_cards_draft, load_default_card_ids
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.pdf.letter_to_email import render_letter_text

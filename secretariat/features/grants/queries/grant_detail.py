@@ -16,19 +16,8 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.grants.models import ActionBudget, Grant, GrantFile
 from secretariat.features.grants.queries import book
 from secretariat.features.grants.queries.grants import get_grant_row, load_grants
-from secretariat.features.grants.rows import (
-    AccountsVote,
-    GrantDetail,
-    GrantFileRow,
-    GrantRow,
-    sum_optional_amounts,
-)
-from secretariat.features.grants.rules import (
-    QUESTIONS,
-    ZERO,
-    AidType,
-    GrantStatus,
-)
+from secretariat.features.grants.rows import AccountsVote, GrantDetail, GrantFileRow, GrantRow, sum_optional_amounts
+from secretariat.features.grants.rules import QUESTIONS, ZERO, AidType, GrantStatus
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject

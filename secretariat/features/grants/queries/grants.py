@@ -17,13 +17,7 @@ from secretariat.features.association.queries import load_association, load_asso
 from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.grants.models import ActionBudget, ExpenseShare, Funder, Grant, GrantStep
 from secretariat.features.grants.queries import book
-from secretariat.features.grants.rows import (
-    GrantDeadline,
-    GrantIncomeRow,
-    GrantRow,
-    GrantStepRow,
-    sum_optional_amounts,
-)
+from secretariat.features.grants.rows import GrantDeadline, GrantIncomeRow, GrantRow, GrantStepRow, sum_optional_amounts
 from secretariat.features.grants.rules import (
     AGREEMENT_THRESHOLD,
     AHEAD_DAYS,
