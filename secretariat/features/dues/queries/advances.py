@@ -101,7 +101,7 @@ def load_payments_to_resplit(session: Session, party_ids: Collection[int], since
 
 
 def _is_set(id_column: InstrumentedAttribute[int | None]) -> ColumnElement[bool]:
-    """Build the SQL condition that a column holds an id. Ids are positive, so it leaves out only NULL."""
+    """Build the SQL condition that a column holds an id. SQLite answers a range from the index, unlike IS NOT NULL."""
     return id_column > 0
 
 

@@ -27,6 +27,9 @@ _PAST_SEASON_COUNT = 2
 def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int], year: int | None) -> EnrolmentDraft:
     """Load the form of some members, or of a new one, for the season that starts in ``year``; by default this one."""
     running_year = load_period(session, today).year
+    previous_year = running_year - 1
+    next_year = running_year + 1
+
     year = year or running_year
     years = _list_years(session, today, year)
     if not party_ids and not can_choose_first_season(session):
@@ -35,9 +38,9 @@ def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int]
     seasons = {offered: load_season_offer(session, today, party_ids, offered) for offered in years}
 
     # With rolling years, a member's own year may have begun in the previous season.
-    previous = seasons.get(running_year - 1)
+    previous = seasons.get(previous_year)
     if year == running_year and previous is not None and not previous.is_over and len(party_ids) == 1:
-        year -= 1
+        year = previous_year
 
     rates = select(Category.id, Category.name).order_by(Category.position, Category.id)
     return EnrolmentDraft(
@@ -45,7 +48,7 @@ def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int]
         name=session.scalar(select(Party.name).where(Party.id.in_(party_ids[:1]))) or "",
         seasons=seasons,
         year=year,
-        asks_season=year == running_year and year + 1 in seasons,
+        asks_season=year == running_year and next_year in seasons,
         rate_names=dict(session.execute(rates).all()),
         activity_names=load_activity_names(session),
         currency=load_currency(session).code,
@@ -60,12 +63,13 @@ def can_choose_first_season(session: Session) -> bool:
 
 
 def _list_years(session: Session, today: date, shown_year: int) -> list[int]:
+    """List the seasons to offer: the one shown, the running one, the last past ones, and the next if it is open."""
     running = load_period(session, today)
-    running_year = running.year
-    first_year = load_first_year(session, running)
-    years = {shown_year, running_year, *range(max(first_year, running_year - _PAST_SEASON_COUNT), running_year)}
+    first_year = max(load_first_year(session, running), running.year - _PAST_SEASON_COUNT)
+    years = {shown_year, running.year, *range(first_year, running.year)}
     if find_open_next_season(session, today) is not None:
-        years.add(running_year + 1)
+        next_year = running.year + 1
+        years.add(next_year)
     return sorted(years)
 
 

@@ -12,13 +12,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.dues.queries.enrolments import (
-    DueState,
-    is_not_enrolled,
-    load_due_states,
-    load_later_joiner_ids,
-    load_members,
-)
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
+from secretariat.features.dues.queries.enrolments import is_not_enrolled, load_later_joiner_ids, load_members
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
@@ -105,6 +100,7 @@ def load_renewals(
 
     on = on or terms.today
     if terms.starts_on <= on:
+        # A member whose own year has not begun yet is still in the year that began in the previous season.
         waiting_ids = {party_id for party_id, due in renewals.items() if due.starts_on > on}
         if waiting_ids:
             renewals = {party_id: due for party_id, due in renewals.items() if party_id not in waiting_ids}

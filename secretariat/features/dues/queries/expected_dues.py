@@ -49,8 +49,12 @@ def load_payment_season(
 def load_labelled_year(session: Session, today: date, label: str) -> int | None:
     """Return the starting year of the season that a payment's label names, or None unless it can be paid."""
     year = find_labelled_year(label)
-    if year is None or year > load_period(session, today).year + 1:
+    if year is None:
         return None
+    next_year = load_period(session, today).year + 1
+    if year > next_year:
+        return None
+
     terms = load_season_terms(session, today, year)
     return None if terms.is_closed or terms.scale_id is None else year
 
@@ -73,14 +77,17 @@ def load_expected_dues(
             coming = plan_enrolments(session, load_season_terms(session, today, year), party_ids)
             plans += [due for due in coming.by_party.values() if paid_on < due.starts_on <= horizon]
     elif season.is_running and with_next and (season.is_late or find_open_next_season(session, today)):
-        plans += load_renewals(session, load_season_terms(session, today, season.running_year + 1), party_ids).values()
+        next_year = season.running_year + 1
+        plans += load_renewals(session, load_season_terms(session, today, next_year), party_ids).values()
     return price_expected_dues(session, today, plans)
 
 
 def _plan_paid_season(session: Session, season: PaymentSeason, party_ids: Collection[int] | None) -> list[PlannedDue]:
     terms = load_season_terms(session, season.today, season.year or season.running_year)
+    is_past = terms.year < season.current_year
+    # Unless the season is named, a payment made near its end may be an early renewal.
     is_meant = season.year is not None or season.paid_on <= terms.ends_on - EARLY_PAYMENT
-    if terms.year < season.current_year and is_meant and terms.scale_id is not None and not season.is_rolling:
+    if is_past and is_meant and terms.scale_id is not None and not season.is_rolling:
         # A member who is typed late may have been enrolled for a later season first.
         return list(plan_enrolments(session, terms, party_ids).by_party.values())
     return list(load_renewals(session, terms, party_ids, on=season.paid_on).values())
@@ -153,9 +160,9 @@ def propose_renewals(
         for member in due.plan.enrollees:
             if member.party_id in chosen_ids:
                 proposed.setdefault(member.party_id, []).append(due)
-                payer_ids.setdefault(member.household_id, member.party_id)
+                if member.household_id is not None:
+                    payer_ids.setdefault(member.household_id, member.party_id)
 
-    payer_ids.pop(None, None)
     if choices.with_housemates and payer_ids:
         housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(payer_ids))
         for due in load_expected_dues(session, season, session.scalars(housemates).all()):

@@ -13,7 +13,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.expected_dues import price_without, propose_renewals
 from secretariat.features.dues.queries.payments import load_open_charges
 from secretariat.features.dues.queries.rates import load_season
-from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, FullPaymentPlan
+from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations
 from secretariat.features.ledger.queries.allocations import load_held_amounts
@@ -83,12 +83,11 @@ def plan_full_payment(
 ) -> FullPaymentPlan:
     """Plan the payment of all that members have left to pay for a season, apart from what held cheques cover."""
     proposed = propose_renewals(session, season, party_ids, choices)
-    expected: dict[int, ExpectedDue] = {}
-    expected_by_party: dict[int, list[Charge]] = {}
-    for party_id, dues in proposed.items():
-        for due in price_without(session, season.today, dues, choices.left_out_ids):
-            expected[due.charge.id] = due
-            expected_by_party.setdefault(party_id, []).append(due.charge)
+    priced = {
+        party_id: list(price_without(session, season.today, dues, choices.left_out_ids))
+        for party_id, dues in proposed.items()
+    }
+    expected = {due.charge.id: due for due in chain.from_iterable(priced.values())}
 
     open_charges = load_open_charges(session, party_ids, with_covered=True)
     held = load_held_amounts(session)
@@ -99,7 +98,7 @@ def plan_full_payment(
     names: dict[int, str] = {}
     for party_id in party_ids:
         owed = [charge for charge in apply_allocations(open_charges.get(party_id, ()), held) if charge.balance > 0]
-        has_dues = selection.add_member(party_id, owed, expected_by_party.get(party_id, ()))
+        has_dues = selection.add_member(party_id, owed, [due.charge for due in priced.get(party_id, ())])
         if has_dues:
             names[party_id] = all_names[party_id]
 

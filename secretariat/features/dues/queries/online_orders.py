@@ -110,7 +110,12 @@ def _add_statement_lines(session: Session, orders: dict[str, OnlineOrder], erase
     )
 
     for line, match in session.execute(query):
-        order = _get_or_add_order(orders, line.reference or erased_references[match.transaction_id or 0])
+        reference = line.reference
+        if not reference:
+            assert match.transaction_id is not None  # the line was selected for its match
+            reference = erased_references[match.transaction_id]
+
+        order = _get_or_add_order(orders, reference)
         order.payer = order.payer or line.payer
         if line not in order.lines:
             order.lines.append(line)

@@ -17,7 +17,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due, Enrolment, StoredShare
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.queries.due_shares import load_due_shares
-from secretariat.features.dues.queries.enrolments import DueState, load_due_states
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.record_changes import load_record_changes
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares

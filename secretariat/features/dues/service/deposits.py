@@ -25,7 +25,7 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
-from secretariat.features.dues.queries import deposits
+from secretariat.features.dues.queries import deposits, payment_batches
 from secretariat.features.dues.queries.payments import load_payer_accounts, load_payer_and_debtor_keys
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, UndepositedCheques
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
@@ -104,7 +104,7 @@ class DepositSlipActions(PaymentActions):
     def payment_batch(self, payment_ids: Collection[int] = ()) -> PaymentBatchDetail:
         """Load the batch entry data for those given payments that are neither cancelled nor deposited."""
         with self._store.read() as unit:
-            return deposits.load_payment_batch_detail(unit.session, self._today(unit), payment_ids)
+            return payment_batches.load_payment_batch_detail(unit.session, self._today(unit), payment_ids)
 
     def undeposited_cheques(self, on: date | None = None) -> UndepositedCheques:
         """Load the cheques that can be deposited on a date (default: today)."""
@@ -127,7 +127,7 @@ class DepositSlipActions(PaymentActions):
         with self._store.read() as unit:
             _check_not_cancelled(unit.get(DepositSlip, slip_id))
             (deposit_slip,) = deposits.load_deposit_slip_rows(unit.session, DepositSlip.id == slip_id)
-            lines = deposits.load_slip_lines(unit.session, self._today(unit), slip_id)
+            lines = payment_batches.load_slip_lines(unit.session, self._today(unit), slip_id)
 
             association = load_association_detail(unit.session)
             account = unit.get(Account, unit.get(DepositSlip, slip_id).account_id)

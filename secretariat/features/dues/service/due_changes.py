@@ -17,7 +17,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Instalment, StoredShare
-from secretariat.features.dues.queries.enrolments import DueState, load_due_states
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
 from secretariat.features.dues.rules.pricing import Enrollee

@@ -9,7 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues import queries
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.dues.service.due_changes import add_settlement_line, find_change_date
 from secretariat.features.ledger.corrections import (
     find_correction_date,

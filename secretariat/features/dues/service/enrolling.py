@@ -13,8 +13,8 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms

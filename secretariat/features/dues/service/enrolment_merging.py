@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign, Due, Enrolment, StoredShare
 from secretariat.features.dues.queries.due_shares import load_priced_amounts
-from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.dues.queries.merged_enrolments import (
     EnrolmentPair,
     load_carried_activities,

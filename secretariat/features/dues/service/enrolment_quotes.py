@@ -8,8 +8,8 @@ from sqlalchemy import select
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
 from secretariat.features.dues.service.repricing import load_related_ids

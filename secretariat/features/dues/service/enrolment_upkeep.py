@@ -8,7 +8,7 @@ from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due, Enrolment, OrderItem
-from secretariat.features.dues.queries.enrolments import select_received
+from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.dues.service.due_changes import (
     can_delete_due,

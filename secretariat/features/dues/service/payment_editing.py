@@ -231,7 +231,7 @@ class _PaymentEditor:
         return (self._amount, self._account_id) != (self._payment.amount, self._payment.account_id)
 
     def _warn_of_receipt(self) -> None:
-        from secretariat.features.dues.queries.letter_recipients import has_receipt  # mail is slow to load
+        from secretariat.features.dues.queries.receipt_payers import has_receipt
 
         if has_receipt(self._unit.session, self._payment):
             self._unit.notices.append(_("A receipt was written for this payment. Send a new one after the change."))

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.dues.queries.enrolments import DueState
+from secretariat.features.dues.queries.due_states import DueState
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.due_changes import get_adjustment_kind

@@ -13,7 +13,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign, Enrolment
-from secretariat.features.dues.queries.enrolments import select_received
+from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.service.later_payments import resplit_payments

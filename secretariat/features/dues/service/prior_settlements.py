@@ -9,7 +9,7 @@ from sqlalchemy import select
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.service.due_changes import add_settlement_line, find_change_date, use_credits
 from secretariat.features.ledger.invoicing import check_not_invoiced

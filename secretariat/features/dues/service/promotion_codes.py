@@ -11,7 +11,7 @@ from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split, Transaction

@@ -17,7 +17,8 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
-from secretariat.features.dues.queries.enrolments import DueState, load_due_states, load_enrollees
+from secretariat.features.dues.queries.due_states import DueState, load_due_states
+from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first

@@ -1,0 +1,113 @@
+"""Load dues with their enrollees and what has happened to them: calls, invoices, payments and changes."""
+
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.statement_cache import alias
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.reminder_schedule import CALL
+from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Payment, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.invoices import select_invoiced
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules.message_states import MessageState
+
+
+@dataclass(slots=True, kw_only=True)
+class DueState:
+    """Hold an uncancelled due with its enrollees, holder first, and what has happened to it."""
+
+    due: Due
+    enrollees: tuple[Enrollee, ...]
+    lines: list[ReceivableAdjustment] = field(default_factory=list)
+    payer_ids: set[int | None] = field(default_factory=set)
+    is_invoiced: bool = False
+    is_called: bool = False
+
+    @property
+    def total(self) -> Decimal:
+        return sum((line.amount for line in self.lines), self.due.amount)
+
+    @property
+    def tax(self) -> Decimal:
+        return sum((line.amount for line in self.lines if line.kind is AdjustmentKind.VAT), ZERO)
+
+    @property
+    def settled(self) -> Decimal:
+        """Return what was settled before the import, which is no part of the total."""
+        return -sum((line.amount for line in self.lines if line.kind is AdjustmentKind.SETTLED), ZERO)
+
+    @property
+    def price(self) -> Decimal:
+        """Return the part of the total that follows from the enrolments, without tax and changes made by hand."""
+        return self.total + self.settled - self.tax - sum((line.amount for line in self._list_manual_lines()), ZERO)
+
+    @property
+    def is_protected(self) -> bool:
+        """Return whether the amount changes only on request: it was called, invoiced, paid or set by hand."""
+        return self.is_called or self.is_invoiced or bool(self.payer_ids or self.settled) or self.is_set_by_hand
+
+    @property
+    def is_set_by_hand(self) -> bool:
+        return any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self._list_manual_lines())
+
+    def _list_manual_lines(self) -> list[ReceivableAdjustment]:
+        lines = [line for line in self.lines if not line.is_automatic and line.former_headcount is None]
+        return [line for line in lines if line.kind not in (AdjustmentKind.VAT, AdjustmentKind.SETTLED)]
+
+
+def load_due_states(session: Session, on: date, *conditions: ColumnElement[bool]) -> dict[int, DueState]:
+    """Load by id the uncancelled dues that match conditions."""
+    conditions = (*conditions, Due.cancelled_on.is_(None))
+    is_invoiced = select_invoiced(Invoice.id).where(InvoiceItem.receivable_id == Due.id).exists()
+    has_call_letter = exists().where(
+        Message.party_id == Due.party_id,
+        Message.state != MessageState.WITHDRAWN,
+        Message.mailing_id == Mailing.id,
+        Mailing.kind == CALL,
+        Mailing.about_id == Due.campaign_id,
+    )
+    rows = session.execute(select(Due, is_invoiced, has_call_letter).where(*conditions).order_by(Due.id)).all()
+    if not rows:
+        return {}
+
+    enrollees = load_enrollees_by_due(session, on, *conditions)
+    states = {
+        due.id: DueState(
+            due=due,
+            enrollees=enrollees.get(due.id, ()),
+            is_invoiced=has_invoice,
+            is_called=has_letter or due.origin is DuesOrigin.CALL,
+        )
+        for due, has_invoice, has_letter in rows
+    }
+
+    for line in session.scalars(select(ReceivableAdjustment).join(Due).where(*conditions)):
+        states[line.receivable_id].lines.append(line)
+
+    payers = select_received(Split.receivable_id, alias(Payment, "original").party_id)
+    for due_id, payer_id in session.execute(payers.join(Due, Due.id == Split.receivable_id).where(*conditions)):
+        states[due_id].payer_ids.add(payer_id)
+    return states
+
+
+def select_received(*columns: Any) -> Select[Any]:
+    """Select one row for each payment that pays a receivable, or stopped only because it bounced."""
+    payment = alias(Payment, "original")
+    stands = payment.cancelled_on.is_(None) | (payment.ending == PaymentReversal.BOUNCED)
+    return (
+        select_splits(*columns)
+        .join(payment, payment.id == original_payment_id())
+        .where(stands, Transaction.kind != TransactionKind.REVERSAL)
+        .group_by(Split.receivable_id, payment.id, payment.party_id)
+        .having(func.sum(Split.amount) > 0)
+    )
