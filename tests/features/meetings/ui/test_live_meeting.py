@@ -384,12 +384,12 @@ def test_a_vote_that_was_proclaimed_keeps_its_voters_when_people_leave(driver: L
 def test_late_load_does_not_return_to_the_previous_item(driver: LiveMeetingDriver) -> None:
     open_live_meeting(driver)
     before, after = (point.key for point in driver.page.points[:2])
-    assert driver.page.current == before
+    assert driver.page.current_key == before
     driver.page.choose_point(after)
     driver.page.choose_point(before)
     driver.page.choose_point(after)
     driver.settle()
-    assert driver.page.current == after
+    assert driver.page.current_key == after
 
 
 def test_closing_the_meeting_first_asks_about_unvoted_resolutions(driver: LiveMeetingDriver) -> None:

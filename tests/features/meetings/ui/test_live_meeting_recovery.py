@@ -57,7 +57,7 @@ def test_seats_default_to_the_number_of_candidates_and_the_term_can_be_entered_l
     user.wait()
     (election,) = driver.app.voting.elections(driver.meeting)
     assert (election.seats, len(election.active_candidates), election.term_months) == (3, 3, 24)
-    assert driver.page.current == f"election:{election.id}"
+    assert driver.page.current_key == f"election:{election.id}"
 
 
 @pytest.mark.parametrize("is_by_keys", [False, True])

@@ -8,7 +8,10 @@ import pytest
 from PySide6.QtCore import Qt
 
 from secretariat.features.meetings.rules.vote_enums import VoteProcedure
-from secretariat.features.meetings.ui.live_meeting.vote_prompts import build_vote_method_menu, format_secret_ballot_rule
+from secretariat.features.meetings.ui.live_meeting.secret_ballot import (
+    build_vote_method_menu,
+    format_secret_ballot_rule,
+)
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import LiveMeetingDriver, driver, notice_texts, open_live_meeting  # noqa: F401  (fixtures)

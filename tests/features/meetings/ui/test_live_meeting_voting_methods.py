@@ -177,7 +177,7 @@ def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     (election,) = app.voting.elections(assembly.meeting)
     assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
     kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
-    assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
+    assert (election.kind, election.is_secret, page.current_key) == (kind, True, f"election:{election.id}")
 
 
 def test_stale_load_does_not_erase_figures_being_saved(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
@@ -187,7 +187,7 @@ def test_stale_load_does_not_erase_figures_being_saved(driver: LiveMeetingDriver
 
     def save_then_show_stale_data(save: Callable[[], None]) -> None:
         with ThreadPoolExecutor(1) as executor:
-            stale = executor.submit(load_live_meeting_data, driver.app, driver.meeting, page.current).result()
+            stale = executor.submit(load_live_meeting_data, driver.app, driver.meeting, page.current_key).result()
         save()
         page.setFocus()
         page.show_data(stale)
@@ -259,7 +259,7 @@ def test_approval_counts_being_saved_survive_a_stale_load(driver: LiveMeetingDri
     count_boxes(user, 17, 0, 0, 9, 5)
 
     with ThreadPoolExecutor() as executor:
-        older = executor.submit(load_live_meeting_data, driver.app, driver.meeting, page.current).result()
+        older = executor.submit(load_live_meeting_data, driver.app, driver.meeting, page.current_key).result()
     with user.slow_computer():
         user.press("Tab")
         count_boxes(user, 12, 3)

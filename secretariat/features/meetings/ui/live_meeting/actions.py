@@ -220,7 +220,7 @@ class LiveMeetingActions:
 
     def _on_opened(self, _result: object) -> None:
         self._page.live = None
-        self._page.current = ""
+        self._page.current_key = ""
         self._page.focus_at_next_load()
         self._page.load()
 
@@ -305,7 +305,7 @@ class LiveMeetingActions:
                 return
 
         meeting_id = page.meeting_id
-        page.current = END_POINT_KEY
+        page.current_key = END_POINT_KEY
         run_action(
             self._page,
             lambda: self._app.live_meeting.close_meeting(meeting_id),

@@ -15,9 +15,10 @@ from secretariat.features.meetings.ui.live_meeting.meeting_data import LiveMeeti
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
 from secretariat.features.meetings.ui.live_meeting.opening_card import OpeningCard
-from secretariat.features.meetings.ui.live_meeting.resolution_card import DisputedBallotsStrip, NoCandidatesStrip
-from secretariat.features.meetings.ui.live_meeting.vote_prompts import RecusalPanel, SecretBallotRequestPanel
+from secretariat.features.meetings.ui.live_meeting.recusal_panel import RecusalPanel
+from secretariat.features.meetings.ui.live_meeting.secret_ballot import SecretBallotRequestPanel
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
+from secretariat.features.meetings.ui.live_meeting.vote_warning_strips import DisputedBallotsStrip, NoCandidatesStrip
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.ui.form_drafts import FormDrafts
@@ -187,8 +188,8 @@ class CurrentItemPane(QStackedWidget):
         self._pin_result_strips()
         self.select_view(live, point)
 
-        if data.current != self._point_key:  # Show a new point from the top.
-            self._point_key = data.current
+        if data.current_key != self._point_key:  # Show a new point from the top.
+            self._point_key = data.current_key
             for scroll_area in self._columns.values():
                 scroll_area.verticalScrollBar().setValue(0)
 

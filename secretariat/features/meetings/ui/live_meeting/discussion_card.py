@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
-from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
+from secretariat.features.meetings.ui.live_meeting.text_summary import strip_markdown_marks
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     Pill,

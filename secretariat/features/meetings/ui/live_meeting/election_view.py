@@ -20,6 +20,14 @@ from secretariat.features.meetings.rules.vote_enums import (
 )
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
+from secretariat.features.meetings.ui.live_meeting.card_parts import (
+    build_candidates_link,
+    build_flow_row,
+    build_import_votes_link,
+    build_print_ballot_link,
+    build_voting_method_tag,
+    set_card_compact,
+)
 from secretariat.features.meetings.ui.live_meeting.election_captions import (
     format_advance_ballots_hint,
     format_elected_names,
@@ -30,14 +38,6 @@ from secretariat.features.meetings.ui.live_meeting.election_captions import (
 from secretariat.features.meetings.ui.live_meeting.meeting_data import ElectionRoundPreview
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
-from secretariat.features.meetings.ui.live_meeting.resolution_card import (
-    build_candidates_link,
-    build_flow_row,
-    build_import_votes_link,
-    build_print_ballot_link,
-    build_voting_method_tag,
-    set_card_compact,
-)
 from secretariat.features.meetings.ui.live_meeting.round_assessment import (
     assess_round_counts,
     find_tie_needing_birth_dates,

@@ -34,13 +34,13 @@ class ElectionRoundPreview:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LiveMeetingData:
-    """Hold a meeting and its votes; ``current`` is the key of the point to show."""
+    """Hold a meeting and its votes; ``current_key`` is the key of the point to show."""
 
     association: str
     detail: LiveMeetingDetail
     resolutions: tuple[ResolutionRow, ...]
     elections: tuple[ElectionRow, ...]
-    current: str
+    current_key: str
     vote: VoteDetail | None
     preview: ElectionRoundPreview | None
     round_voters: tuple[VoterRow, ...] = ()
@@ -56,8 +56,8 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
     elections = app.voting.elections(meeting_id)
 
     points = build_agenda_points(detail.meeting.agenda, resolutions, elections)
-    current = _choose_point_key(points, point_key, has_opened=detail.opened_at is not None)
-    point = next((candidate for candidate in points if candidate.key == current), None)
+    current_key = _choose_point_key(points, point_key, has_opened=detail.opened_at is not None)
+    point = next((candidate for candidate in points if candidate.key == current_key), None)
 
     vote = app.voting.vote_detail(point.resolution.id) if point is not None and point.resolution is not None else None
     allows_advance = bool(get_allowed_advance_channels(detail.statutes)) and detail.closed_at is None
@@ -72,7 +72,7 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
         in_office=() if detail.opened_at is not None else _load_current_mandates(app, detail),
         resolutions=resolutions,
         elections=elections,
-        current=current,
+        current_key=current_key,
         vote=vote,
         preview=_load_round_preview(app, election) if election is not None else None,
         round_voters=_load_round_voters(app, election) if election is not None else (),

@@ -13,7 +13,8 @@ from secretariat.features.meetings.ui.live_meeting.actions import LiveMeetingAct
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import ENTER_KEYS
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_actions import LiveVoteActions
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_KEYS, VoteBreakdownCell
+from secretariat.features.meetings.ui.live_meeting.vote_breakdown_table import VoteBreakdownCell
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_KEYS
 from secretariat.features.meetings.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField, get_key_digit

@@ -17,7 +17,7 @@ from secretariat.features.meetings.ui.live_meeting.agenda_column import format_p
 from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.election_captions import format_elected_names
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
-from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
+from secretariat.features.meetings.ui.live_meeting.text_summary import shorten_to_first_line, strip_markdown_marks
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
 from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES, build_quorum_segments, format_quorum_margin

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from functools import partial
-from typing import Any
+from typing import TypeVar
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import Qt
@@ -17,9 +17,9 @@ from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_short_date, format_time, join_details
+from secretariat.core.locale_formatting import format_date, format_time, join_details
 from secretariat.core.roles import Permission
-from secretariat.core.text_normalization import capitalise_first, search_key
+from secretariat.core.text_normalization import search_key
 from secretariat.core.tones import Tone
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
@@ -30,9 +30,9 @@ from secretariat.features.meetings.rules.proxies import (
     WAIVABLE_DEFECTS,
     ProxyStatus,
 )
-from secretariat.features.meetings.text.meeting_phrases import format_vote_count
+from secretariat.features.meetings.ui.live_meeting.proxy_columns import COUNTING_STATUSES, build_proxy_columns
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker, VoterSearchIndex
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
@@ -53,89 +53,18 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
 from secretariat.ui.widgets.notice_bar import ResultStrip
-from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-COUNTING_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED})
-_STATUS_STYLES: dict[ProxyStatus, tuple[Tone, str]] = {
-    ProxyStatus.COUNTS: ("ok", "done"),
-    ProxyStatus.EXPECTED: ("ok", "wait"),
-    ProxyStatus.IN_POT: ("warn", "act"),
-    ProxyStatus.TO_REASSIGN: ("warn", "act"),
-    ProxyStatus.SUSPENDED: ("info", "wait"),
-    ProxyStatus.FALLEN: ("neutral", "none"),
-    ProxyStatus.WITHDRAWN: ("neutral", "none"),
-    ProxyStatus.REPLACED: ("neutral", "none"),
-}
-_INVALID_STYLE: tuple[Tone, str] = ("bad", "act")  # for every other status
 _NARROW_WIDTH = 820
 _MIN_TABLE_HEIGHT = 176
 _UNFINISHED = N_("This scan was ignored. Finish entering the current proxy, then scan again.")
+_ALL_CHIP = "all"
+_VALID_CHIP = "good"
+_TO_ASSIGN_CHIP = "open"
+_INVALID_CHIP = "bad"
 
-
-def _get_tone(row: ProxyRow) -> Tone:
-    tone, _sign = _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
-    return tone
-
-
-def _get_sign(row: ProxyRow) -> str:
-    _tone, sign = _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
-    return sign
-
-
-def _format_holder(row: ProxyRow) -> str:
-    return row.holder or _("Blank")
-
-
-def _format_status(row: ProxyRow) -> str:
-    if row.waived and row.standing in COUNTING_STATUSES:
-        return _("Counted anyway")
-    return capitalise_first(_(PROXY_STATUS_LABELS[row.standing]))
-
-
-def build_proxy_columns() -> tuple[TableColumn, ...]:
-    """Build the columns of the proxies table: giver, holder, date and status."""
-    return (
-        TableColumn(
-            key="giver",
-            title=lambda: _("Given by"),
-            kind="two_lines",
-            width=220,
-            min_width=160,
-            stretch=2,
-            second=lambda row: join_details(row.giver_number, format_vote_count(row.giver_votes)),
-            sort=lambda row: row.sort_key,
-        ),
-        TableColumn(
-            key="holder",
-            title=lambda: _("Proxy holder"),
-            text=_format_holder,
-            kind="two_lines",
-            width=200,
-            min_width=160,
-            stretch=2,
-            second=lambda row: _("named: {name}", name=row.original_holder) if row.original_holder else "",
-        ),
-        TableColumn(
-            key="dated",
-            title=lambda: _("Dated"),
-            text=lambda row: format_short_date(row.dated_on) if row.dated_on else "",
-            sort=lambda row: str(row.dated_on or ""),
-            width=116,
-        ),
-        TableColumn(
-            key="standing",
-            title=lambda: pgettext("proxy", "Standing"),
-            text=_format_status,
-            kind="pill",
-            width=320,
-            max_width=320,
-            stretch=1,
-            tone=_get_tone,
-            sign=_get_sign,
-        ),
-    )
+_Result = TypeVar("_Result")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,10 +88,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context = context
         self._app = context.opened
-        self._meeting_id = 0
+        self._meeting_id = 0  # set by ``open_meeting``, before the view is shown
         self._giver_id: int | None = None
         self._holder_id: int | None = None
-        self._refused: RecordProxy | None = None
+        self._refused: RecordProxy | None = None  # the last refused proxy, which may be recorded anyway
         self._detail: MeetingDetail | None = None
 
         self.share = button(_("Share out blank proxies"), icon="split", on=self._distribute)
@@ -185,10 +114,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         self.chips = ChipBar()
         for key, text in (
-            ("all", _("All")),
-            ("good", pgettext("proxies", "Valid")),
-            ("open", _("To assign")),
-            ("bad", _("Not valid")),
+            (_ALL_CHIP, _("All")),
+            (_VALID_CHIP, pgettext("proxies", "Valid")),
+            (_TO_ASSIGN_CHIP, _("To assign")),
+            (_INVALID_CHIP, _("Not valid")),
         ):
             self.chips.add_state(key, text)
 
@@ -306,10 +235,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.model.replace(proxies.rows)
         self.chips.set_counts(
             {
-                "all": len(proxies.rows),
-                "good": sum(proxy.standing in COUNTING_STATUSES for proxy in proxies.rows),
-                "open": proxies.open_count,
-                "bad": proxies.refused,
+                _ALL_CHIP: len(proxies.rows),
+                _VALID_CHIP: sum(proxy.standing in COUNTING_STATUSES for proxy in proxies.rows),
+                _TO_ASSIGN_CHIP: proxies.open_count,
+                _INVALID_CHIP: proxies.refused,
             }
         )
 
@@ -349,9 +278,11 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
     def _filter(self, key: str) -> None:
         tests = {
-            "good": lambda proxy: proxy.standing in COUNTING_STATUSES,
-            "open": lambda proxy: proxy.standing in ASSIGNABLE_STATUSES,
-            "bad": lambda proxy: proxy.standing not in COUNTING_STATUSES and proxy.standing not in ASSIGNABLE_STATUSES,
+            _VALID_CHIP: lambda proxy: proxy.standing in COUNTING_STATUSES,
+            _TO_ASSIGN_CHIP: lambda proxy: proxy.standing in ASSIGNABLE_STATUSES,
+            _INVALID_CHIP: lambda proxy: (
+                proxy.standing not in COUNTING_STATUSES and proxy.standing not in ASSIGNABLE_STATUSES
+            ),
         }
         self.model.set_filter("standing", tests.get(key))
 
@@ -381,7 +312,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self.handle_scan(code)
 
     def _choose_giver(self, party_id: int, _with_control: bool) -> None:
-        if not party_id:
+        if party_id == NOBODY:
             return
         if self._refused is not None and self._refused.giver_id != party_id:
             self._clear()  # Do not carry the refused form's holder over to the next one.
@@ -391,8 +322,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.holder.field.setFocus()
 
     def _choose_holder(self, party_id: int, _with_control: bool) -> None:
-        self._holder_id = party_id or None
-        if party_id:
+        if party_id == NOBODY:  # a blank proxy
+            self._holder_id = None
+        else:
+            self._holder_id = party_id
             self._show_picked_name(self.holder, party_id)
         self.dated.setFocus()
         self.dated.selectAll()
@@ -487,7 +420,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         def on_error(error: UserError) -> None:
             self._refused = command
             self._show_status("bad", str(error), can_force=True)
-            self.giver.field.setFocus()  # Further typing must not trigger « Record all the same ».
+            self.giver.field.setFocus()  # Further typing must not trigger « Record anyway ».
 
         act(
             self._context,
@@ -514,7 +447,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _assign(self, party_id: int, _with_control: bool) -> None:
         chosen = self.table.select_action_row()
-        if chosen is not None and party_id:
+        if chosen is not None and party_id != NOBODY:
             self.target.clear()
             self._run_action(lambda: self._app.proxies.assign(chosen.id, party_id, chosen.version))
 
@@ -545,7 +478,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         self._run_action(lambda: self._app.proxies.distribute(meeting_id), then=on_done)
 
-    def _run_action(self, work: Callable[[], Any], then: Callable[[Any], Any] | None = None) -> None:
+    def _run_action(self, work: Callable[[], _Result], then: Callable[[_Result], None] | None = None) -> None:
         act(
             self._context,
             lambda _progress: work(),

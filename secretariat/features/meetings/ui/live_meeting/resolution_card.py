@@ -1,78 +1,38 @@
-"""Show the resolution being voted, with its slate and the warnings about it."""
+"""Show the resolution being voted, with the links that act on it."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
-from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
-from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail
-from secretariat.features.meetings.voting.text import format_advance_vote_issue
+from secretariat.features.meetings.ui.live_meeting.card_parts import (
+    build_candidates_link,
+    build_flow_row,
+    build_import_votes_link,
+    build_print_ballot_link,
+    build_voting_method_tag,
+    set_card_compact,
+)
+from secretariat.features.meetings.ui.live_meeting.text_summary import (
+    MAX_SUMMARY_LENGTH,
+    shorten_to_first_line,
+    strip_markdown_marks,
+)
+from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow, VoteDetail
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
-    Avatar,
     Pill,
     button,
-    clear_layout,
     column,
     label,
     row,
-    set_layout_spacing,
-    show_added_widgets,
-    wrap_layout,
 )
-from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_bar import ResultStrip
 
-MAX_SUMMARY_LENGTH = 220
 UNFINISHED_STATES = (ResolutionState.PENDING, ResolutionState.OPEN)
-_MAX_COLUMNS = 4
-
-
-def build_flow_row(*parts: QWidget) -> QWidget:
-    """Build a container that lays out widgets side by side and wraps them."""
-    widget = QWidget()
-    flow = FlowLayout(widget, spacing=8)
-    for part in parts:
-        flow.addWidget(part)
-    return widget
-
-
-def build_voting_method_tag(on: Callable[[], object]) -> QPushButton:
-    """Build the tag button that shows and changes the voting method."""
-    widget = button("", "tag", icon="down", on=on, tip=_("Change the voting method (M)"))
-    widget.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
-    return widget
-
-
-def build_print_ballot_link(on: Callable[[], object]) -> QPushButton:
-    return button(_("Print the ballots"), "link", icon="printer", compact=True, on=on)
-
-
-def build_candidates_link(on: Callable[[], object]) -> QPushButton:
-    return button(_("Seats and candidates…"), "link", icon="people", compact=True, on=on)
-
-
-def build_import_votes_link(on: Callable[[], object]) -> QPushButton:
-    """Build the link that imports the result file of votes cast in advance."""
-    widget = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
-    widget.setToolTip(_("Import online or postal votes (I)"))
-    return widget
-
-
-def set_card_compact(card: CardPanel, is_compact: bool) -> None:
-    """Reduce or restore the margins and spacing of a card, for small windows."""
-    margins = (16, 5, 16, 5) if is_compact else (20, 14, 20, 14)
-    card.content.setContentsMargins(*margins)
-    card.content.setSpacing(0 if is_compact else 8)
 
 
 class ResolutionCard(CardPanel):
@@ -217,112 +177,3 @@ class ResolutionCard(CardPanel):
         self.expand_button.setText(_("Show less") if self._is_expanded else _("Full text"))
         self.text.setText(plain.strip() if self._is_expanded else shorten_to_first_line(plain))
         self.text.setVisible(bool(self.text.text()))
-
-
-def strip_markdown_marks(markdown: str) -> str:
-    """Remove the heading, quote and bold marks from Markdown text."""
-    lines = (line.strip().lstrip("#>").strip() for line in markdown.strip().splitlines())
-    return "\n".join(lines).replace("**", "").replace("__", "")
-
-
-def shorten_to_first_line(text: str) -> str:
-    """Return the first line of a text, cut at a word if too long, with an ellipsis if shortened."""
-    first = text.partition("\n")[0]
-    if len(first) <= MAX_SUMMARY_LENGTH:
-        return first + ("…" if first != text else "")
-    return first[:MAX_SUMMARY_LENGTH].rpartition(" ")[0] + "…"
-
-
-class NoCandidatesStrip(ResultStrip):
-    """Warn that an election item has no candidates and offer to enter them."""
-
-    candidates_requested = Signal()
-
-    def __init__(self) -> None:
-        super().__init__("warn")
-        self.enter = button(
-            _("Enter the candidates…"), "primary", icon="people", large=True, on=self.candidates_requested.emit
-        )
-        self.add_action(self.enter)
-
-    def show_point(self, point: AgendaPoint | None) -> None:
-        """Show the warning only for an election item whose resolution is pending and has no text."""
-        item = point.item if point is not None else None
-        resolution = point.resolution if point is not None else None
-        is_waiting = resolution is not None and resolution.state is ResolutionState.PENDING and not resolution.text
-        is_unprepared = is_waiting and item is not None and item.subject is AgendaSubject.ELECTION
-        self.set_result(
-            "warn",
-            _("No candidate is entered for this election") if is_unprepared else "",
-            _("Enter the candidates. A plain for-or-against vote elects nobody."),
-        )
-
-
-class DisputedBallotsStrip(ResultStrip):
-    """Ask whether doubtful advance ballots count; ``settled`` carries the doubt and the answer."""
-
-    settled = Signal(object, bool)
-
-    def __init__(self) -> None:
-        super().__init__("warn")
-        self._doubt: AdvanceVoteIssue | None = None
-        self.keep = button(_("Count these votes"), icon="check", on=lambda: self.settled.emit(self._doubt, True))
-        self.drop = button(_("Do not count them"), icon="x", on=lambda: self.settled.emit(self._doubt, False))
-        self.add_action(wrap_layout(column(self.keep, self.drop, spacing=4)))
-
-    def show_doubt(self, doubt: AdvanceVoteIssue | None) -> None:
-        """Show a doubt about advance ballots, or hide the strip for None."""
-        self._doubt = doubt
-        detail = _("The chair decides. The decision will appear in the minutes.")
-        if doubt is not None and doubt.set_aside > doubt.votes:
-            detail += " " + _(
-                "This vote cannot be removed on its own. All {count} votes cast in advance would be discarded.",
-                count=doubt.set_aside,
-            )
-        self.set_result("warn", format_advance_vote_issue(doubt) if doubt is not None else "", detail)
-
-    def act(self) -> bool:
-        """Handle Enter: click the focused button of the strip, and return whether there was one."""
-        pressed = next((control for control in (self.keep, self.drop) if control.hasFocus()), None)
-        if pressed is not None:
-            pressed.click()
-        return pressed is not None
-
-
-class SlateCard(CardPanel):
-    """Show the candidates who are elected together by one vote."""
-
-    def __init__(self) -> None:
-        super().__init__(margins=(20, 10, 20, 10), spacing=0)
-        self._layout_key: object = None
-        self._grid = QGridLayout()
-        set_layout_spacing(self._grid, spacing=8)
-        self.add(self._grid)
-        self.hide()
-
-    def show_list(self, election: ElectionRow | None, *, is_compact: bool) -> None:
-        """Show the candidates of a slate, or hide the card if there are none."""
-        candidates = election.active_candidates if election is not None else ()
-        people = [
-            (candidate.name, candidate.organisation, format_reasons(candidate.warnings)) for candidate in candidates
-        ]
-        self.setVisible(bool(people))
-        if (people, is_compact) == self._layout_key:
-            return
-
-        self._layout_key = (people, is_compact)
-        column_count = _MAX_COLUMNS - 1 if is_compact else _MAX_COLUMNS
-        clear_layout(self._grid)
-        for index, (name, organisation, warning) in enumerate(people):
-            labels = [label(name, "medium", wrap=True)]
-            if organisation:
-                labels.append(label(organisation, "small", wrap=True))
-            if warning:
-                labels.append(label(warning, "small", tone="warn", wrap=True))
-            cell = wrap_layout(row(Avatar(name), (column(*labels, spacing=0), 1)))
-            row_index, column_index = divmod(index, column_count)
-            self._grid.addWidget(cell, row_index, column_index)
-
-        for index in range(_MAX_COLUMNS):
-            self._grid.setColumnStretch(index, 1 if index < column_count else 0)
-        show_added_widgets(self._grid)

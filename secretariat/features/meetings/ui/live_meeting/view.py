@@ -40,6 +40,7 @@ NARROW_WIDTH = 1200
 LOW_HEIGHT = 640
 LEFT_WIDTH = 336
 NARROW_LEFT_WIDTH = 304
+_NO_MEETING = 0  # in place of the meeting's id, until one is shown
 
 
 class LiveMeetingView(Page, ScanHandler):
@@ -53,14 +54,14 @@ class LiveMeetingView(Page, ScanHandler):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.context = context
         self.app = context.opened
-        self.meeting_id = 0
+        self.meeting_id = _NO_MEETING
         tools = MEETING_TOOLS.enabled(context.features)
         self.vote_tool = next((tool for tool in tools if tool.step is MeetingStep.VOTE), None)
 
         self.live: LiveMeetingState | None = None
         self.finder = VoterSearchIndex(())
         self.points: tuple[AgendaPoint, ...] = ()
-        self.current = ""
+        self.current_key = ""  # the key of the point shown; empty to let the next load choose it
         self._focuses_after_load = False
         self._is_agenda_temporary = False  # shown for a note only
         self.typed_ahead = KeystrokeBuffer(self)  # while a vote is being opened
@@ -107,7 +108,7 @@ class LiveMeetingView(Page, ScanHandler):
         """Load and show the meeting with the given id."""
         if record_id != self.meeting_id:
             self.live = None
-            self.current = ""
+            self.current_key = ""
             self.presence.check_in.show_status("ok", "")
         self.meeting_id = record_id
         draft = self.context.drafts.get(self._get_note_draft_key()) or {}
@@ -135,9 +136,10 @@ class LiveMeetingView(Page, ScanHandler):
 
     def handle_scan(self, code: str) -> bool:
         """Check in the holder of a scanned card without moving the focus; False if check-in is closed."""
-        if self.presence.check_in.isEnabled():
+        is_check_in_open = self.presence.check_in.isEnabled()
+        if is_check_in_open:
             self.presence.check_in.arrival.submit_code(code)
-        return self.presence.check_in.isEnabled()
+        return is_check_in_open
 
     def new_record(self) -> None:
         """Start a note for the minutes (Ctrl+N)."""
@@ -164,9 +166,11 @@ class LiveMeetingView(Page, ScanHandler):
         if self.presence.check_in.is_busy:
             self.presence.check_in.end_departure()
             return
-        if self.presence.check_in.restore_focus():
+        was_focus_restored = self.presence.check_in.restore_focus()
+        if was_focus_restored:
             return
-        if self.centre.close_prompt():
+        was_prompt_closed = self.centre.close_prompt()
+        if was_prompt_closed:
             return
 
         if isinstance(focus, (QLineEdit, QPlainTextEdit)) and self.live is not None and self.live.is_open:
@@ -190,9 +194,9 @@ class LiveMeetingView(Page, ScanHandler):
 
     def load(self) -> None:
         """Reload the meeting in the background."""
-        if self.meeting_id:
+        if self.meeting_id != _NO_MEETING:
             self.live_query.set_query(
-                lambda app: load_live_meeting_data(app, self.meeting_id, self.current), self.show_data
+                lambda app: load_live_meeting_data(app, self.meeting_id, self.current_key), self.show_data
             )
 
     def load_soon(self) -> None:
@@ -214,7 +218,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.live.can_import_votes = allows_advance and self.vote_tool is not None
         self.header.set_association(data.association)
         self.points = build_agenda_points(data.detail.meeting.agenda, data.resolutions, data.elections)
-        self.current = data.current
+        self.current_key = data.current_key
         self.live.part_quorum = self._get_extraordinary_quorum(data)
         self.live.advance_polls = data.advance_polls
 
@@ -224,7 +228,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.opening.set_known_people(data.in_office, self.app.store.person)
         self.opening.show_live(self.live, self.finder)
         self.recusal.set_live(self.live, self.finder)
-        self.agenda.show_points(self.points, self.current, has_opened=data.detail.opened_at is not None)
+        self.agenda.show_points(self.points, self.current_key, has_opened=data.detail.opened_at is not None)
         self._show_notes()
         self.centre.show_data(data, self.live, self.current_point(), self._format_next_point())
         self.keys.show_keys(list_key_hints(self.live, self.current_point()))
@@ -294,14 +298,14 @@ class LiveMeetingView(Page, ScanHandler):
 
     def current_point(self) -> AgendaPoint | None:
         """Return the agenda point shown in the centre, or None."""
-        return next((point for point in self.points if point.key == self.current), None)
+        return next((point for point in self.points if point.key == self.current_key), None)
 
     def choose_point(self, key: str) -> None:
         """Save pending input and switch to the agenda point with the given key."""
         self.name_detector.end()
         self.agenda.notes.submit_pending()
         self.flush_counts()
-        self.current = key
+        self.current_key = key
         if self.current_point() is None:  # The point was just added.
             self._focuses_after_load = True
         self.centre.no_candidates.show_point(self.current_point())  # It must take the focus before the reload.
@@ -321,7 +325,7 @@ class LiveMeetingView(Page, ScanHandler):
             self.choose_point(following.key)
         else:
             self.agenda.notes.submit_pending()
-            self.current = END_POINT_KEY
+            self.current_key = END_POINT_KEY
             self._focuses_after_load = True
             self.load()
 
@@ -329,8 +333,8 @@ class LiveMeetingView(Page, ScanHandler):
         """Return the next unfinished agenda point, wrapping around to skipped votes, or None."""
         keys = [point.key for point in self.points]
         candidates = list(self.points)
-        if self.current in keys:
-            index = keys.index(self.current)
+        if self.current_key in keys:
+            index = keys.index(self.current_key)
             skipped_votes = [point for point in self.points[:index] if not point.is_discussion]
             candidates = [*self.points[index + 1 :], *skipped_votes]
         return next((point for point in candidates if not point.is_done), None)
@@ -367,13 +371,13 @@ class LiveMeetingView(Page, ScanHandler):
 
     def toggle_agenda(self) -> None:
         """Show or hide the agenda. On a narrow window it replaces the left column."""
-        is_shown = self.agenda.isHidden()
+        shows_agenda = self.agenda.isHidden()
         self._is_agenda_temporary = False
-        if is_shown and self.width() < NARROW_WIDTH:
+        if shows_agenda and self.width() < NARROW_WIDTH:
             self.presence.hide()  # Hide first: three columns would widen the window.
-        self.agenda.setVisible(is_shown)
-        self._edge.setVisible(is_shown)
-        if not is_shown:
+        self.agenda.setVisible(shows_agenda)
+        self._edge.setVisible(shows_agenda)
+        if not shows_agenda:
             self.presence.show()
 
     def _show_notes(self) -> None:

@@ -1,20 +1,16 @@
-"""Edit the counts of a vote: one box per choice, or a table by participation mode or by college."""
+"""Edit the counts of a vote in one box per choice."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
-from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
+from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.rules.vote_enums import VOTE_CHANNEL_LABELS, BallotChoice, VoteChannel
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
-    UNGROUPED,
-    CountGroup,
     VoteCountEntryModel,
     VoteResultPreview,
 )
@@ -22,21 +18,15 @@ from secretariat.features.meetings.ui.shared.vote_text import BLANK_AND_NULL, fo
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui import theme
 from secretariat.ui.indicator_painting import BarPart
-from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, VoteCountField, get_key_digit
+from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
-    ThemedIcon,
-    clear_layout,
     column,
-    divider_line,
     icon_button,
     label,
     row,
-    set_layout_spacing,
-    wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.layout_containers import CardPanel
 
 CHOICE_COLORS = {
     BallotChoice.FOR: "ok_fill",
@@ -54,14 +44,6 @@ CHOICE_KEYS = {
 }
 SHORTCUT_LETTERS = "".join(map(chr, CHOICE_KEYS)) + "SM"
 """The shortcut letters that may be followed by a digit during a vote."""
-
-_CHANNEL_ICONS = {
-    VoteChannel.ROOM: ("user", "ok"),
-    VoteChannel.REMOTE: ("video", "info"),
-    VoteChannel.PROXY: ("sign", "plum"),
-    VoteChannel.ELECTRONIC: ("globe", "info"),
-    VoteChannel.POSTAL: ("mail", "neutral"),
-}
 
 
 class Swatch(QWidget):
@@ -198,8 +180,8 @@ class CountsPanel(QWidget):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.boxes: dict[BallotChoice, VoteCountBox] = {}
-        self.counted = label("", "strong")
-        self.needed = label("", "small")
+        self.counted_label = label("", "strong")
+        self.needed_label = label("", "small")
         self.bar = StackBar(thickness=16)
 
         self._main = row(spacing=12)
@@ -214,7 +196,7 @@ class CountsPanel(QWidget):
             self.boxes[choice] = box
 
         self._root_layout = column(
-            self._main, blank_and_null, row(self.counted, None, self.needed), self.bar, spacing=12
+            self._main, blank_and_null, row(self.counted_label, None, self.needed_label), self.bar, spacing=12
         )
         self.setLayout(self._root_layout)
 
@@ -245,13 +227,15 @@ class CountsPanel(QWidget):
             if choice in BLANK_AND_NULL:
                 box.setVisible(has_ballots or bool(tally.blank_count or tally.null_count))
 
-        self.counted.setText(
+        self.counted_label.setText(
             ngettext("{total} vote of {count} counted", "{total} votes of {count} counted", present, total=tally.total)
         )
         needed = result.needed if result is not None else 0
         base = result.base_count if result is not None else 0
         shows_threshold = bool(needed and tally.total)
-        self.needed.setText(captions.format_votes_needed(needed, base, resolution.rule) if shows_threshold else "")
+        self.needed_label.setText(
+            captions.format_votes_needed(needed, base, resolution.rule) if shows_threshold else ""
+        )
 
         parts = [
             BarPart(value=tally.get_votes(choice), token=CHOICE_COLORS[choice], text=_(choice.label))
@@ -274,122 +258,3 @@ class CountsPanel(QWidget):
         self._main.setSpacing(8 if is_compact else 12)
         for box in self.boxes.values():
             box.set_compact(is_compact)
-
-
-class VoteBreakdownCell(VoteCountField):
-    """Edit the count of one choice in one group of voters."""
-
-    changed = Signal(object, object, int)
-
-    def __init__(self, group: CountGroup, choice: BallotChoice, name: str) -> None:
-        super().__init__(name, 64)
-        self._group = group
-        self.choice = choice
-        self.textEdited.connect(lambda text: self.changed.emit(self._group, self.choice, int(text or 0)))
-
-    def show_votes(self, votes: int | None) -> None:
-        """Show a count unless the user is editing the cell; None clears it."""
-        if not self.hasFocus() or votes is None:
-            self.setText("" if votes is None else str(votes))
-
-
-class VoteBreakdownTable(CardPanel):
-    """Show a row per group and a column per choice. Emits ``ended`` on Enter in the last cell."""
-
-    changed = Signal(object, object, int)
-    ended = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(16, 8, 16, 8), spacing=0, parent=parent)
-        self._grid = QGridLayout()
-        set_layout_spacing(self._grid, spacing=0)
-        self._grid.setHorizontalSpacing(12)
-        self._grid.setVerticalSpacing(3)
-        self.add(self._grid)
-        self._cells: dict[tuple[CountGroup, BallotChoice], VoteBreakdownCell] = {}
-        self._votes: dict[CountGroup, QLabel] = {}
-        self._layout_key: tuple[object, ...] = ()
-
-    def show_entry(self, entry: VoteCountEntryModel, *, is_locked: bool, has_ballots: bool) -> None:
-        """Show the counts of a vote, reusing the cells if possible so that typing is not interrupted."""
-        choices = tuple(choice for choice in BallotChoice if has_ballots or choice not in BLANK_AND_NULL)
-        groups = _list_groups(entry)
-        layout_key = (groups, choices, is_locked)
-        if layout_key != self._layout_key:
-            self._build(groups, choices, is_locked)
-            self._layout_key = layout_key
-
-        advance = {count.counted_as: count.tally for count in entry.advance}
-        voting = [group for group in groups if group.counted_as not in advance]
-        # If a single group votes, the overall counts are its own: show them as placeholders.
-        implied = {voting[0]: entry.counts.get(UNGROUPED)} if len(voting) == 1 else {}
-        for (group, choice), cell in self._cells.items():
-            tally = entry.counts.get(group) or advance.get(group.counted_as)
-            total = implied.get(group)
-            cell.setPlaceholderText("" if total is None else str(total.get_votes(choice)))
-            cell.show_votes(None if tally is None else tally.get_votes(choice))
-            cell.setReadOnly(is_locked or group.counted_as in advance)
-
-        for group, votes_label in self._votes.items():
-            if entry.has_colleges:
-                votes = entry.voters.count_college_votes(group.college)
-            else:
-                votes = entry.voters.count_channel_votes(group.counted_as)
-            votes_label.setText(str(votes))
-
-    def take_focus(self, choice: BallotChoice) -> None:
-        """Focus the first cell of a choice."""
-        cell = next((cell for (_group, cell_choice), cell in self._cells.items() if cell_choice == choice), None)
-        if cell is not None:
-            cell.setFocus()
-
-    def _move_focus(self, cell: VoteBreakdownCell, step: int) -> None:
-        order = [other for other in self._cells.values() if not other.isReadOnly()]
-        index = order.index(cell) + step if cell in order else 0
-        if index >= len(order):
-            self.ended.emit()
-        elif index >= 0:
-            order[index].setFocus()
-
-    def _build(self, groups: Sequence[CountGroup], choices: Sequence[BallotChoice], is_locked: bool) -> None:
-        clear_layout(self._grid)
-        self._cells = {}
-        self._votes = {}
-
-        has_colleges = any(group.college for group in groups)
-        heads = [_("By college") if has_colleges else _("By attendance mode")]
-        heads += [*(_(choice.label) for choice in choices), _("Votes")]
-        for index, text in enumerate(heads):
-            heading = label(text, "group" if index == 0 else "small")
-            side = Qt.AlignmentFlag.AlignLeft if index == 0 else Qt.AlignmentFlag.AlignRight
-            self._grid.addWidget(heading, 0, index, side)
-
-        for number, group in enumerate(groups, start=1):
-            row_index = 2 * number  # A divider takes the row above.
-            self._grid.addWidget(divider_line(), row_index - 1, 0, 1, len(heads))
-            name, holder = self._build_row_header(group)
-            self._grid.addWidget(holder, row_index, 0)
-            for index, choice in enumerate(choices, start=1):
-                cell = VoteBreakdownCell(group, choice, f"{name}, {_(choice.label)}")
-                cell.changed.connect(self.changed)
-                cell.moved.connect(self._move_focus)
-                self._cells[group, choice] = cell
-                self._grid.addWidget(cell, row_index, index, Qt.AlignmentFlag.AlignRight)
-            votes = label("0", "strong")
-            self._votes[group] = votes
-            self._grid.addWidget(votes, row_index, len(heads) - 1, Qt.AlignmentFlag.AlignRight)
-
-        self._grid.setColumnStretch(0, 1)
-
-    @staticmethod
-    def _build_row_header(group: CountGroup) -> tuple[str, QWidget]:
-        college, counted_as = group
-        name = college or _(VOTE_CHANNEL_LABELS[counted_as])
-        icon, token = _CHANNEL_ICONS.get(counted_as, ("people", "text2"))
-        return name, wrap_layout(row(ThemedIcon(icon, token, 16), label(name), None, spacing=8))
-
-
-def _list_groups(entry: VoteCountEntryModel) -> tuple[CountGroup, ...]:
-    if entry.has_colleges:
-        return tuple(CountGroup(college, VoteChannel.ALL) for college in entry.detail.colleges)
-    return tuple(CountGroup("", channel) for channel in _CHANNEL_ICONS if entry.voters.count_channel_voters(channel))

@@ -19,23 +19,21 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
+from secretariat.features.meetings.ui.live_meeting.card_parts import build_flow_row
 from secretariat.features.meetings.ui.live_meeting.election_captions import format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.election_view import AUTOSAVE_DELAY_MS
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
-from secretariat.features.meetings.ui.live_meeting.resolution_card import (
-    UNFINISHED_STATES,
-    ResolutionCard,
-    SlateCard,
-    build_flow_row,
-)
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CountsPanel, VoteBreakdownTable, VoteCountBox
+from secretariat.features.meetings.ui.live_meeting.resolution_card import UNFINISHED_STATES, ResolutionCard
+from secretariat.features.meetings.ui.live_meeting.secret_ballot import build_vote_method_menu
+from secretariat.features.meetings.ui.live_meeting.slate_card import SlateCard
+from secretariat.features.meetings.ui.live_meeting.vote_breakdown_table import VoteBreakdownTable
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CountsPanel, VoteCountBox
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
     CountGroup,
     VoteCountEntryModel,
     VoteResultPreview,
 )
-from secretariat.features.meetings.ui.live_meeting.vote_prompts import build_vote_method_menu
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES, format_tally
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow, VoteDetail
