@@ -52,7 +52,7 @@ import secretariat.features.dashboard.handover
 import secretariat.features.evoting.service
 import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service
-import secretariat.features.grants.ui.dossier_dialog
+import secretariat.features.grants.ui.files_dialog
 import secretariat.features.invoices.service
 import secretariat.features.mail.sender
 import secretariat.features.mail.ui.shared.composer_page
@@ -169,7 +169,7 @@ OPENERS = {
     secretariat.ui.pdf_output: "a PDF that was just written",
     secretariat.features.search.ui.open_document: "a new copy of a document",
     secretariat.ui.design_tokens: "the colours and the style of the program",
-    secretariat.features.grants.ui.dossier_dialog: "a new copy of a document of a subsidy",
+    secretariat.features.grants.ui.files_dialog: "a new copy of a document of a subsidy",
     secretariat.ui.theme: "drawings of the program",
 }
 PATH_METHODS = {"read_bytes", "read_text", "write_bytes", "write_text"}

@@ -43,7 +43,8 @@ from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.grants.expense_import import propose_expense_columns
-from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog, GrantFilesDialog
+from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
+from secretariat.features.grants.ui.files_dialog import GrantFilesDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.mail.rules.message_states import MessageState
@@ -64,10 +65,10 @@ from secretariat.features.meetings.finished_minutes.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.member_import.ui.shared.import_wizard import MemberImportWizard

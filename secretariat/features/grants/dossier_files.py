@@ -10,9 +10,10 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from secretariat.core.i18n import _, document_language
 from secretariat.core.text_normalization import normalize
+from secretariat.features.grants.grant_warnings import format_warning_line, list_dossier_warnings
 from secretariat.features.grants.rows import DossierFile, GrantDossier
 from secretariat.features.grants.rules import MULTI_FILE_KINDS, DocumentReadiness, GrantDocumentKind, GrantStepKind
-from secretariat.features.grants.text import format_pending_document_line, format_warning_line, list_dossier_warnings
+from secretariat.features.grants.text import format_pending_document_line
 from secretariat.pdf.enclosures import concatenate_pdfs
 
 _MAX_STEM_LENGTH = 50

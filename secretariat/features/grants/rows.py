@@ -531,6 +531,11 @@ class GrantDossier:
     remark: str
 
     @property
+    def form(self) -> DossierDocumentRow:
+        """Return the row of the funder's form, which every dossier has."""
+        return next(document for document in self.documents if document.kind is GrantDocumentKind.FORM)
+
+    @property
     def required_documents(self) -> tuple[DossierDocumentRow, ...]:
         return tuple(document for document in self.documents if document.is_wanted)
 

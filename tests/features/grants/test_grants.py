@@ -36,11 +36,11 @@ from secretariat.features.grants.commands import (
 from secretariat.features.grants.dashboard import iter_grant_todos
 from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.expense_matching import ExpenseMatcher
+from secretariat.features.grants.grant_warnings import iter_funding_warnings, iter_grant_warnings, list_dossier_warnings
 from secretariat.features.grants.queries.grant_detail import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rules import GAP_KEY_PREFIX, AidType, GrantDocumentKind, GrantStatus, GrantStepKind
 from secretariat.features.grants.service import GrantSettledError, GrantsService
-from secretariat.features.grants.text import list_dossier_warnings
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
@@ -122,7 +122,7 @@ def normalise_spaces(text: str) -> str:
 
 
 def read_warnings(app: Application, id_: int) -> str:
-    warnings = grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))
+    warnings = iter_grant_warnings(app.service(GrantsService).detail(id_))
     return normalise_spaces(" | ".join(f"{warning.text} {warning.detail}" for warning in warnings))
 
 
@@ -794,7 +794,7 @@ def test_once_the_report_is_sent_the_ceiling_follows_the_paid_expenses(app: Appl
     id_ = granted(app, 12_000, year_from=2027)
     service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
     spend(app, id_, "Salaires", 15_000, 18_000, year=2027)
-    assert [caution.tone for caution in grants_text.iter_grant_warnings(service.detail(id_))] == ["info"]
+    assert [caution.tone for caution in iter_grant_warnings(service.detail(id_))] == ["info"]
 
     send_report(app, id_)
     assert read_warnings(app, id_).startswith("Le montant restant à recevoir est réduit à 10 500 €")
@@ -932,7 +932,7 @@ def test_the_page_gives_the_same_ceiling_warning_as_the_dossier(app: Application
     id_ = granted(app, 12_000, year_from=2027)
     service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_500, 63_000, year=2027)
-    (page,) = grants_text.iter_funding_warnings(service.detail(id_))
+    (page,) = iter_funding_warnings(service.detail(id_))
     (dossier,) = list_dossier_warnings(service.dossier(id_))
     assert (
         normalise_spaces(page.text)

@@ -54,13 +54,9 @@ from secretariat.features.dues.ui.side_forms import (
 from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.ticket_types_form import open_ticket_types_form
-from secretariat.features.grants.ui.forms import (
-    open_action_budget_form,
-    open_expense_shares_form,
-    open_grant_answers_form,
-    open_grant_form,
-    open_grant_step_form,
-)
+from secretariat.features.grants.ui.answer_forms import open_grant_answers_form
+from secretariat.features.grants.ui.expense_forms import open_action_budget_form, open_expense_shares_form
+from secretariat.features.grants.ui.forms import open_grant_form, open_grant_step_form
 from secretariat.features.invoices.ui import build_invoice_form
 from secretariat.features.ledger.routes import NewTransactionRoute
 from secretariat.features.ledger.rules.kinds import CategoryKind
@@ -73,19 +69,17 @@ from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.ui.agenda_item_editor import AgendaItemEditor
 from secretariat.features.meetings.ui.decisions_page import DecisionsPage
+from secretariat.features.meetings.ui.document_title_editor import DocumentTitleEditor
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.ui.meeting_forms import (
-    AgendaItemEditor,
-    DocumentTitleEditor,
-    MeetingForm,
-    SecondMeetingDialog,
-)
+from secretariat.features.meetings.ui.meeting_forms import MeetingForm
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.members.rules.members import Channel, State

@@ -36,11 +36,8 @@ from secretariat.features.events.ui.registration_forms import open_ticket_refund
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.ui.forms import (
-    open_grant_instalment_form,
-    open_grant_narrative_form,
-    open_grant_step_form,
-)
+from secretariat.features.grants.ui.answer_forms import open_grant_narrative_form
+from secretariat.features.grants.ui.forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form

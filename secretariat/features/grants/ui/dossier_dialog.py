@@ -1,4 +1,4 @@
-"""Collect, preview and save the documents of a grant dossier (« Préparer le dossier »)."""
+"""Preview and save the documents of a grant dossier (« Préparer le dossier »)."""
 
 from __future__ import annotations
 
@@ -8,43 +8,38 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from PySide6.QtCore import QPoint, QSize, Qt
-from PySide6.QtWidgets import QMenu, QVBoxLayout, QWidget
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtWidgets import QVBoxLayout
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_file_size, format_long_date, format_short_date, join_details
-from secretariat.core.progress import Progress
+from secretariat.core.locale_formatting import format_file_size, format_long_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.dossier_files import build_dossier_file_name
-from secretariat.features.grants.rows import DossierDocumentRow, DossierFile, GrantDetail, GrantDossier, GrantFileRow
-from secretariat.features.grants.rules import (
-    DOCUMENTS_BY_STEP,
-    DocumentReadiness,
-    GrantDocumentKind,
-    GrantStatus,
-    GrantStepKind,
-)
+from secretariat.features.grants.grant_warnings import iter_funding_warnings, iter_grant_warnings, list_dossier_warnings
+from secretariat.features.grants.rows import DossierDocumentRow, DossierFile, GrantDossier
+from secretariat.features.grants.rules import DocumentReadiness, GrantDocumentKind, GrantStatus
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.text import list_dossier_warnings
-from secretariat.features.grants.ui.forms import (
+from secretariat.features.grants.ui.answer_forms import (
     format_complete_button_label,
     open_grant_answers_form,
     open_grant_narrative_form,
+)
+from secretariat.features.grants.ui.file_attaching import (
+    attach_grant_files,
+    get_position_below,
+    show_document_kind_menu,
 )
 from secretariat.features.grants.ui.grant_detail_cards import build_readiness_pill
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
-from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.file_drop import FileDropOverlay
@@ -55,166 +50,6 @@ from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.table_view import RowTableView
-
-
-def attach_grant_files(
-    context: UiContext,
-    owner: QWidget,
-    detail: GrantDetail,
-    step: GrantStepKind,
-    document_kind: GrantDocumentKind,
-    expense_id: int | None = None,
-    paths: Sequence[Path] = (),
-) -> None:
-    """Attach files to a grant's dossier, prompting for one if ``paths`` is empty.
-
-    Errors are shown in the owner's ``problem`` strip, if it has one.
-    """
-    if not paths and (chosen := context.ask_open(owner, _(document_kind.label))):
-        paths = [chosen]
-    if not paths:
-        return
-
-    problem: ResultStrip | None = getattr(owner, "problem", None)
-    service = context.opened.service(GrantsService)
-    if problem is not None:
-        problem.set_result("bad", "")
-    act(
-        context,
-        lambda progress: service.attach_files(detail.row.id, step, document_kind, paths, expense_id, progress),
-        on_refused=(lambda error: problem.set_result("bad", str(error))) if problem else None,
-        title=_("Adding the files"),
-        owner=owner,
-    )
-
-
-def show_document_kind_menu(
-    context: UiContext,
-    owner: QWidget,
-    detail: GrantDetail,
-    step: GrantStepKind,
-    position: QPoint,
-    paths: Sequence[Path] = (),
-) -> QMenu:
-    """Show a menu to choose the kind of document (and a receipt's expense), then attach the files."""
-    menu = PlainMenu(owner)
-    menu.aboutToHide.connect(menu.deleteLater)
-    for document_kind in DOCUMENTS_BY_STEP[step]:
-        add = partial(attach_grant_files, context, owner, detail, step, document_kind, paths=paths)
-        if document_kind is not GrantDocumentKind.VOUCHERS or not detail.costs:
-            menu.addAction(_(document_kind.label)).triggered.connect(lambda _checked=False, add=add: add())
-            continue
-
-        submenu = PlainMenu(_(document_kind.label), menu)
-        menu.addMenu(submenu)
-        choices: list[tuple[int | None, str]] = [(cost.id, f"{cost.number} · {cost.label}") for cost in detail.costs]
-        choices.append((None, _("Several expenses")))
-        for expense_id, text in choices:
-            submenu.addAction(text).triggered.connect(lambda _checked=False, add=add, id_=expense_id: add(id_))
-
-    menu.popup(position)
-    return menu
-
-
-def get_position_below(widget: QWidget) -> QPoint:
-    """Return the screen position just below a widget, for opening its menu."""
-    return widget.mapToGlobal(QPoint(0, widget.height() + 4))
-
-
-class GrantFilesDialog(ModalDialog):
-    """List, add, open and remove the files of a grant (« Fichiers »)."""
-
-    def __init__(self, parent: QWidget, context: UiContext, detail: GrantDetail) -> None:
-        super().__init__(parent, _("Files of this grant"), detail.row.title, size=QSize(820, 480))
-        self._context = context
-        self._detail = detail
-
-        self.model = RowTableModel(
-            [
-                TableColumn(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
-                TableColumn(key="paper", title=lambda: _("Kind"), text=self._format_kind, stretch=1, width=240),
-                TableColumn(
-                    key="day",
-                    title=lambda: _("Day"),
-                    text=lambda file: format_short_date(file.added_on),
-                    value=lambda file: file.added_on,
-                    width=110,
-                ),
-            ],
-            parent=self,
-        )
-        self.table = RowTableView(self.model, name=_("Files of this grant"))
-        self.problem = ResultStrip("bad")
-        self.body.addWidget(wrap_in_card(self.table), 1)
-        self.body.addWidget(label(_("You can drop one or more files here."), "small"))
-        self.body.addWidget(self.problem)
-
-        self.attach_button = button(
-            _("Add a document"), icon="plus", on=lambda: self._ask_document_kind(()), needs=Permission.MONEY
-        )
-        self.remove_button = button(_("Remove this file"), "danger", icon="trash", on=self._remove)
-        for index, footer_button in enumerate((self.attach_button, self.remove_button)):
-            self.footer.insertWidget(index, footer_button)
-        self.open_button = self.add_button(_("Open"), on=self._open)
-        self.add_button(_("Close"), on=self.accept)
-
-        self.table.activated_row.connect(self._open)
-        self.table.remove_requested.connect(self._remove)
-        self.table.current_changed.connect(self._update_buttons)
-        FileDropOverlay(self, lambda: detail.row.title, self._ask_document_kind)
-
-        self._show(detail)
-        first_focus = self.table if detail.files else self.attach_button
-        first_focus.setFocus()
-        LiveQuery(self, context, lambda app: app.service(GrantsService).detail(detail.row.id), self._show)
-
-    def _show(self, detail: GrantDetail) -> None:
-        self._detail = detail
-        self.model.replace(detail.files)
-        self._update_buttons()
-
-    def _update_buttons(self) -> None:
-        has_selection = self.table.current_row() is not None
-        self.open_button.setEnabled(has_selection)
-        self.remove_button.setEnabled(has_selection and self.attach_button.isEnabled())
-
-    def _format_kind(self, file: GrantFileRow) -> str:
-        line = next((cost.label for cost in self._detail.costs if cost.id == file.expense_id), _(file.step.label))
-        return f"{_(file.paper.label)} · {line}"
-
-    @needs(Permission.MONEY)
-    def _ask_document_kind(self, paths: Sequence[Path]) -> None:
-        show_document_kind_menu(
-            self._context,
-            self,
-            self._detail,
-            self._detail.row.dossier_step,
-            get_position_below(self.attach_button),
-            paths,
-        )
-
-    @needs(Permission.MONEY)
-    def _remove(self) -> None:
-        if (file := self.table.current_row()) is not None and self.attach_button.isEnabled():
-            service = self._context.opened.service(GrantsService)
-            act(
-                self._context,
-                lambda _progress: service.remove_file(file.id),
-                owner=self,
-                on_refused=lambda error: self.problem.set_result("bad", str(error)),
-            )
-
-    def _open(self) -> None:
-        if (file := self.table.current_row()) is None:
-            return
-        service = self._context.opened.service(GrantsService)
-
-        def write_temp_copy(_progress: Progress) -> Path:
-            return write_temporary_copy(file.name, service.file_content(file.id))
-
-        act(self._context, write_temp_copy, on_done=partial(open_file, self._context), owner=self)
-
 
 _ROW_HEIGHT = 46
 _HEADER_HEIGHT = 32
@@ -272,12 +107,14 @@ class GrantDossierDialog(ModalDialog):
         self.size_label = ElidedLabel("", "small")
         self.footer.insertWidget(0, self.format_selector)
         self.footer.insertWidget(1, self.size_label)
-        self.complete = self.add_button(format_complete_button_label(self.dossier), icon="edit", on=self._open_answers)
+        self.answers_button = self.add_button(
+            format_complete_button_label(self.dossier), icon="edit", on=self._open_answers
+        )
         self.save_button = self.add_form_buttons(_("Save the grant file"), icon="download", on=self.save)
 
     def _build_checklist(self) -> QVBoxLayout:
-        self.count = label("", "sub")
-        self.remark = label("", "small", wrap=True)
+        self.ready_count_label = label("", "sub")
+        self.remark_label = label("", "small", wrap=True)
         self.problem = ResultStrip("bad")
         self.add_document_button = button(
             _("Add a document"),
@@ -298,26 +135,26 @@ class GrantDossierDialog(ModalDialog):
         self.table.ticked.connect(self._set_required)
         self.table.current_changed.connect(self._on_current_changed)
 
-        self.caution = ResultStrip("bad")
+        self.warning_strip = ResultStrip("bad")
         self._frame = wrap_in_card(self.table)
         self._frame.setMinimumHeight(theme.current().px(_HEADER_HEIGHT + 2 * _ROW_HEIGHT))
         holder = Panel("surface", margins=(0,), spacing=8)
-        holder.add(self.caution, (self._frame, 1000), self.remark, None)
+        holder.add(self.warning_strip, (self._frame, 1000), self.remark_label, None)
 
-        self.saved = ResultStrip("ok")
+        self.saved_strip = ResultStrip("ok")
         self.sent_button = button(_("Mark as sent…"), icon="send", on=self._on_sent_clicked, compact=True)
-        self.saved.add_action(self.sent_button)
-        return column(
-            self.problem, self.saved, row(self.count, None, self.add_document_button), (ScrollColumn(holder), 1)
-        )
+        self.saved_strip.add_action(self.sent_button)
+        heading = row(self.ready_count_label, None, self.add_document_button)
+        return column(self.problem, self.saved_strip, heading, (ScrollColumn(holder), 1))
 
     def _build_preview(self) -> QVBoxLayout:
         self.preview = PdfPreview(self._context.runner, has_bar=False)
         self.preview_title = ElidedLabel("", "small")
         self.preview.page_changed.connect(self._on_page_changed)
-        self.supply = button(_("Choose the file…"), icon="upload", on=self._attach_missing_file)
-        self.absent = EmptyState("file", "", "", [self.supply])
-        self._preview_stack = make_stack(self.preview, make_centred_panel(self.absent, "sunken"))
+        self.supply_button = button(_("Choose the file…"), icon="upload", on=self._attach_missing_file)
+        self._no_preview_message = EmptyState("file", "", "", [self.supply_button])
+        self._no_preview_page = make_centred_panel(self._no_preview_message, "sunken")
+        self._preview_stack = make_stack(self.preview, self._no_preview_page)
 
         head = row(
             label(_("Preview"), "strong"),
@@ -410,6 +247,10 @@ class GrantDossierDialog(ModalDialog):
     def _get_files(self, document_kind: GrantDocumentKind) -> list[DossierFile]:
         return [file for file in self.files or () if file.kind is document_kind]
 
+    def _get_previewable_files(self) -> list[DossierFile]:
+        """Return the files of the selected document that can be shown."""
+        return [file for file in self._get_files(self.document_kind) if file.preview_pdf]
+
     def _refresh_documents(self) -> None:
         dossier = self.dossier
         look = theme.current()
@@ -425,7 +266,7 @@ class GrantDossierDialog(ModalDialog):
             ready,
             all=len(dossier.required_documents),
         )
-        self.count.setText(count_text if ready else _("No document is ready yet"))
+        self.ready_count_label.setText(count_text if ready else _("No document is ready yet"))
         self._show_warnings()
 
         files = [file for document in dossier.required_documents for file in self._get_files(document.kind)]
@@ -433,30 +274,28 @@ class GrantDossierDialog(ModalDialog):
         self.size_label.setText(
             f"{length}, {format_file_size(sum(len(file.content) for file in files))}" if files else ""
         )
-        self.complete.setEnabled(dossier.detail.row.standing is not GrantStatus.SETTLED)
+        self.answers_button.setEnabled(dossier.detail.row.standing is not GrantStatus.SETTLED)
 
     def _show_warnings(self) -> None:
         """Show the warnings about the figures that the dossier prints above the list, and all others below it."""
         dossier = self.dossier
         warnings = list_dossier_warnings(dossier)
-        self.caution.set_result(
+        self.warning_strip.set_result(
             warnings[0].tone if warnings else "bad",
             "\n".join(warning.text for warning in warnings),
             "\n".join(warning.detail for warning in warnings),
         )
 
-        funding_warnings = list(grants_text.iter_funding_warnings(dossier.detail))
-        cautions = (
-            warning.text
-            for warning in grants_text.iter_grant_warnings(dossier.detail)
-            if warning not in funding_warnings
-        )
-        self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
+        funding_warnings = list(iter_funding_warnings(dossier.detail))
+        remarks = [warning.text for warning in iter_grant_warnings(dossier.detail) if warning not in funding_warnings]
+        if dossier.remark:
+            remarks.append(dossier.remark)
+        self.remark_label.setText("\n".join(remarks))
 
     def _get_selected_document(self) -> DossierDocumentRow:
         return next(
             (document for document in self.dossier.documents if document.kind is self.document_kind),
-            self.dossier.documents[0],
+            self.dossier.form,
         )
 
     def _on_current_changed(self, document: DossierDocumentRow | None) -> None:
@@ -470,37 +309,46 @@ class GrantDossierDialog(ModalDialog):
         self.document_kind = document_kind
         self._file_index = file_index
         chosen = self._get_selected_document()
-        readable = [file for file in self._get_files(document_kind) if file.preview_pdf]
+        previewable = self._get_previewable_files()
 
         if document_kind is GrantDocumentKind.STORY:
-            self.complete.setText(_("Review the narrative"))
+            self.answers_button.setText(_("Review the narrative"))
         else:
-            self.complete.setText(format_complete_button_label(self.dossier))
+            self.answers_button.setText(format_complete_button_label(self.dossier))
 
         self.preview_title.setText(chosen.title)
-        self._preview_stack.setCurrentIndex(0 if readable or self.files is None else 1)
-        if readable:
-            self.preview.show_pdf(readable[file_index].preview_pdf, readable[file_index].pages if from_end else 1)
-        elif self.files is not None:
-            if chosen.is_available:
-                message = _("No preview is available. The file will be included in the ZIP.")
-            else:
-                message = chosen.detail
-            self.absent.set_texts(chosen.title, message[:1].upper() + message[1:])
-            self.supply.setVisible(not chosen.is_available)
+        is_collecting = self.files is None
+        if previewable:
+            file = previewable[file_index]
+            self._preview_stack.setCurrentWidget(self.preview)
+            self.preview.show_pdf(file.preview_pdf, file.pages if from_end else 1)
+        elif is_collecting:
+            self._preview_stack.setCurrentWidget(self.preview)
+        else:
+            self._show_no_preview(chosen)
+
+    def _show_no_preview(self, document: DossierDocumentRow) -> None:
+        """Say why a document cannot be shown, and offer to choose its file if it is missing."""
+        if document.is_available:
+            message = _("No preview is available. The file will be included in the ZIP.")
+        else:
+            message = document.detail
+
+        self._preview_stack.setCurrentWidget(self._no_preview_page)
+        self._no_preview_message.set_texts(document.title, message[:1].upper() + message[1:])
+        self.supply_button.setVisible(not document.is_available)
 
     def _on_page_changed(self, page: int, count: int) -> None:
-        readable = [file for file in self._get_files(self.document_kind) if file.preview_pdf]
-        if readable:
-            name = readable[self._file_index].name if len(readable) > 1 else self._get_selected_document().title
+        previewable = self._get_previewable_files()
+        if previewable:
+            name = previewable[self._file_index].name if len(previewable) > 1 else self._get_selected_document().title
             self.preview_title.setText(_("{name} · page {page} of {count}", name=name, page=page, count=count))
 
     def _turn_page(self, by: int) -> None:
         """Turn the preview page, continuing into the document's next or previous file."""
-        count = sum(bool(file.preview_pdf) for file in self._get_files(self.document_kind))
         if 1 <= self.preview.page + by <= self.preview.page_count:
             self.preview.turn(by)
-        elif 0 <= self._file_index + by < count:
+        elif 0 <= self._file_index + by < len(self._get_previewable_files()):
             self.preview_document(self.document_kind, self._file_index + by, from_end=by < 0)
 
     # Actions
@@ -529,11 +377,14 @@ class GrantDossierDialog(ModalDialog):
             self.dossier.step,
             get_position_below(self.add_document_button),
             paths,
+            error_strip=self.problem,
         )
 
     @needs(Permission.MONEY)
     def _attach_missing_file(self) -> None:
-        attach_grant_files(self._context, self, self.dossier.detail, self.dossier.step, self.document_kind)
+        attach_grant_files(
+            self._context, self, self.dossier.detail, self.dossier.step, self.document_kind, error_strip=self.problem
+        )
 
     @needs(Permission.MONEY)
     def _open_answers(self) -> None:
@@ -580,7 +431,7 @@ class GrantDossierDialog(ModalDialog):
             return
         saved_dossier, name, pending_count = self._last_saved
         if saved_dossier != self.dossier.without_saved_copy:
-            self.saved.set_result(
+            self.saved_strip.set_result(
                 "warn", _("The grant file has changed since “{name}” was saved. Save it again.", name=name)
             )
             self.sent_button.hide()
@@ -593,7 +444,7 @@ class GrantDossierDialog(ModalDialog):
             "{count} items still need attention. See the first page of the grant file.",
             pending_count,
         )
-        self.saved.set_result(
+        self.saved_strip.set_result(
             "warn" if pending_count else "ok",
             message,
             pending_text if pending_count else _("Send it to the funder yourself."),

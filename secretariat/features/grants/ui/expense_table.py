@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.core.roles import Permission
+from secretariat.core.tones import ForegroundColour
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, GrantStatementLine
 from secretariat.ui import indicator_painting, theme
@@ -22,7 +23,7 @@ from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_column import ColumnKind, TableColumn
 from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -108,7 +109,14 @@ class _AmountsCard(CardPanel):
         )
 
     def _build_amount_column(
-        self, key: str, title: Callable[[], str], get_amount: Callable[[Any], Decimal], **more: Any
+        self,
+        key: str,
+        title: Callable[[], str],
+        get_amount: Callable[[Any], Decimal],
+        *,
+        kind: ColumnKind,
+        tip: Callable[[Any], str] | None = None,
+        tone: Callable[[Any], ForegroundColour] | None = None,
     ) -> TableColumn:
         """Build a column that is wide enough for the longest amount."""
         detail = self._detail
@@ -125,10 +133,13 @@ class _AmountsCard(CardPanel):
             align="right",
             width=max(_AMOUNT_WIDTH, (longest + 2 * PADDING) * 100 // look.px(100) + 2),
             min_width=104,
-            **more,
+            kind=kind,
+            tip=tip,
+            tone=tone,
         )
 
     def _show_rows(self, detail: GrantDetail, rows: Sequence[Any], **totals: Decimal) -> None:
+        """Show the rows, and below them the totals, which are given by column key."""
         self._detail = detail
         look = theme.current()
         self.model.replace(rows)

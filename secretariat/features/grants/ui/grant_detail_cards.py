@@ -170,11 +170,11 @@ class GrantDeadlineCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
-        self.day = label("", "strong", wrap=True)
+        self.day_label = label("", "strong", wrap=True)
         self.explanation = label("", "small", wrap=True)
         self.calculation = label("", "small", wrap=True)
-        self.more = button(_("Show the calculation"), "link", on=self._toggle_calculation, compact=True)
-        self.add(row((self.day, 1), self.more), self.explanation, self.calculation)
+        self.calculation_button = button(_("Show the calculation"), "link", on=self._toggle_calculation, compact=True)
+        self.add(row((self.day_label, 1), self.calculation_button), self.explanation, self.calculation)
         self.calculation.hide()
 
     def _toggle_calculation(self) -> None:
@@ -182,7 +182,7 @@ class GrantDeadlineCard(CardPanel):
 
     def show_detail(self, detail: GrantDetail) -> None:
         """Show when the grant report is due and how that date is calculated."""
-        self.day.setText(locale_formatting.format_long_date(detail.row.report_due_on).capitalize())
+        self.day_label.setText(locale_formatting.format_long_date(detail.row.report_due_on).capitalize())
         self.explanation.setText(grants_text.format_report_deadline(detail))
         self.calculation.setText("\n".join(grants_text.format_deadline_calculation(detail.row)))
 
@@ -194,22 +194,25 @@ class GrantDossierCard(CardPanel):
 
     def __init__(self, on_sent: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=8)
-        self.count = label("", "small")
+        self.count_label = label("", "small")
         self.entries = EntryList(spacing=8, line=WrappedEntryButton)
         self.sent_button = button(
             _("Mark as sent…"), "link", icon="send", on=on_sent, compact=True, needs=Permission.MONEY
         )
         self._documents: tuple[DossierDocumentRow, ...] = ()
-        self.copy = label("", "small", wrap=True)
+        self.saved_copy_label = label("", "small", wrap=True)
         self.add(
-            row(label(_("Grant file"), "sub"), None, self.count), self.entries, self.copy, row(self.sent_button, None)
+            row(label(_("Grant file"), "sub"), None, self.count_label),
+            self.entries,
+            self.saved_copy_label,
+            row(self.sent_button, None),
         )
 
     def show_dossier(self, dossier: GrantDossier) -> None:
         """List the required documents with their readiness, or show the sending date once sent."""
         self._documents = dossier.required_documents
         ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
-        self.count.setText(
+        self.count_label.setText(
             ngettext("{count} document of {all}", "{count} documents of {all}", ready, all=len(self._documents))
         )
 
@@ -225,13 +228,15 @@ class GrantDossierCard(CardPanel):
             if (file.step, file.paper) == (dossier.step, GrantDocumentKind.DOSSIER)
         ]
         if saved_names:
-            self.copy.setText(_("The file that was sent, “{name}”, is kept in Files.", name=saved_names[-1]))
+            self.saved_copy_label.setText(
+                _("The file that was sent, “{name}”, is kept in Files.", name=saved_names[-1])
+            )
         else:
-            self.copy.setText(_("The grant file has been sent."))
+            self.saved_copy_label.setText(_("The grant file has been sent."))
 
         sent_on = dossier.detail.row.step(dossier.step).done_on
-        self.copy.setVisible(sent_on is not None)
-        for part in (self.count, self.entries):
+        self.saved_copy_label.setVisible(sent_on is not None)
+        for part in (self.count_label, self.entries):
             part.setVisible(sent_on is None)
         if sent_on:
             self.sent_button.setText(_("Grant file sent on {day}", day=locale_formatting.format_date(sent_on)))

@@ -8,16 +8,16 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QPoint, QRect, Qt
-from PySide6.QtGui import QFontMetrics, QKeySequence, QPainter, QResizeEvent, QShortcut
-from PySide6.QtWidgets import QApplication, QFrame, QMenu, QWidget
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
-from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_date, format_money, format_short_date, join_details
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
-from secretariat.core.text_normalization import search_key
 from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.grant_warnings import iter_grant_warnings
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.grants.rows import (
     GrantDetail,
@@ -31,19 +31,22 @@ from secretariat.features.grants.rows import (
 from secretariat.features.grants.rules import PAYMENT_STEPS, AidType, GrantDocumentKind, GrantStatus, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui import grant_detail_cards
-from secretariat.features.grants.ui.dossier_dialog import GrantFilesDialog, get_position_below, show_document_kind_menu
-from secretariat.features.grants.ui.expense_table import ActionBudgetCard, GrantExpensesCard
-from secretariat.features.grants.ui.forms import (
+from secretariat.features.grants.ui.answer_forms import open_grant_answers_form, open_grant_narrative_form
+from secretariat.features.grants.ui.expense_forms import (
     open_action_budget_form,
     open_expense_import,
     open_expense_shares_form,
-    open_grant_answers_form,
+)
+from secretariat.features.grants.ui.expense_table import ActionBudgetCard, GrantExpensesCard
+from secretariat.features.grants.ui.file_attaching import get_position_below, show_document_kind_menu
+from secretariat.features.grants.ui.files_dialog import GrantFilesDialog
+from secretariat.features.grants.ui.forms import (
     open_grant_form,
     open_grant_instalment_form,
-    open_grant_narrative_form,
     open_grant_step_form,
     receive_instalment,
 )
+from secretariat.features.grants.ui.grant_list import GrantList
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -57,7 +60,6 @@ from secretariat.ui.widgets.basic_controls import (
     column,
     divider_line,
     icon_button,
-    label,
     make_stack,
     row,
     shortcut_hint,
@@ -65,188 +67,12 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.file_drop import FileDropOverlay
-from secretariat.ui.widgets.inspector_items import draw_elided_text
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.progress_stepper import ProgressStepper
-from secretariat.ui.widgets.table_column import TableColumn
-from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.table_view import RowTableView
 
-WIDTH = 272
-
-
-def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
-    look = theme.current()
-    status_text, tone = grants_text.format_grant_status(grant)
-    amount = grants_text.format_grant_amount(grant.amount, grant.currency)
-
-    line_height = look.px(16)
-    top = box.center().y() - line_height // 2 + 1
-    small = look.font("small")
-    amount_width = QFontMetrics(small).horizontalAdvance(amount) + 4
-    is_refused = grant.standing is GrantStatus.REFUSED
-
-    draw_elided_text(
-        painter,
-        look.font("bodym"),
-        "text3" if is_refused else "text",
-        grant.title,
-        QRect(box.left(), top - line_height - 2, box.width(), line_height + 2),
-    )
-
-    draw_elided_text(
-        painter, small, "text2", grant.funder, QRect(box.left(), top, box.width() - amount_width - 6, line_height)
-    )
-    draw_elided_text(
-        painter,
-        small,
-        "text3" if is_refused else "text",
-        amount,
-        QRect(box.right() - amount_width, top, amount_width, line_height),
-    )
-
-    draw_elided_text(
-        painter,
-        look.font("small", 600 if tone == "bad" else 0),
-        "text2" if tone == "neutral" else tone,
-        status_text,
-        QRect(box.left(), top + line_height, box.width(), line_height),
-    )
-
-
-def _get_group(grant: GrantRow) -> tuple[int, str]:
-    if grant.is_over:
-        return 2, pgettext("subsidies", "Closed")
-    return (0, _("Report due")) if grant.standing is GrantStatus.TO_RENDER else (1, pgettext("subsidies", "Under way"))
-
-
-def _format_row(grant: GrantRow) -> str:
-    return ", ".join(
-        (
-            grant.title,
-            grant.funder,
-            grants_text.format_grant_amount(grant.amount, grant.currency),
-            grants_text.format_grant_status(grant).text,
-        )
-    )
-
-
-def _build_export_columns() -> tuple[TableColumn, ...]:
-    def build_amount_column(key: str, title: Callable[[], str], get_amount: Callable[[GrantRow], Any]) -> TableColumn:
-        return TableColumn(
-            key=key,
-            title=title,
-            kind="amount",
-            text=lambda grant: format_money(get_amount(grant), grant.currency),
-            value=get_amount,
-        )
-
-    return (
-        TableColumn(key="title", title=lambda: _("Title"), width=240),
-        TableColumn(key="funder", title=lambda: _("Funder")),
-        build_amount_column("asked", lambda: _("Amount requested"), lambda grant: grant.asked),
-        build_amount_column("granted", lambda: _("Amount granted"), lambda grant: grant.granted),
-        build_amount_column("received", lambda: _("Amount received"), lambda grant: grant.received),
-        TableColumn(
-            key="due",
-            title=lambda: _("Grant report"),
-            text=lambda grant: format_short_date(grant.report_due_on),
-            value=lambda grant: grant.report_due_on,
-        ),
-        TableColumn(
-            key="state",
-            title=lambda: _("State"),
-            text=lambda grant: grants_text.format_grant_status(grant).text,
-            width=160,
-        ),
-    )
-
-
-class GrantList(QFrame):
-    """Show the searchable list of grants in three groups, with the legal thresholds exceeded."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setProperty("panel", "surface")
-        self.search = SearchField(_("Funder, action…"))
-
-        self.model = RowTableModel(
-            [
-                TableColumn(
-                    key="title",
-                    title=lambda: _("Grants"),
-                    text=_format_row,
-                    tip=_format_row,
-                    paint=_paint_row,
-                    stretch=1,
-                    is_sortable=False,
-                    export_columns=_build_export_columns(),
-                )
-            ],
-            search=lambda grant: search_key(grant.title, grant.funder, grant.reference),
-            group=_get_group,
-            parent=self,
-        )
-
-        self.table = RowTableView(self.model, row_height=61, name=_("Grants"))
-        self.table.horizontalHeader().hide()
-        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
-        self.search.connect_table(self.table)
-
-        empty_state = EmptyState(
-            "search", _("No grant matches"), "", [button(_("Show all grants"), on=self.search.clear)]
-        )
-        self._stack = make_stack(self.table, make_centred_panel(empty_state))
-
-        self.total = label("", "strong", wrap=True)
-        self.rules = label("", "small", wrap=True)
-        foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
-        foot.add(self.total, self.rules)
-
-        top = row(self.search, margins=(12,))
-        self.setLayout(
-            row(
-                (column(top, (self._stack, 1), divider_line(), foot, spacing=0), 1),
-                divider_line(vertical=True),
-                spacing=0,
-            )
-        )
-        self.model.shown_changed.connect(self._update_empty_state)
-
-    def _update_empty_state(self) -> None:
-        self._stack.setCurrentIndex(0 if self.model.shown_count() else 1)
-
-    def show_overview(self, overview: GrantsOverview) -> None:
-        """Show the grants and a yearly total.
-
-        The total is this year's, unless only last year exceeded a threshold or had payments.
-        """
-        self.model.replace(overview.rows)
-        year = max(
-            overview.totals,
-            key=lambda year_total: (
-                year_total.needs_auditor,
-                year_total.must_disclose_salaries,
-                year_total.received > 0,
-                year_total is overview.totals[-1],
-            ),
-        )
-
-        first, *rules = grants_text.format_year_total(year, overview.currency)
-        self.total.setText(first)
-        self.rules.setText(" ".join(rules))
-        self.rules.setVisible(bool(rules))
-
-        summaries = []
-        for year_total in overview.totals:
-            summary, *_rules = grants_text.format_year_total(year_total, overview.currency)
-            summaries.append(summary)
-        self.total.setToolTip("\n".join(summaries))
-
-
+_LIST_WIDTH = 272
 _NARROW_WIDTH = 1240
 _SIDE_WIDTH = 320
 _MAX_WIDGET_WIDTH = 16_777_215
@@ -266,16 +92,19 @@ class GrantsView(Page):
         self._is_entered = False
 
         self.list = GrantList()
-        self.list.setFixedWidth(theme.current().px(WIDTH))
+        self.list.setFixedWidth(theme.current().px(_LIST_WIDTH))
         self.detail = wrap_layout(
             column(self._build_header(), divider_line(), (ScrollColumn(self._build_body()), 1), spacing=0)
         )
-        self._right = make_stack(Panel("window"), self.detail)
+        self._blank_detail = Panel("window")
+        self._right = make_stack(self._blank_detail, self.detail)
 
         self.first_grant_button = button(_("New application"), "primary", icon="plus", on=self.new_record)
         hint = _("Track each grant from application to final payment.")
-        empty = make_centred_panel(EmptyState("folder", _("No grants yet"), hint, [self.first_grant_button]), "window")
-        self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
+        empty_state = EmptyState("folder", _("No grants yet"), hint, [self.first_grant_button])
+        self._empty_page = make_centred_panel(empty_state, "window")
+        self._grants_page = wrap_layout(row(self.list, (self._right, 1), spacing=0))
+        self._stack = make_stack(self._grants_page, self._empty_page)
 
         self.create_button = button(
             _("New application"), "primary", icon="plus", on=self.new_record, tip="Ctrl+N", needs=Permission.MONEY
@@ -366,7 +195,7 @@ class GrantsView(Page):
             return
 
         self._is_narrow = is_narrow
-        for part, width in ((self.list, WIDTH), (self._side, _SIDE_WIDTH)):
+        for part, width in ((self.list, _LIST_WIDTH), (self._side, _SIDE_WIDTH)):
             part.setMinimumWidth(0 if is_narrow else look.px(width))
             part.setMaximumWidth(_MAX_WIDGET_WIDTH if is_narrow else look.px(width))
 
@@ -399,7 +228,7 @@ class GrantsView(Page):
 
     def _show_overview(self, overview: GrantsOverview) -> None:
         self.overview = overview
-        self._stack.setCurrentIndex(0 if overview.rows else 1)
+        self._stack.setCurrentWidget(self._grants_page if overview.rows else self._empty_page)
         self.list.show_overview(overview)
         if self._pending_id is not None and self.list.table.select_id(self._pending_id):
             self._pending_id = None
@@ -432,7 +261,7 @@ class GrantsView(Page):
         self._selected_id = None
         self.dossier = None
         self._is_entered = False
-        self._right.setCurrentIndex(0)
+        self._right.setCurrentWidget(self._blank_detail)
         self._arrange()
 
     def _show(self, dossier: GrantDossier) -> None:
@@ -455,7 +284,7 @@ class GrantsView(Page):
         self.story.setVisible(bool(grant.granted))
         self.deadline.setVisible(bool(grant.granted) and not grant.step(GrantStepKind.REPORT).done_on)
         self._show_unlinked_income()
-        self._right.setCurrentIndex(1)
+        self._right.setCurrentWidget(self.detail)
 
     def _show_header(self, detail: GrantDetail) -> None:
         grant = detail.row
@@ -472,7 +301,7 @@ class GrantsView(Page):
         self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(detail))
 
     def _show_warnings(self, detail: GrantDetail) -> None:
-        warnings = list(grants_text.iter_grant_warnings(detail))
+        warnings = list(iter_grant_warnings(detail))
         while len(self.strips) < len(warnings):
             self.strips.append(ResultStrip())
             self._warnings_layout.addWidget(self.strips[-1])
@@ -511,8 +340,7 @@ class GrantsView(Page):
 
     def activate(self) -> None:
         """Focus the list, the steps if the list is hidden, or the add button if there is no grant."""
-        is_empty = self._stack.currentIndex()
-        if is_empty:
+        if self._stack.currentWidget() is self._empty_page:
             self.first_grant_button.setFocus()
         elif self.list.isHidden():
             self.steps.setFocus()
@@ -708,7 +536,7 @@ class GrantsView(Page):
         dossier = self.dossier if self._is_editable else None
         if dossier and document_kind is GrantDocumentKind.STORY:
             open_grant_narrative_form(self, dossier)
-        elif dossier and document_kind is GrantDocumentKind.FORM and dossier.documents[0].lacks:
+        elif dossier and document_kind is GrantDocumentKind.FORM and dossier.form.lacks:
             open_grant_answers_form(self, dossier)
         else:
             self.open_dossier(document_kind)

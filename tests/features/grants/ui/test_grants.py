@@ -14,7 +14,7 @@ from secretariat.features.grants.commands import SaveGrantAnswers
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStatus
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
-from secretariat.features.grants.ui.forms import build_new_name_check
+from secretariat.features.grants.ui.form_parts import build_new_name_check
 from secretariat.features.grants.ui.view import GrantsView
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox
@@ -115,7 +115,10 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     user.click(dialog.sent_button)
     submit_form(demo_window, user, done_on=f"02/01/{year}")
     assert view.pill.text == "Décision attendue"
-    assert (view.dossier_card.entries.isVisible(), "demande.zip" in view.dossier_card.copy.text()) == (False, True)
+    assert (view.dossier_card.entries.isVisible(), "demande.zip" in view.dossier_card.saved_copy_label.text()) == (
+        False,
+        True,
+    )
 
     # Record the decision and the agreement, and plan an advance.
     click_step(view, user, 1)
@@ -143,7 +146,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     user.click(view.dossier_card.entries.lines()[2])
     dialog = QApplication.activeModalWidget()
     settle(demo_window)
-    user.click(dialog.supply)
+    user.click(dialog.supply_button)
     settle(demo_window)
     assert (dialog.document_kind, dialog.preview.page_count) == (GrantDocumentKind.CONVENTION, 2)
     user.click(
@@ -234,11 +237,11 @@ def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
         SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"})
     )
     settle(demo_window)
-    assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (True, False)
+    assert ("a changé" in dialog.saved_strip.text.text(), dialog.sent_button.isVisible()) == (True, False)
 
     user.click(dialog.save_button)
     settle(demo_window)
-    assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (False, True)
+    assert ("a changé" in dialog.saved_strip.text.text(), dialog.sent_button.isVisible()) == (False, True)
     dialog.reject()
 
 
