@@ -59,7 +59,7 @@ import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
 import secretariat.features.meetings.finished_minutes.queries.seals
 import secretariat.features.meetings.minute_book.service.generate_official_documents
-import secretariat.features.meetings.ui.meeting_actions
+import secretariat.features.meetings.ui.attachment_actions
 import secretariat.features.members_tab.ui.notes_controller
 import secretariat.features.mobile_checkin.web_page
 import secretariat.features.privacy.access_request
@@ -161,7 +161,7 @@ OPENERS = {
     secretariat.core.resources: "the icons of the program",
     secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
     secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",
-    secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",
+    secretariat.features.meetings.ui.attachment_actions: "a new copy of a document",
     secretariat.features.members_tab.ui.notes_controller: "a new copy of a file of a record",
     secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",
     secretariat.features.accounts_tab.ui.transactions_list: "a new copy of a receipt",

@@ -34,8 +34,8 @@ from secretariat.features.meetings.ui.attendance_table import (
     is_attending,
     takes_part,
 )
-from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.outdated_roll_strip import OutdatedRollStrip
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint

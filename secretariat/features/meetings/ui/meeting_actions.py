@@ -1,42 +1,30 @@
-"""Run the user actions on one meeting: agenda, convocations, attachments, printing and closing."""
+"""Run the user actions on one meeting, as chosen in its overview and its menus."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from functools import cached_property, partial
+from functools import cached_property
 from pathlib import Path
-from typing import Any
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import _, for_document
-from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import YearReportRoute
-from secretariat.core.text_normalization import name_key
-from secretariat.db.attachments import read_attachment_file
-from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.mail.routes import MailingRoute
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
-from secretariat.features.meetings.routes import DecisionsRoute, MeetingStep, MinuteBookRoute, SendConvocationRoute
-from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
+from secretariat.features.meetings.routes import MeetingStep, SendConvocationRoute
+from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules.states import (
-    ENDED_MEETING_STATES,
-    LOCKED_MINUTES,
     AssemblyPart,
     MeetingState,
-    MinutesState,
-    awaits_closing,
 )
+from secretariat.features.meetings.ui.attachment_actions import MeetingAttachmentActions
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.shared.hookspecs import (
-    MEETING_TOOLS,
     MeetingTool,
     MeetingToolRequest,
     find_meeting_tool,
@@ -44,87 +32,10 @@ from secretariat.features.meetings.ui.shared.hookspecs import (
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.ui.actions import act
-from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, save_word_document, write_file
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-
-_BEFORE_MINUTES = (MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.CLOSED)
-
-
-class MeetingAttachmentActions:
-    """Attach, open and remove the documents of the meeting shown, in the background."""
-
-    def __init__(self, page: Page, view: MeetingView) -> None:
-        self._page = page
-        self._view = view
-        self._context = page.context
-        self._app = page.context.opened
-
-    @needs(Permission.SECRETARIAT)
-    def remove_document(self, document: DocumentRow) -> None:
-        act(
-            self._context,
-            lambda _progress: self._app.meetings.remove_document(document.id, document.version),
-            owner=self._page,
-        )
-
-    @needs(Permission.SECRETARIAT)
-    def add(self) -> None:
-        """Ask for a file and attach it to the meeting."""
-        if (path := self._choose_file()) is not None:
-            self.attach_new(path)
-
-    @needs(Permission.SECRETARIAT)
-    def attach(self, document: DocumentRow) -> None:
-        """Ask for a file and attach it to an existing document of the meeting."""
-        if (path := self._choose_file()) is not None:
-            self._attach(path, document.title, document)
-
-    def _choose_file(self) -> Path | None:
-        return self._context.ask_open(self._page, _("Attach a file"), [(_("All files"), "*")])
-
-    @needs(Permission.SECRETARIAT)
-    def attach_new(self, path: Path) -> None:
-        """Attach a file to the expected document of the same name, or else as a new document."""
-        detail = self._view.detail
-        documents = detail.documents if detail is not None else ()
-        expected = [document for document in documents if not document.digest]
-        file_key = name_key(path.stem.replace("_", " "))
-        matching = next((document for document in expected if name_key(document.title) == file_key), None)
-        self._attach(path, matching.title if matching else path.stem, matching)
-
-    def _attach(self, path: Path, title: str, document: DocumentRow | None) -> None:
-        detail = self._view.detail
-        if detail is None:
-            return
-
-        def work(progress: Progress) -> Any:
-            media_type = guess_media_type(path.name)
-            return self._app.meetings.save_document(
-                SaveDocument(
-                    meeting_id=detail.id,
-                    title=title,
-                    content=read_attachment_file(path, progress),
-                    file_name=path.name,
-                    media_type=media_type,
-                    document_id=document.id if document else None,
-                    version=document.version if document else None,
-                )
-            )
-
-        act(self._context, work, owner=self._page)
-
-    def open_document(self, document: DocumentRow) -> None:
-        """Open a temporary copy of an attached file in its default application."""
-
-        def work(_progress: Progress) -> Path:
-            content = self._app.meetings.document_content(document.digest or "")
-            return write_temporary_copy(document.file_name or document.title, content)
-
-        act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 
 
 class MeetingActions(QObject):
@@ -273,80 +184,9 @@ class MeetingActions(QObject):
 
     # The meeting as a whole
 
-    def build_menu(self) -> QMenu:
-        """Build the menu of all actions available for the meeting shown."""
-        detail = self._detail
-        menu = PlainMenu(self._page)
-        if detail is None:
-            menu.addAction(_("New meeting"), self.create_requested.emit, needs=Permission.SECRETARIAT)
-            return menu
-
-        is_over = detail.state in ENDED_MEETING_STATES
-        edit = menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT)
-        edit.setVisible(not is_over)
-        self._add_step_entries(menu.add_group(_("Steps")), detail)
-        convocations = menu.add_group(_("Convocations"))
-        self._add_sending_entries(convocations, detail)
-
-        menu.addSeparator()
-        if not is_over and not awaits_closing(detail.state, detail.minutes_state):
-            self._add_ending_entries(menu, detail)
-        if detail.state is MeetingState.DRAFT:
-            menu.addAction(_("Delete the meeting"), self.remove_meeting)
-
-        menu.addSeparator()
-        menu.addAction(_("Add the deadlines to my calendar…"), self.export_calendar)
-        second = self._view.plan.second if self._view.plan is not None else None
-        if second is not None and second.meeting_id is None:
-            convocations.addAction(_("Call a second meeting…"), self.call_second_meeting)
-        return menu
-
-    def _add_step_entries(self, menu: PlainMenu, detail: MeetingDetail) -> None:
-        has_formal_roll = detail.roll_frozen_at is not None and not detail.has_short_minutes
-        if has_formal_roll or not detail.is_informal:
-            menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
-        menu.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
-        for tool in MEETING_TOOLS.enabled(self._context.features):
-            if tool.applies_to(detail):
-                menu.addAction(_(tool.title), partial(self.open_tool, tool))
-
-        minutes_label = _("Meeting notes") if detail.has_short_minutes else _("Minutes")
-        menu.addAction(minutes_label, lambda: self.step_requested.emit(MeetingStep.MINUTES))
-        awaits_minutes = detail.minutes_state is MinutesState.NONE and detail.state in _BEFORE_MINUTES
-        if detail.kind not in ASSEMBLIES and awaits_minutes:
-            other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
-            menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
-        menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
-
-    def _add_sending_entries(self, menu: PlainMenu, detail: MeetingDetail) -> None:
-        self._add_mailings_menu(menu, detail)
-        if detail.to_send_count:
-            menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE))
-        elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
-            menu.addAction(_("Mark as already convened…"), self.record_convened)
-        elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
-            menu.addAction(_("Correct the convocation date…"), self.record_convened)
-        elif detail.state is MeetingState.CONVENED and detail.issued_count:
-            menu.addAction(_("Send a corrected convocation…"), self.compose_corrected_convocation)
-
-    def _add_ending_entries(self, menu: PlainMenu, detail: MeetingDetail) -> None:
-        held = menu.addAction(
-            _("Mark as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
-        )
-        failed = menu.addAction(
-            _("Record that the quorum was not reached"),
-            lambda: self.end_meeting(MeetingState.QUORUM_FAILED),
-            needs=Permission.SECRETARIAT,
-        )
-        held.setVisible(detail.held_on <= detail.today)
-        failed.setVisible(held.isVisible() and detail.shows_quorum)
-
-        menu.addAction(
-            _("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED), needs=Permission.SECRETARIAT
-        )
-
     @needs(Permission.SECRETARIAT)
-    def _choose_minutes_kind(self, detail: MeetingDetail) -> None:
+    def switch_minutes_kind(self, detail: MeetingDetail) -> None:
+        """Switch a committee's meeting from short minutes to formal ones, or back."""
         service = self._context.opened.short_minutes
         act(
             self._context,
@@ -354,33 +194,6 @@ class MeetingActions(QObject):
             on_done=lambda _result: self.minutes_kind_changed.emit(detail.id),
             owner=self,
         )
-
-    def open_menu(self, anchor: QWidget) -> None:
-        """Open the menu of meeting actions below ``anchor``."""
-        self.build_menu().popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
-
-    def open_documents_menu(self, anchor: QWidget) -> None:
-        """Open the menu of the meeting's printable and attached documents below ``anchor``."""
-        menu = PlainMenu(self._page)
-        self._add_convocations_entry(menu)
-        menu.addAction(_("Attendance sheet…"), self.print_attendance)
-        menu.addAction(_("Minutes as PDF…"), self.print_minutes)
-
-        others = PlainMenu(menu)
-        others.setTitle(_("Other documents"))
-        menu.addMenu(others)
-        others.addAction(_("Minutes for Word…"), self.export_minutes_to_word)
-        if self._detail is not None:
-            self.print_actions.populate_menu(others, self._detail)
-            others.addSeparator()
-            for document in self._detail.documents:
-                if document.digest:
-                    others.addAction(document.title, partial(self.files.open_document, document))
-
-        others.addSeparator()
-        others.addAction(_("Register of minutes"), partial(self._context.go_to, MinuteBookRoute()))
-        others.addAction(_("All decisions"), partial(self._context.go_to, DecisionsRoute()))
-        menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
     @needs(Permission.SECRETARIAT)
     def record_convened(self) -> None:
@@ -412,33 +225,6 @@ class MeetingActions(QObject):
         if self._detail is not None:
             self._context.go_to(SendConvocationRoute(self._detail.id, is_erratum=True))
 
-    def _add_convocations_entry(self, menu: PlainMenu) -> None:
-        """Offer the composer until the meeting begins, and afterwards the letters that were sent, if any."""
-        detail = self._detail
-        if detail is None:
-            return
-
-        if detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and not detail.is_past:
-            menu.addAction(_("Convocations…"), self.compose_convocations)
-        elif len(detail.mailings) == 1:
-            menu.addAction(_("Convocations…"), partial(self._context.go_to, MailingRoute(detail.mailings[0].id)))
-        else:
-            self._add_mailings_menu(menu, detail)
-
-    def _add_mailings_menu(self, menu: PlainMenu, detail: MeetingDetail) -> None:
-        """Add a submenu that opens each mailing of convocations in the outbox."""
-        if not detail.mailings:
-            return
-        submenu = PlainMenu(menu)
-        submenu.setTitle(_("Convocations sent"))
-        menu.addMenu(submenu)
-        for mailing in detail.mailings:
-            created_at = self._context.to_local_time(mailing.created_at)
-            text = _("{date} at {time}", date=format_date(created_at.date()), time=format_time(created_at.time()))
-            if mailing.is_erratum:
-                text = _("{date} (corrected convocation)", date=text)
-            submenu.addAction(text, partial(self._context.go_to, MailingRoute(mailing.id)))
-
     @needs(Permission.SECRETARIAT)
     def compose_convocations(self) -> None:
         """Open the composer for the convocations of the meeting shown."""
@@ -448,7 +234,7 @@ class MeetingActions(QObject):
     @needs(Permission.SECRETARIAT)
     def call_second_meeting(self) -> None:
         """Open the dialog that schedules a second meeting after a failed quorum."""
-        from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+        from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 
         detail = self._detail
         plan = self._view.plan
@@ -529,5 +315,5 @@ class MeetingActions(QObject):
     def _on_saved(self, target: Path) -> None:
         notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)
 
-    def _run_action(self, work: Callable[[], Any]) -> None:
+    def _run_action(self, work: Callable[[], object]) -> None:
         act(self._context, lambda _progress: work(), owner=self._page)

@@ -1,13 +1,12 @@
-"""Provide the forms of a meeting, an agenda item, a document title and a second meeting."""
+"""Create or edit a meeting."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 from typing import Any
 
-from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
 
 from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
@@ -16,24 +15,15 @@ from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.commands import VENUE_FIELDS, SaveDocument, SaveMeeting
-from secretariat.features.meetings.planning.commands import CallSecondMeeting
-from secretariat.features.meetings.planning.rows import SecondMeetingWindow
-from secretariat.features.meetings.planning.text import format_carried_proxies, format_second_meeting_dates
-from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
-from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
+from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting
+from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.ui.meeting_labels import list_meeting_kinds
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
-from secretariat.ui.actions import act
-from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.name_picker import PersonNameEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _COMMITTEE_KINDS = {
@@ -42,7 +32,7 @@ _COMMITTEE_KINDS = {
     MeetingKind.COMMISSION: (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE),
 }
 _FIRST_CONVOCATION = 1
-_SECOND_MEETING_DIALOG_SIZE = QSize(520, 360)
+_SECOND_CONVOCATION = 2
 
 
 class MeetingForm(FormWidget):
@@ -75,7 +65,7 @@ class MeetingForm(FormWidget):
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
         self.add_time("starts", _("Start time"), span=3)
         self.add_time("ends", _("End time"), span=3)
-        ranks = ComboField([(_FIRST_CONVOCATION, _("First")), (2, _("Second"))])
+        ranks = ComboField([(_FIRST_CONVOCATION, _("First")), (_SECOND_CONVOCATION, _("Second"))])
         rank = self.add("rank", _("Convocation"), ranks, 2)
 
         if not is_short:
@@ -121,7 +111,7 @@ class MeetingForm(FormWidget):
         self.today = today
         self._last_venues = last_venues
         self._proposed = {}
-        shown = {"kind", "body_id"} | {"held_on", *VENUE_FIELDS}.difference(LOCATION_FACTS)
+        shown = {"kind", "body_id", "held_on", *VENUE_FIELDS} - set(LOCATION_FACTS)
         self._folded = self.fields.keys() - shown if self.is_short else set()
         self._on_kind_changed()
 
@@ -163,7 +153,7 @@ class MeetingForm(FormWidget):
                     set_control_value(self.fields[key].control, self._proposed.get(key))
         self.update_visibility()
 
-    def _is_typed(self, key: str, proposed: Any) -> bool:
+    def _is_typed(self, key: str, proposed: object) -> bool:
         return bool(self.get_raw_input()[key]) and (not proposed or self.value(key) != proposed)
 
     def _on_kind_changed(self) -> None:
@@ -261,120 +251,3 @@ class MeetingEditor(FormPanel):
             meeting_id=self._detail.id if self._detail else None,
             version=self._detail.version if self._detail else None,
         )
-
-
-class AgendaItemEditor(FormPanel):
-    """Edit an agenda item beside its meeting and emit a ``SaveAgendaItem``."""
-
-    def __init__(self, context: UiContext) -> None:
-        form = FormWidget()
-        self._context = context
-        self.presenter = PersonNameEdit()
-        self.item_fields = AgendaItemFields(context, form, self.presenter)
-        super().__init__(
-            form, self.item_fields.build_command, title=_("Agenda item"), verb=_("Save"), drafts=context.drafts
-        )
-
-    def open_item(self, detail: MeetingDetail, item: AgendaRow | None) -> None:
-        """Fill the form with an agenda item, or start a new one if ``item`` is None."""
-        self.begin(
-            self.item_fields.prepare(detail, item),
-            title=_("Edit the agenda item") if item else _("New item"),
-            draft_name=f"item:{item.id}" if item else f"item:new:{detail.id}",
-        )
-        self.form.focus("title")  # The first empty field is optional, and far below.
-        committees = self._context.opened.committees
-        act(
-            self._context,
-            lambda _progress: {person.name for person in committees.person_choices()},
-            on_done=self.presenter.set_names,
-            owner=self,
-        )
-
-
-class DocumentTitleEditor(FormPanel):
-    """Emit a ``SaveDocument`` without a file, to announce an expected document or to rename one."""
-
-    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
-        self._meeting_id = 0
-        self._document: DocumentRow | None = None
-        form = FormWidget()
-        form.add_text("title", _("Title of the document"), required=True, help=_("You can attach the file later."))
-        super().__init__(form, self._build_command, title=_("Document"), verb=_("Save"), drafts=drafts, parent=parent)
-
-    def open_document(self, meeting_id: int, document: DocumentRow | None) -> None:
-        """Fill the form with a document's title, or start a new document if ``document`` is None."""
-        self._meeting_id = meeting_id
-        self._document = document
-        name = f"document:{document.id}" if document else f"document:new:{meeting_id}"
-        self.begin(
-            {"title": document.title if document else ""},
-            title=_("Rename the document") if document else _("New document"),
-            draft_name=name,
-        )
-
-    def _build_command(self, values: dict[str, Any]) -> SaveDocument:
-        return SaveDocument(
-            meeting_id=self._meeting_id,
-            title=values["title"],
-            document_id=self._document.id if self._document else None,
-            version=self._document.version if self._document else None,
-        )
-
-
-class SecondMeetingDialog(ModalDialog, FormFrame):
-    """Ask for the date and time of the second meeting. ``on_called`` receives the new meeting's id."""
-
-    def __init__(
-        self,
-        context: UiContext,
-        parent: QWidget,
-        detail: MeetingDetail,
-        window: SecondMeetingWindow,
-        on_called: Callable[[int], Any],
-    ) -> None:
-        super().__init__(parent, _("Call a second meeting"), detail.title, size=_SECOND_MEETING_DIALOG_SIZE)
-        self._context = context
-        self._app = context.opened
-        self._on_called = on_called
-
-        self.form = FormWidget()
-        self.form.add(
-            "held_on",
-            _("Day"),
-            DateEdit(DateTense.COMING, today=lambda: detail.today),
-            6,
-            required=True,
-            check=lambda day: check_upcoming_date(day, detail.today),
-        )
-        self.form.add_time("starts", _("Start time"), span=6)
-        self.form.set_values({"held_on": window.proposed_on or window.earliest_on, "starts": detail.starts})
-        self.enable_draft(context.drafts, f"second:{detail.id}", self.form)
-
-        summary = f"{format_second_meeting_dates(window)} {format_carried_proxies(window)}".strip()
-        self.summary = label(summary, wrap=True)
-        self.body.addWidget(self.summary)
-        self.body.addWidget(
-            label(
-                _("The agenda, documents, resolutions and candidates are copied from the first meeting."),
-                "small",
-                wrap=True,
-            )
-        )
-
-        self.attach_form(self.form, lambda values: CallSecondMeeting(meeting_id=detail.id, **values), self._send)
-        fill_layout(self.body, self.form, self.problems, None)
-        self.call = self.add_form_buttons(
-            _("Prepare the second meeting"), icon="calendar", on=self.submit, is_default=True
-        )
-
-        held_on = self.form.fields["held_on"].control
-        assert isinstance(held_on, QLineEdit)
-        held_on.setFocus()
-
-    def _send(self, command: CallSecondMeeting) -> None:
-        self.execute_command(self._context, command, self._app.planning.call_second_meeting, self._on_done)
-
-    def _on_done(self, meeting_id: int) -> None:
-        self.accept()
-        self._on_called(meeting_id)

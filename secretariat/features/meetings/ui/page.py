@@ -37,6 +37,7 @@ from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
 from secretariat.features.meetings.ui.meeting_labels import is_held_today
 from secretariat.features.meetings.ui.meeting_list import MeetingList, build_meeting_list_columns
+from secretariat.features.meetings.ui.meeting_menus import MeetingMenus
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change
 from secretariat.features.meetings.ui.minutes.search_highlight import MinutesSearchHighlighter
@@ -60,9 +61,11 @@ from secretariat.ui.widgets.table_view import RowTableView
 if TYPE_CHECKING:
     from secretariat.features.committees.rows import CommitteeRow
     from secretariat.features.meetings.short_minutes.rows import ShortMinutesPage
+    from secretariat.features.meetings.ui.agenda_item_editor import AgendaItemEditor
     from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
+    from secretariat.features.meetings.ui.document_title_editor import DocumentTitleEditor
     from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
-    from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor, DocumentTitleEditor, MeetingEditor
+    from secretariat.features.meetings.ui.meeting_forms import MeetingEditor
     from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
@@ -136,6 +139,7 @@ class MeetingsPage(Page, ScanHandler):
         self.list = MeetingList()
         self.view = MeetingView(is_club=not context.member_kind.has_organisations)
         self.record_actions = MeetingActions(self, self.view)
+        self.record_menus = MeetingMenus(self, self.view, self.record_actions)
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."), has_help=False)
         self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
@@ -537,7 +541,7 @@ class MeetingsPage(Page, ScanHandler):
 
     def open_menu_at(self, position: QPoint) -> None:
         """Open the actions menu of the meeting shown at a screen position."""
-        self.record_actions.build_menu().popup(position)
+        self.record_menus.build_menu().popup(position)
 
     # Sub-views and editors, created on first use
 
@@ -626,14 +630,14 @@ class MeetingsPage(Page, ScanHandler):
     @cached_property
     def item_editor(self) -> AgendaItemEditor:
         """Return the agenda item editor."""
-        from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor
+        from secretariat.features.meetings.ui.agenda_item_editor import AgendaItemEditor
 
         return self._connect_editor(AgendaItemEditor(self.context), self.editing.save_item)
 
     @cached_property
     def document_editor(self) -> DocumentTitleEditor:
         """Return the editor of document titles."""
-        from secretariat.features.meetings.ui.meeting_forms import DocumentTitleEditor
+        from secretariat.features.meetings.ui.document_title_editor import DocumentTitleEditor
 
         return self._connect_editor(DocumentTitleEditor(self.context.drafts), self.editing.save_document)
 
@@ -663,8 +667,8 @@ def connect_page_signals(page: MeetingsPage) -> None:
 
     view.main_requested.connect(page.take_next_step)
     view.step_requested.connect(page.go_to_step)
-    view.documents_requested.connect(page.record_actions.open_documents_menu)
-    view.more_requested.connect(page.record_actions.open_menu)
+    view.documents_requested.connect(page.record_menus.open_documents_menu)
+    view.more_requested.connect(page.record_menus.open_menu)
 
     view.agenda.add_requested.connect(lambda: editing.edit_item(None))
     view.agenda.items.opened.connect(editing.edit_item)

@@ -446,7 +446,7 @@ def test_meetings_offer_online_voting_only_if_it_is_switched_on(sitting: LiveMee
     for meetings in show_page(MeetingsPage(context), sitting.settle):
         meetings.show_record(sitting.meeting)
         sitting.settle()
-        entries = [action.text() for action in list_entries(meetings.record_actions.build_menu())]
+        entries = [action.text() for action in list_entries(meetings.record_menus.build_menu())]
         assert (any("en ligne" in entry for entry in entries), meetings.acceptDrops()) == (is_on, is_on)
 
     for live in show_page(LiveMeetingPage(context), sitting.settle):

@@ -19,7 +19,7 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.services.voting_sample import set_rule

@@ -383,7 +383,7 @@ def test_meeting_is_convened_once_its_mailing_is_marked_as_sent(
     settle()
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
 
-    menu = page.record_actions.build_menu()
+    menu = page.record_menus.build_menu()
     (submenu,) = (child for child in menu.findChildren(QMenu) if child.title() == "Convocations envoyées")
     submenu.actions()[0].trigger()
     assert routes == [MailingRoute(mailing.id)] * 2

@@ -21,8 +21,8 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.dashboard import load_meeting_todos
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.ui.agenda_item_editor import AgendaItemEditor
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor
 from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry

@@ -26,8 +26,8 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument,
 from secretariat.features.meetings.dashboard import iter_preparation_todos
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

@@ -21,12 +21,12 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, NewMeetingRoute
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
-from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps, format_short_title
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value

@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.tones import Tone
+from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.rules import Statutes
-from secretariat.features.meetings.rules.presence import PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ResolutionState, VoteProcedure
-from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
 from secretariat.features.meetings.ui.live_meeting.card_parts import build_flow_row
-from secretariat.features.meetings.ui.live_meeting.election_captions import format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.election_view import AUTOSAVE_DELAY_MS
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import UNFINISHED_STATES, ResolutionCard
@@ -34,127 +29,16 @@ from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import
     VoteCountEntryModel,
     VoteResultPreview,
 )
+from secretariat.features.meetings.ui.live_meeting.vote_strip import describe_vote_state
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
-from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES, format_tally
-from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow, VoteDetail
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.text import VoteResult, format_outcome_title
+from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES
+from secretariat.features.meetings.voting.rows import ElectionRow, VoteDetail
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _BALLOT_METHODS = (VoteProcedure.PAPER, VoteProcedure.SECRET, VoteProcedure.ELECTRONIC)
-
-
-class _ResultText(NamedTuple):
-    tone: Tone
-    title: str
-    detail: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class VoteStripContent:
-    """Hold the texts of the strip; ``verb`` labels its button, which is enabled if ``may_act``."""
-
-    tone: Tone
-    text: str
-    detail: str
-    verb: str
-    may_act: bool = True
-
-
-def describe_vote_state(
-    resolution: ResolutionRow,
-    preview: VoteResultPreview,
-    quorum: QuorumCount,
-    *,
-    following: str,
-    is_paused: bool,
-    has_reason: bool,
-    slate: ElectionRow | None = None,
-) -> VoteStripContent:
-    """Build the status strip of a vote: pending, running, blocked or finished.
-
-    ``slate`` is the election that the resolution decides, and ``following`` names the next point.
-    """
-    if resolution.state not in UNFINISHED_STATES:
-        tone, text, detail = _describe_finished(resolution, slate)
-        verb = _("Go to item {number}", number=following) if following else _("Finish")
-        return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
-
-    if not quorum.allows_voting:
-        detail = captions.format_quorum_progress(quorum)
-        return VoteStripContent(
-            tone="bad",
-            text=_("The quorum is no longer reached"),
-            detail=detail,
-            verb=_("Declare the result"),
-            may_act=False,
-        )
-
-    if is_paused:
-        return VoteStripContent(
-            tone="warn",
-            text=_("The meeting is suspended"),
-            detail=_("Resume the meeting to continue."),
-            verb=_("Declare the result"),
-            may_act=False,
-        )
-
-    if resolution.state is ResolutionState.PENDING:
-        detail = captions.format_votes_present(preview.present, preview.advance_votes)
-        return VoteStripContent(
-            tone="neutral", text=_("The vote is not open yet"), detail=detail, verb=_("Open the vote")
-        )
-
-    after = _("go to item {number}", number=following) if following else _("finish")
-    verb = _("Declare, {following}", following=after) if slate is None else _("Declare the election")
-    return _describe_running(preview, slate, verb, has_reason=has_reason)
-
-
-def _describe_running(
-    preview: VoteResultPreview, slate: ElectionRow | None, verb: str, *, has_reason: bool
-) -> VoteStripContent:
-    tally = preview.tally
-    waiting = VoteStripContent(tone="warn", text=preview.obstacle, detail=format_tally(tally), verb=verb, may_act=False)
-    if not tally.total:
-        hint = _("Enter the votes for, against and the abstentions. R fills in the remaining votes.")
-        return replace(waiting, tone="neutral", text=_("Vote in progress"), detail=hint)
-    if preview.obstacle and not (preview.needs_explanation and has_reason):
-        return waiting
-    if preview.decision is None:
-        return replace(waiting, text=_("No result yet"), may_act=True)
-
-    tone, text, detail = _describe_result(preview.decision, tally, slate)
-    return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
-
-
-def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | None) -> _ResultText:
-    tone: Tone = "ok" if result.is_adopted else "bad"
-    counts = f"{format_tally(tally)}."
-    if slate is None:
-        return _ResultText(tone, format_outcome_title(result), counts)
-
-    if result.is_adopted:
-        title = ngettext("The candidate is elected", "The {count} candidates are elected", len(slate.active_candidates))
-        return _ResultText(tone, title, f"{counts} {format_mandates_end(slate)}".strip())
-    detail = _("{counts} Each candidate is now voted on separately.", counts=counts)
-    return _ResultText(tone, _("The list is not elected"), detail)
-
-
-def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> _ResultText:
-    """Describe a proclaimed, withdrawn or skipped resolution."""
-    figures = resolution.figures
-    if figures is None:
-        return _ResultText("neutral", _(resolution.state.label), resolution.result_text or resolution.explanation)
-
-    tone, title, detail = _describe_result(figures, figures.tally, slate)
-    if figures.quorum.reason:
-        detail = " ".join((detail, _("The vote is held without a quorum.")))
-    else:
-        detail = _("{counts}. The quorum was checked.", counts=detail.removesuffix("."))
-    return _ResultText(tone, title, f"{detail} {figures.explanation}".strip())
 
 
 class VoteView(QWidget):
@@ -248,7 +132,7 @@ class VoteView(QWidget):
             lambda party_id, has_voted: self._call_with_resolution_id(self.marked.emit, party_id, has_voted)
         )
 
-    def _call_with_resolution_id(self, call: Callable[..., Any], *values: object) -> None:
+    def _call_with_resolution_id(self, call: Callable[..., None], *values: object) -> None:
         if self.entry is not None:
             call(self.entry.detail.resolution.id, *values)
 
@@ -304,13 +188,18 @@ class VoteView(QWidget):
             snapshot = self._snapshot or snapshot
         self._snapshot = snapshot
         self._is_paused = is_paused
-        if self.entry is not None and self.entry.detail.resolution.state in UNFINISHED_STATES:
+        if self.entry is not None and self._is_unfinished:
             self.entry.update_presence(snapshot)
             self._refresh()
 
     @property
     def is_running(self) -> bool:
         return self.entry is not None and self.entry.detail.resolution.state is ResolutionState.OPEN
+
+    @property
+    def _is_unfinished(self) -> bool:
+        """Return whether a vote is shown that is pending or running."""
+        return self.entry is not None and self.entry.detail.resolution.state in UNFINISHED_STATES
 
     def compute_preview(self) -> VoteResultPreview | None:
         """Compute the result that the current counts would give, or None without a vote."""
@@ -354,12 +243,12 @@ class VoteView(QWidget):
         """Return a function that restores the current counts, selected choice and focus."""
         choice = self._current_choice
         counts = dict(self.entry.counts if self.entry is not None else {})
-        had_focus = self.window().focusWidget()
+        focused_widget = self.window().focusWidget()
 
         def restore() -> None:
             self._current_choice = choice
-            if had_focus is not None and isValid(had_focus):
-                had_focus.setFocus()
+            if focused_widget is not None and isValid(focused_widget):
+                focused_widget.setFocus()
             if self.entry is not None and self.is_running and self.entry.counts != counts:
                 self.entry.counts = counts
                 self.entry.is_changed = True
@@ -373,7 +262,7 @@ class VoteView(QWidget):
 
     def request_secret_ballot(self) -> None:
         """Open the prompt for voters who request a secret ballot (S)."""
-        if self.entry is not None and self.entry.detail.resolution.state in UNFINISHED_STATES:
+        if self.entry is not None and self._is_unfinished:
             self.secret_requested.emit(self.entry.detail)
 
     def take_focus(self) -> None:
@@ -467,7 +356,7 @@ class VoteView(QWidget):
 
     def _choose_method(self) -> None:
         entry = self.entry
-        if entry is None or entry.detail.resolution.state not in UNFINISHED_STATES:
+        if entry is None or not self._is_unfinished:
             return
         menu = build_vote_method_menu(
             self,
@@ -487,7 +376,7 @@ class VoteView(QWidget):
 
         resolution = entry.detail.resolution
         preview = entry.compute_preview(self._chosen_casting)
-        is_done = resolution.state not in UNFINISHED_STATES
+        is_done = not self._is_unfinished
         has_ballots = resolution.method in _BALLOT_METHODS
         by_name = resolution.method is VoteProcedure.ROLL_CALL
         is_locked = is_done or entry.has_colleges or by_name

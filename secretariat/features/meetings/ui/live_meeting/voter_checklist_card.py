@@ -43,8 +43,8 @@ class VoterChecklistCard(CardPanel):
         self._rows: tuple[VoterRow, ...] = ()
         self._state = ResolutionState.PENDING
         self._method = VoteProcedure.SHOW_OF_HANDS
-        self._resolution_id = 0
-        self._ids: tuple[int, ...] = ()
+        self._resolution_id: int | None = None
+        self._indexed_ids: tuple[int, ...] = ()  # the voters that the picker can find
         self._proxy_votes: Counter[int | None] = Counter()  # by holder id
         self.codes = ScannedCodeVerifier()
 
@@ -132,8 +132,8 @@ class VoterChecklistCard(CardPanel):
 
     def _update_search_index(self) -> None:
         ids = tuple(voter.party_id for voter in self._rows)
-        if ids != self._ids:
-            self._ids = ids
+        if ids != self._indexed_ids:
+            self._indexed_ids = ids
             self.picker.finder = VoterSearchIndex(
                 Elector(
                     party_id=voter.party_id,

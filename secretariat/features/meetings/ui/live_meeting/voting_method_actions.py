@@ -55,14 +55,14 @@ class LiveVotingMethodActions:
 
         election = point.election or point.slate
         if election is not None:
-            current = election.voting_method
-            if election.can_elect_as_slate and current is VotingMethod.FOR_AGAINST:
+            current_method = election.voting_method
+            if election.can_elect_as_slate and current_method is VotingMethod.FOR_AGAINST:
                 proposed = VotingMethod.WHOLE_LIST
             else:
-                proposed = current
+                proposed = current_method
             disabled: dict[VotingMethod, str] = {}  # with the reason for each
         elif point.resolution is not None:
-            current = VotingMethod.FOR_AGAINST
+            current_method = VotingMethod.FOR_AGAINST
             proposed = VotingMethod.FOR_AGAINST
             may_elect = point.item is not None and point.resolution.state is ResolutionState.PENDING
             reason = _("only for an agenda item, before its vote opens")
@@ -71,7 +71,7 @@ class LiveVotingMethodActions:
             return
 
         anchor = page.vote.card.other_methods if tag.isHidden() else tag
-        self.popup.open_below(anchor, current, proposed, disabled, is_election=election is not None)
+        self.popup.open_below(anchor, current_method, proposed, disabled, is_election=election is not None)
 
     def choose(self, method: VotingMethod) -> None:
         """Apply a voting method to the current point, asking for candidates if needed."""

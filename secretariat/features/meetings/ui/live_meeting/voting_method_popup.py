@@ -42,8 +42,8 @@ class VotingMethodPopup(QFrame):
         self.setProperty("choices", True)
         self.setAccessibleName(_("Voting method"))
         self.rows: dict[VotingMethod, RowButton] = {}
-        self._rows = column(spacing=0, margins=(5,))
-        self.setLayout(self._rows)
+        self._rows_layout = column(spacing=0, margins=(5,))
+        self.setLayout(self._rows_layout)
         self.hide()
         application = QApplication.instance()
         assert isinstance(application, QApplication)
@@ -59,7 +59,7 @@ class VotingMethodPopup(QFrame):
         is_election: bool,
     ) -> None:
         """Open the popup below ``tag`` with ``proposed`` focused; ``disabled`` maps methods to reasons."""
-        clear_layout(self._rows)
+        clear_layout(self._rows_layout)
         self.rows = {}
         for number, (method, (icon, hint)) in enumerate(_ICONS_AND_HINTS.items(), start=1):
             name = _(method.label)
@@ -83,8 +83,8 @@ class VotingMethodPopup(QFrame):
             method_button.setEnabled(method not in disabled)
             method_button.setMinimumHeight(labels.sizeHint().height() + 8)
             method_button.clicked.connect(lambda _checked=False, chosen=method: self._choose(chosen))
-            self._rows.addWidget(method_button)
-        show_added_widgets(self._rows)
+            self._rows_layout.addWidget(method_button)
+        show_added_widgets(self._rows_layout)
 
         self._show_below(tag)
         self.rows[current if proposed in disabled else proposed].setFocus()
@@ -94,7 +94,7 @@ class VotingMethodPopup(QFrame):
         container = self.parentWidget()
         assert container is not None
         self.show()
-        self._rows.activate()
+        self._rows_layout.activate()
         self.resize(min(max(_WIDTH, self.sizeHint().width()), container.width()), self.sizeHint().height())
 
         below = tag.mapTo(container, QPoint(0, tag.height() + 4))
