@@ -21,9 +21,9 @@ _MAX_MEMBERS = 400
 _CHARTER_AGE = 700  # days
 _MANIFESTO_AGE = 120  # days
 # The shares of the members who sign the charter's current version, only its first, and the manifesto.
-_SIGNED = 121 / 184
-_OUTDATED = 40 / 184
-_SUPPORTING = 47 / 184
+_SIGNED_SHARE = 121 / 184
+_OUTDATED_SHARE = 40 / 184
+_SUPPORTING_SHARE = 47 / 184
 _CHARTER = (
     "Nous disons clairement ce que nous savons faire.",
     "Nous protégeons les données que l’on nous confie.",
@@ -61,18 +61,19 @@ def create_demo_charters(services: Application, profile: DemoProfile, today: dat
     settled_ids = {line.id for line in charters.detail(charter_id, today - timedelta(days=_MANIFESTO_AGE)).lines}
 
     first_signer_ids = [member.id for member in members if member.id in early_ids][: len(members) * 3 // 4]
-    outdated_ids = set(first_signer_ids[: round(len(members) * _OUTDATED)])
+    outdated_ids = set(first_signer_ids[: round(len(members) * _OUTDATED_SHARE)])
     _sign(charters, charter_id, first_signer_ids, first_signed_on, SigningMethod.FORM)
 
     # Those who signed the first version come first among the signatories of the second.
     signer_ids = [member.id for member in members if member.id in settled_ids and member.id not in outdated_ids]
     signer_ids.sort(key=lambda member_id: member_id not in first_signer_ids)
-    signer_ids = signer_ids[: round(len(members) * _SIGNED)]
+    signer_ids = signer_ids[: round(len(members) * _SIGNED_SHARE)]
     random.shuffle(signer_ids)
-    _create_second_version(charters, charter_id, signer_ids, compute_board_dates(profile, today)[-2], today)
+    adopted_on = compute_board_dates(profile, today)[-2]  # the last board meeting but one
+    _create_second_version(charters, charter_id, signer_ids, adopted_on, today)
 
     firm_ids = [member.id for member in reversed(members) if member.id in settled_ids and not member.is_person]
-    manifesto_id = _create_manifesto(charters, firm_ids[: round(len(members) * _SUPPORTING)], today)
+    manifesto_id = _create_manifesto(charters, firm_ids[: round(len(members) * _SUPPORTING_SHARE)], today)
     _record_approaches(charters, manifesto_id, profile.territory, today)
 
 
@@ -113,13 +114,14 @@ def _create_second_version(
     """Add the charter's second version, which is signed in four waves. The last one refuses publication."""
     _save_charter_version(charters, charter_id, _CHARTER, adopted_on)
 
-    half = len(signer_ids) // 2
-    most = len(signer_ids) * 4 // 5
-    public = len(signer_ids) * 19 // 20
-    _sign(charters, charter_id, signer_ids[:half], adopted_on + timedelta(days=7), SigningMethod.MEETING)
-    _sign(charters, charter_id, signer_ids[half:most], adopted_on + timedelta(days=22), SigningMethod.FORM)
-    _sign(charters, charter_id, signer_ids[most:public], today - timedelta(days=19))
-    _sign(charters, charter_id, signer_ids[public:], today - timedelta(days=12), is_public=False)
+    # Where each of the first three waves ends in the list.
+    first_end = len(signer_ids) // 2
+    second_end = len(signer_ids) * 4 // 5
+    third_end = len(signer_ids) * 19 // 20
+    _sign(charters, charter_id, signer_ids[:first_end], adopted_on + timedelta(days=7), SigningMethod.MEETING)
+    _sign(charters, charter_id, signer_ids[first_end:second_end], adopted_on + timedelta(days=22), SigningMethod.FORM)
+    _sign(charters, charter_id, signer_ids[second_end:third_end], today - timedelta(days=19))
+    _sign(charters, charter_id, signer_ids[third_end:], today - timedelta(days=12), is_public=False)
 
 
 def _create_manifesto(charters: ChartersService, member_ids: list[int], today: date) -> int:

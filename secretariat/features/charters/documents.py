@@ -1,15 +1,13 @@
-"""Build the signing forms, certificates, poster and letters of a charter."""
+"""Lay out the signing forms of a charter and the poster of its signatories."""
 
 from __future__ import annotations
 
-import io
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import cached_property, partial
-from typing import Any, NamedTuple
+from functools import partial
+from typing import NamedTuple
 
-from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _, document_language
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
@@ -18,11 +16,8 @@ from secretariat.features.charters.text import (
     format_edition,
     format_public_signer,
     format_signatory_count,
-    format_signer,
     format_unnamed_count,
 )
-from secretariat.features.mail.correspondence import LetterCorrespondence
-from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.pdf.accessibility_tags import PARAGRAPH, TITLE
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap, paragraph, sum_strip_heights
@@ -32,9 +27,6 @@ from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import paginate_document, write_block_pages
 from secretariat.pdf.styles import BORDER, HAIRLINE, INK, MARGIN, MM, RIGHT, TEXT_WIDTH
 from secretariat.pdf.writer import NothingToPrintError, PdfWriter, create_pdf
-
-SIGNING_FORM_KEY = "sheet"
-"""Enclosure key of the signing form made out to the recipient."""
 
 _TEXT_SIZES = (13.0, 12.0, 11.0, 10.0, 9.0)
 # (columns, font size), largest first
@@ -161,12 +153,15 @@ def _lay_out_poster(poster: SignatoryPoster, columns: int, size: float) -> tuple
     start = 0
     while start < len(heights):
         # The last page has columns of about the same height.
-        even = sum(heights[start:]) / columns + max(heights[start:])
+        even_height = sum(heights[start:]) / columns + max(heights[start:])
         placed: list[tuple[float, Strip]] = []
         for rank in range(columns):
             top = 0.0
             x = MARGIN + rank * (wide + _GUTTER)
-            while start < len(heights) and (not top or top + heights[start] <= min(available, even - 0.01)):
+            while start < len(heights):
+                is_column_full = top + heights[start] > min(available, even_height - 0.01)
+                if top and is_column_full:
+                    break
                 for strip in _lay_out_entry(poster.names[start], x, wide, size):
                     placed.append((top, strip))
                     top += strip.height
@@ -243,7 +238,7 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
 def build_signatory_poster(detail: CharterDetail) -> SignatoryPoster:
     """Build the public list of consenting signatories; the others are only counted (NET-43)."""
     names = [
-        PosterEntry(line.name, format_short_date(line.signatures[0].signed_on), format_public_signer(line))
+        PosterEntry(line.name, format_short_date(line.latest_signature.signed_on), format_public_signer(line))
         for line in detail.published
     ]
     return SignatoryPoster(
@@ -253,45 +248,3 @@ def build_signatory_poster(detail: CharterDetail) -> SignatoryPoster:
         count=format_signatory_count(detail),
         note=format_unnamed_count(detail),
     )
-
-
-@dataclass(frozen=True, kw_only=True)
-class CharterLetters(LetterCorrespondence):
-    """Hold the letters about a charter, addressed to some lines of its ``detail``."""
-
-    detail: CharterDetail
-
-    @cached_property
-    def _lines(self) -> Mapping[int, SignatoryLine]:
-        return {line.id: line for line in self.detail.lines}
-
-    def is_member(self, addressee: Addressee) -> bool:
-        return self._lines[addressee.party_id].is_member
-
-    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
-        """Build the template values for the charter, its edition and the addressee's signature."""
-        charter = self.detail.charter
-        line = self._lines[addressee.party_id]
-        signed = line.signature
-        return {
-            "pledge": charter.title,
-            "pledge_version": str(charter.edition.number),
-            "pledge_date": format_date(charter.edition.dated_on),
-            "is_manifesto": charter.kind is CharterKind.MANIFESTO,
-            "signed_on": format_date(signed.signed_on) if signed else "",
-            "signed_version": str(signed.number) if signed else "",
-            "signed_by": format_signer(line) if signed and signed.signer else "",
-        }
-
-    @document_language()
-    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
-        """Build the selected attachments, with the addressee's own PDF signing form if selected."""
-        files = super().build_enclosures(addressee, keys)
-        if SIGNING_FORM_KEY not in keys:
-            return files
-
-        charter = self.detail.charter
-        page = io.BytesIO()
-        write_signing_forms(page, self.head, [build_signing_form(charter, self._lines[addressee.party_id])])
-        name = safe_file_name(f"{charter.title} - {addressee.name}")
-        return *files, MailAttachment(name=f"{name}.pdf", content=page.getvalue())

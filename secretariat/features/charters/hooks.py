@@ -48,7 +48,8 @@ def _list_external_people(session: Session) -> Iterable[ExternalPerson]:
 
 
 def _load_signature_dates(app: Application) -> list[MemberDateField]:
-    from secretariat.features.charters.service import ChartersService, build_date_fields
+    from secretariat.features.charters.member_filters import build_date_fields
+    from secretariat.features.charters.service import ChartersService
 
     return build_date_fields(app.service(ChartersService).signature_dates())
 

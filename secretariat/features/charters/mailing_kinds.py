@@ -8,20 +8,20 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.routes import Route
 from secretariat.features.charters import FEATURE
-from secretariat.features.charters.documents import CharterLetters
+from secretariat.features.charters.correspondence import CharterLetters
 from secretariat.features.charters.queries import (
     has_answered_signature_request,
     has_signature_lapsed,
     is_edition_outdated,
 )
 from secretariat.features.charters.routes import ChartersRoute
-from secretariat.features.charters.rules import is_outsider_line_id
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import CERTIFICATE, REQUEST
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
+from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 
@@ -38,7 +38,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
 
 
 def _find_field_route(field: MergeField, text: Correspondence, party_id: int) -> Route | None:
-    if field.origin is not MergeFieldOrigin.PLEDGE and not is_outsider_line_id(party_id):
+    if field.origin is not MergeFieldOrigin.PLEDGE and not is_stand_in_id(party_id):
         return None
     return ChartersRoute(text.detail.charter.id, party_id) if isinstance(text, CharterLetters) else ChartersRoute()
 

@@ -12,8 +12,8 @@ from secretariat.features.charters.rules import (
     CharterKind,
     SignatureStatus,
     SigningMethod,
-    is_outsider_line_id,
 )
+from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,9 +72,9 @@ class SignatureRow:
 class SignatoryLine:
     """Hold the status of a member or outside signatory, with the latest signature first.
 
-    ``id`` is the party id, or negative for an outsider. ``is_counted`` is False for a former member if the charter is
-    for members only. ``representative`` and ``function`` describe the expected signer; ``asked_on`` is when the current
-    edition was last sent.
+    ``id`` is the party id, or a stand-in id for an outsider. ``is_counted`` is False for a former member if the charter
+    is for members only. ``representative`` and ``function`` describe the expected signer; ``asked_on`` is when the
+    current edition was last sent.
     """
 
     id: int
@@ -96,7 +96,7 @@ class SignatoryLine:
     @property
     def is_outsider(self) -> bool:
         """Return whether the signatory has no record and is known only by their signatures."""
-        return is_outsider_line_id(self.id)
+        return is_stand_in_id(self.id)
 
     @property
     def party_id(self) -> int | None:
@@ -109,7 +109,12 @@ class SignatoryLine:
     @property
     def signature(self) -> SignatureRow | None:
         """Return the latest signature, which determines the status, or None."""
-        return self.signatures[0] if self.signatures else None
+        return self.latest_signature if self.signatures else None
+
+    @property
+    def latest_signature(self) -> SignatureRow:
+        """Return ``signature`` for a line that is known to have one: that of a signatory or of an outsider."""
+        return self.signatures[0]
 
     @property
     def is_signatory(self) -> bool:
@@ -122,7 +127,7 @@ class SignatoryLine:
 
     @property
     def is_published(self) -> bool:
-        return self.is_signatory and self.signatures[0].is_public
+        return self.is_signatory and self.latest_signature.is_public
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -110,13 +110,3 @@ def compute_lobbying_deadline(closing: date) -> date:
     """Return the lobbying declaration deadline: end of the third month after closing."""
     year, month = divmod(closing.year * 12 + closing.month + 3, 12)
     return date(year, month + 1, 1) - timedelta(days=1)
-
-
-def build_outsider_line_id(signature_id: int) -> int:
-    """Build the line id of a signatory without a record; it is negative so as to differ from every party id."""
-    return -signature_id
-
-
-def is_outsider_line_id(line_id: int) -> bool:
-    """Return whether a line id comes from ``build_outsider_line_id``."""
-    return line_id < 0

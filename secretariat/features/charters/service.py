@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
@@ -12,7 +11,7 @@ from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date
 from secretariat.db.attachments import attachment, load_attachment_content, read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
@@ -38,7 +37,6 @@ from secretariat.features.charters.rules import CharterKind, SignatureStatus, or
 from secretariat.features.mail.models import Mailing
 from secretariat.features.members.queries.consents import load_publication_withdrawals
 from secretariat.features.tasks.mutations import load_writable_party
-from secretariat.hookspecs.members_tab import MemberDateField
 
 _FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
 
@@ -316,7 +314,7 @@ def _build_signature_values(line: SignatoryLine, edition: EditionRow, command: R
         "edition_id": edition.id,
         "party_id": line.party_id,
         "name": line.name if line.is_outsider else "",
-        "email": line.signatures[0].email if line.is_outsider else "",
+        "email": line.latest_signature.email if line.is_outsider else "",
         "is_person": line.is_person,
         "signer": line.representative,
         "capacity": line.function,
@@ -337,7 +335,9 @@ def _matches_typed_name(line: SignatoryLine, command: SaveSignature, party_id: i
         return False
     if organisation_name_key(line.name) != organisation_name_key(command.name):
         return False
-    return not line.is_person or (line.is_outsider and line.signatures[0].email.casefold() == command.email.casefold())
+    if not line.is_person:
+        return True
+    return line.is_outsider and line.latest_signature.email.casefold() == command.email.casefold()
 
 
 def _check_kind_change(unit: WriteUnit, command: SaveCharter) -> None:
@@ -445,14 +445,3 @@ def _check_opinion_consent(charter: CharterRow, persons: list[str], has_consente
             ),
             name=persons[0],
         )
-
-
-def build_date_fields(charters: Iterable[tuple[CharterRow, dict[int, date]]]) -> list[MemberDateField]:
-    """Offer to member lists the latest signature of any charter, manifestos aside, then the signature of each text."""
-    latest: dict[int, date] = {}
-    fields = [MemberDateField("charter", _("Charter signed on"), latest)]
-    for charter, dates in charters:
-        fields.append(MemberDateField(f"charter.{charter.id}", _("Signature of “{title}”", title=charter.title), dates))
-        if charter.kind is CharterKind.CHARTER:
-            latest |= {party_id: max(day, latest.get(party_id, day)) for party_id, day in dates.items()}
-    return fields

@@ -46,7 +46,7 @@ def build_public_signatory_data(detail: CharterDetail) -> dict[str, Any]:
         "signatories": [
             {
                 "name": line.name,
-                "signed_on": line.signatures[0].signed_on.isoformat(),
+                "signed_on": line.latest_signature.signed_on.isoformat(),
                 "signer": format_public_signer(line),
             }
             for line in detail.published
@@ -63,7 +63,7 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
     if suffix in (".csv", ".xlsx", ".ods"):
         from secretariat.formats.table_writer import write_table
 
-        rows = [(line.name, line.signatures[0].signed_on, format_public_signer(line)) for line in detail.published]
+        rows = [(line.name, line.latest_signature.signed_on, format_public_signer(line)) for line in detail.published]
         write_table(target, (_("Name"), _("Signature date"), _("Signer and position")), rows)
     elif suffix in (".html", ".json"):
         if suffix == ".html":
@@ -80,7 +80,7 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
 def _render_html(detail: CharterDetail) -> str:
     items = []
     for line in detail.published:
-        day = line.signatures[0].signed_on
+        day = line.latest_signature.signed_on
         signer = format_public_signer(line)
         fragments = (
             f"<strong>{escape(line.name)}</strong>",

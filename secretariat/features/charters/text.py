@@ -95,7 +95,7 @@ def format_public_signer(line: SignatoryLine) -> str:
 
     For an individual signatory, gives that person's capacity.
     """
-    return format_signer(line) if line.is_person or line.signatures[0].is_signer_public else ""
+    return format_signer(line) if line.is_person or line.latest_signature.is_signer_public else ""
 
 
 def format_lobbying_status(lobbying: LobbyingSummary) -> tuple[str, str]:

@@ -35,6 +35,7 @@ from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, 
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind, StaleChecks
 from secretariat.features.mail.rules.message_states import COPY_MAILING_KIND, StaleReason
+from secretariat.features.mail.rules.recipient_ids import has_party_record
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 
@@ -75,8 +76,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
 
 def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:
     """Return the member's dues as the place to edit a merge field that comes from them."""
-    is_guest = party_id <= 0  # see ``build_guest_recipient``
-    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES and not is_guest else None
+    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES and has_party_record(party_id) else None
 
 
 _declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)

@@ -20,6 +20,7 @@ from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, Let
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS, StaleChecks
 from secretariat.features.mail.rules.message_states import StaleReason
+from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 
@@ -37,7 +38,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
 
 def _find_field_route(field: MergeField, text: Correspondence, party_id: int) -> Route | None:
     """Return the route to the event if the field is filled in there, as are all those of a guest."""
-    is_guest = party_id < 0  # see ``build_guest_recipient``
+    is_guest = is_stand_in_id(party_id)
     if field.origin is MergeFieldOrigin.EVENT or is_guest:
         return EventRoute(text.about_id or 0)
     return None

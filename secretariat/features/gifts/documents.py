@@ -14,7 +14,7 @@ from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.text.dues_phrases import format_means
 from secretariat.features.gifts.rows import TaxReceiptRow, find_signature
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, PaymentInstructions

@@ -64,6 +64,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.numbering import format_serial_number
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
+from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
@@ -360,7 +361,9 @@ def _build_reader(receipt: TaxReceiptRow, member: MemberAddressee | None) -> Mem
     if member is not None and member.address_lines:
         return member
     donor = receipt.donor
-    reader = member or build_guest_recipient(-receipt.id, donor.name, donor.email, is_person=not donor.is_company)
+    reader = member or build_guest_recipient(
+        build_stand_in_id(receipt.id), donor.name, donor.email, is_person=not donor.is_company
+    )
     address = copy_fields(PostalAddress, donor)
     return replace(
         reader,

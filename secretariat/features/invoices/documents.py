@@ -15,7 +15,7 @@ from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUC
 from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.mail.correspondence import LETTER, LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import Placeholder
 from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
@@ -114,7 +114,7 @@ class InvoiceLetters(LetterCorrespondence):
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Render the PDFs in advance; those that embed Factur-X data are rendered separately."""
         factur_x_ids: set[int] = set()
-        if LETTER in keys:
+        if self.letter_key in keys:
             factur_x_ids = {addressee.party_id for addressee in addressees if self.build_factur_x(addressee)}
         if others := [addressee for addressee in addressees if addressee.party_id not in factur_x_ids]:
             super().prerender_attachments(others, keys)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import io
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
@@ -49,7 +49,7 @@ def print_resent_letters(app: Application, mailing_id: int, target: Target, prog
             address_lines=tuple(row.address.splitlines()),
         )
 
-    def write(file: Target, pages_of: Any) -> None:
+    def write(file: Target, pages_of: Callable[[object, int, int], None]) -> None:
         head = build_letterhead(letter_stationery.association, letter_stationery.logo)
         write_letters(file, head, letters, build_cover, title=explanation, progress=progress, pages_of=pages_of)
 

@@ -28,8 +28,9 @@ from secretariat.features.mail.family_letters import (
     hide_typed_links,
     may_hold_ballot_link,
 )
-from secretariat.features.mail.rows import NO_PARTY_ID, Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
+from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
+from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID
 from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.members.rules.members import Channel
 from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id

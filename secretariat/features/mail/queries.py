@@ -23,14 +23,7 @@ from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.rows import (
-    NO_PARTY_ID,
-    MailAttachment,
-    MailingRow,
-    MessageRow,
-    OutgoingMessage,
-    to_recipient_id,
-)
+from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules.message_states import (
     BILLING_MAILING_KINDS,
     NEEDS_REVIEW_STATES,
@@ -39,6 +32,7 @@ from secretariat.features.mail.rules.message_states import (
     MessageState,
     StaleReason,
 )
+from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID, to_recipient_id
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries.addressees import (
     DUES_RECIPIENT_ROLES,

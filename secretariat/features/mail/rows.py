@@ -12,14 +12,12 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.text_normalization import sort_name
 from secretariat.features.mail.rules.message_states import HoldReason, MessageState, SendingHaltReason
+from secretariat.features.mail.rules.recipient_ids import has_party_record
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.net.smtp_replies import TOO_LARGE_REPLY, BounceReason
-
-NO_PARTY_ID = 0
-"""Party id of a stored message whose recipient has no record: a guest, or a second parent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,8 +25,8 @@ class Addressee:
     """Hold a recipient as listed in the composer.
 
     ``name`` is the member and ``person`` the contact who opens the letter. An empty ``email`` or ``address_lines``
-    disables that channel. With an ``exclusion_reason`` the addressee is skipped until the user includes them. A guest
-    without a party record has a negative ``party_id``.
+    disables that channel. With an ``exclusion_reason`` the addressee is skipped until the user includes them. For a
+    guest, who has no party record, ``party_id`` is a stand-in id (see ``rules.recipient_ids``).
     """
 
     party_id: int
@@ -48,11 +46,11 @@ class Addressee:
     family: FamilyMail | None = None
     envelope_note: str = ""  # printed on the letters that share an envelope
     joint_ids: tuple[int, ...] = ()  # the parties of a family whom this one letter serves
-    member_id: int | None = None  # set for a further contact of an organisation, whose ``party_id`` is negative
+    member_id: int | None = None  # set for a further contact of an organisation, whose ``party_id`` is a stand-in
 
     @property
     def record_id(self) -> int:
-        """Return the party in whose record the mail is filed; negative for a guest."""
+        """Return the party in whose record the mail is filed; the stand-in id for a guest."""
         return self.member_id or self.party_id
 
     @property
@@ -69,7 +67,7 @@ class Addressee:
 class ExtraRecipient(NamedTuple):
     """Name a further contact of a member or, without ``member_id``, an e-mail address typed in the composer.
 
-    Among the recipients added by hand, it is stored as text under a negative key.
+    Among the recipients added by hand, it is stored as text under a stand-in id.
     """
 
     member_id: int | None
@@ -95,27 +93,18 @@ def format_shortened_names(names: Sequence[str], limit: int) -> str:
     return f"{shown}…" if len(names) > limit else shown
 
 
-def to_recipient_id(party_id: int | None) -> int:
-    """Return a stored message's party id or, for a guest, an id that matches no party."""
-    return NO_PARTY_ID if party_id is None else party_id
-
-
-def _is_party_id(recipient_id: int) -> bool:
-    return recipient_id > 0
-
-
 def build_guest_recipient(
-    key: int, name: str, email: str, *, person: str = "", is_person: bool = False
+    stand_in_id: int, name: str, email: str, *, person: str = "", is_person: bool = False
 ) -> MemberAddressee:
     """Build a recipient who has no party record and is known only by an e-mail address.
 
     Args:
-        key: Negative number used as the party id.
+        stand_in_id: Takes the place of the party id; see ``rules.recipient_ids``.
         person: Name of an organisation's contact, or of a person's employer.
     """
     parsed_name = split_full_name(name if is_person else person)
     return MemberAddressee(
-        party_id=key,
+        party_id=stand_in_id,
         number="",
         name=name,
         sort_key=sort_name(name),
@@ -223,7 +212,7 @@ class OutgoingMessage:
     @property
     def has_record(self) -> bool:
         """Return whether the recipient has a party record."""
-        return _is_party_id(self.party_id)
+        return has_party_record(self.party_id)
 
     @property
     def all_files(self) -> tuple[MailAttachment, ...]:
@@ -338,7 +327,7 @@ class MessageRow:
     @property
     def has_record(self) -> bool:
         """Return whether the recipient has a party record."""
-        return _is_party_id(self.party_id)
+        return has_party_record(self.party_id)
 
     @property
     def is_resendable_refusal(self) -> bool:
@@ -350,7 +339,7 @@ def find_already_sent_reason(
     previous_messages: Mapping[int | str, MessageRow], reader: MemberAddressee
 ) -> Reason | None:
     """Return the reason to exclude a recipient whose message was already sent or queued, or None."""
-    message = previous_messages.get(reader.party_id if _is_party_id(reader.party_id) else reader.email)
+    message = previous_messages.get(reader.party_id if has_party_record(reader.party_id) else reader.email)
     if message is None:
         return None
     if message.sent_on is None:

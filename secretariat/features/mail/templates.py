@@ -12,8 +12,9 @@ from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.registry import get_features
 from secretariat.features.association.queries import load_stationery
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS, MAX_SAMPLE_RECIPIENTS, LetterTemplate
-from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence
+from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import Addressee, build_addressee
 from secretariat.features.mail.text.member_templates import (
@@ -105,8 +106,8 @@ def check_template_content(template: TemplateType, subject: str, body: str) -> N
 def load_correspondence(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence:
     """Load the text and recipients of a route, with the members ``added`` by hand as {party id: contact name}.
 
-    A negative key of ``added`` holds the text of an ``ExtraRecipient``. Raises ``LookupError`` if no feature handles
-    the route.
+    Under a stand-in id, ``added`` holds the text of an ``ExtraRecipient``. Raises ``LookupError`` if no feature
+    handles the route.
     """
     if isinstance(route, EditTemplateRoute):
         return build_template_sample(app, route.name, is_copy=route.is_copy)

@@ -13,7 +13,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, Reason, _, document_language, ngettext, pgettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.features.association.letterhead_data import format_registered_address
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.features.mail.text.template_engine import compile_template, render_subject

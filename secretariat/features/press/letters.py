@@ -21,6 +21,7 @@ from secretariat.features.mail.rows import (
     build_guest_recipient,
     find_already_sent_reason,
 )
+from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.press import queries
 from secretariat.features.press.documents import (
@@ -130,8 +131,7 @@ def _format_about(association: AssociationDetail, figures: PressFigures | None, 
 
 
 def _build_recipient(contact: PressContactRow) -> MemberAddressee:
-    # The mail feature knows a recipient without a party record by a negative id.
-    return build_guest_recipient(-contact.id, contact.medium, contact.email, person=contact.name)
+    return build_guest_recipient(build_stand_in_id(contact.id), contact.medium, contact.email, person=contact.name)
 
 
 def _build_addressee(

@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_date, format_list, format_
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import ProjectRow

@@ -18,7 +18,7 @@ from secretariat.features.invoices.rules import format_undeliverable_invoice_war
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.mail.correspondence import LETTER
+from secretariat.features.mail.correspondence import LETTER_KEY
 from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
@@ -40,8 +40,8 @@ def members(app: Application) -> dict[str, int]:
 def build_invoice_pdfs(app: Application, *invoice_ids: int) -> list[bytes]:
     """Return the content of each invoice's e-mail attachment."""
     letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
-    letters.prerender_attachments(letters.addressees, (LETTER,))
-    return [letters.build_enclosures(addressee, (LETTER,))[0].content for addressee in letters.addressees]
+    letters.prerender_attachments(letters.addressees, (LETTER_KEY,))
+    return [letters.build_enclosures(addressee, (LETTER_KEY,))[0].content for addressee in letters.addressees]
 
 
 def read_embedded_xml(pdf: bytes) -> Element | None:

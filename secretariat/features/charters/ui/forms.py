@@ -261,7 +261,7 @@ def build_bulk_signature_form(
 def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> FormPanel:
     """Build the form that withdraws a signatory's latest signature."""
     form = FormWidget()
-    signature = signatory.signatures[0]
+    signature = signatory.latest_signature
     day = DateEdit(DateTense.PAST, context.today(), today=context.today)
     form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
 

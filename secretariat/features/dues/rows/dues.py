@@ -12,6 +12,7 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,8 +40,8 @@ class CoveredMember:
 class OutsiderId(int):
     """Stand for the party id of a debtor or a payer who is not in the directory.
 
-    It is an ``int`` that no party has, so that both kinds share the same mappings. It is negative, as mail expects of
-    a guest recipient.
+    It is an ``int`` that no party has, so that both kinds share the same mappings. It is also the stand-in id by which
+    mail knows this person.
     """
 
     __slots__ = ()
@@ -48,7 +49,7 @@ class OutsiderId(int):
     @classmethod
     def for_record(cls, record_id: int) -> Self:
         """Return the id of the person who is named on the receivable or the payment ``record_id``."""
-        return cls(-record_id)
+        return cls(build_stand_in_id(record_id))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,6 +12,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.rows.book import FinanceCategoryRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.mail.rules.recipient_ids import has_party_record
 
 PayerKey = int | str
 """A party id, or the ``name_key`` of somebody who is not in the directory."""
@@ -22,7 +23,7 @@ def get_payer_key(party_id: int | None, name: str) -> PayerKey:
 
     For such a payer, ``party_id`` is None, 0 or an ``OutsiderId``.
     """
-    return party_id if party_id is not None and party_id > 0 else name_key(name)
+    return party_id if party_id is not None and has_party_record(party_id) else name_key(name)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

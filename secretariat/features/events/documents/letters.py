@@ -23,7 +23,7 @@ from secretariat.features.events.rules.events import (
     get_place_standing,
 )
 from secretariat.features.events.rules.tickets import ZERO
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import Placeholder
 from secretariat.pdf.letter_content import LetterLink, LetterPart

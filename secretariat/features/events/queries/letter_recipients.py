@@ -12,6 +12,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import alias
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.rows import build_guest_recipient
+from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.addressees import (
     AddressBook,
@@ -36,8 +37,8 @@ def load_participant_recipients(session: Session, event_id: int, on: date) -> di
     recipients = {}
     for row, person, employer in session.execute(query):
         if person is None:
-            # A guest has no party id: the negated id of her registration stands in for it.
-            guest = build_guest_recipient(-row.id, row.name, row.email, person=row.organisation_name, is_person=True)
+            guest_id = build_stand_in_id(row.id)
+            guest = build_guest_recipient(guest_id, row.name, row.email, person=row.organisation_name, is_person=True)
             recipients[row.id] = replace(guest, sort_key=normalize(f"{guest.last_name} {guest.first_name}"))
             continue
 

@@ -34,13 +34,13 @@ from secretariat.features.events.rules.events import (
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries import PendingMessage, load_changes_since_mailing, load_previous_messages
 from secretariat.features.mail.rows import (
-    NO_PARTY_ID,
     Enclosure,
     MailAttachment,
     MessageRow,
     build_addressee,
     find_already_sent_reason,
 )
+from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID, has_party_record
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
@@ -179,8 +179,7 @@ def _load_already_notified(
 
     reasons = {}
     for party_id, recipient in recipients.items():
-        is_guest = party_id <= 0  # see ``build_guest_recipient``
-        message = previous.get(recipient.email if is_guest else party_id)
+        message = previous.get(party_id if has_party_record(party_id) else recipient.email)
         if message is None or message.mailing_id not in place_changes:
             continue
 

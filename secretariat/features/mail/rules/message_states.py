@@ -77,6 +77,15 @@ NEWS_MAILING_KINDS = frozenset(
 """Kinds of mailing of which a child's second parent gets a copy."""
 
 
+def is_news_mailing(kind: str) -> bool:
+    """Return whether a child's second parent gets a copy of this kind of mailing.
+
+    The kind of a custom template is ``letter:`` followed by its title, and counts as ``letter``.
+    """
+    base_kind, _colon, _custom_title = kind.partition(":")
+    return base_kind in NEWS_MAILING_KINDS
+
+
 class StaleReason(TextChoices):
     """Reason why a queued message is out of date or no longer wanted, and is not sent."""
 

@@ -20,7 +20,7 @@ from secretariat.features.association import queries
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail, Stationery
-from secretariat.features.mail.correspondence import LETTER
+from secretariat.features.mail.correspondence import LETTER_KEY
 from secretariat.features.mail.models import StoredMailAccount
 from secretariat.features.mail.queries import load_personal_document
 from secretariat.features.mail.rows import Enclosure, MailAttachment
@@ -145,7 +145,10 @@ class LetterServiceBase(BaseService):
             "template": kind,
             "subject": queries.load_template_subject(unit.session, kind.name),
             "body": queries.load_template_body(unit.session, kind.name),
-            "enclosures": (Enclosure(key=LETTER, label=_(kind.label), is_selected=attach_letter), *optional_enclosures),
+            "enclosures": (
+                Enclosure(key=LETTER_KEY, label=_(kind.label), is_selected=attach_letter),
+                *optional_enclosures,
+            ),
             "stationery": stationery,
             "readers": {reader.party_id: reader for reader in readers},
         }

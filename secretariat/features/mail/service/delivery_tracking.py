@@ -21,7 +21,7 @@ from secretariat.features.mail import queries
 from secretariat.features.mail.holds import load_holds
 from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage, to_recipient_id
+from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules.message_states import (
     MANUAL_SEND_STATES,
     NEEDS_REVIEW_STATES,
@@ -31,6 +31,7 @@ from secretariat.features.mail.rules.message_states import (
     MessageState,
     StaleReason,
 )
+from secretariat.features.mail.rules.recipient_ids import to_recipient_id
 from secretariat.features.mail.service.outbox_service_base import (
     OutboxBase,
     build_message_columns,

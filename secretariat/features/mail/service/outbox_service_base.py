@@ -14,13 +14,14 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rows import OutgoingMessage, format_shortened_names, to_recipient_id
+from secretariat.features.mail.rows import OutgoingMessage, format_shortened_names
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
     MANUAL_SEND_STATES,
     MessageState,
     StaleReason,
 )
+from secretariat.features.mail.rules.recipient_ids import to_recipient_id
 from secretariat.features.mail.stale_mail import find_stale_reason
 from secretariat.features.members.rules.members import Channel
 from secretariat.formats.eml_writer import generate_message_id

@@ -35,7 +35,7 @@ from secretariat.features.mail.queries import (
     load_current_addresses,
     load_message_content,
 )
-from secretariat.features.mail.rows import MailAttachment, OutgoingMessage, to_recipient_id
+from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import (
     COPY_MAILING_KIND,
     MANUAL_SEND_STATES,
@@ -44,6 +44,7 @@ from secretariat.features.mail.rules.message_states import (
     MessageState,
     StaleReason,
 )
+from secretariat.features.mail.rules.recipient_ids import to_recipient_id
 from secretariat.features.mail.rules.smtp import MICROSOFT_MAX_BYTES, TOO_LARGE_FOR_MICROSOFT
 from secretariat.features.mail.service.outbox_service_base import (
     OutboxBase,

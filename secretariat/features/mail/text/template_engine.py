@@ -121,6 +121,17 @@ def encode_custom_field_name(title: str) -> str:
     return f"own_{title.encode().hex()}"
 
 
+def find_names_in_tags(text: str) -> set[str]:
+    """Return the words inside the ``{{ … }}`` and ``{% … %}`` tags of a template, among which are its merge fields."""
+    tags = re.findall(r"\{[{%].*?[%}]\}", text)
+    return set(re.findall(r"\w+", " ".join(tags)))
+
+
+def may_use_field(text: str, name: str) -> bool:
+    """Return False if a template certainly does not use a merge field. The name may also be a word of its prose."""
+    return name in text
+
+
 def find_custom_merge_fields(text: str) -> dict[str, MergeField]:
     """Return the custom fields used in a template by variable name, including deleted ones."""
     fields = {}

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.documents.convocation_values import build_meeting_values
 from secretariat.features.meetings.rows import MeetingDetail

@@ -20,7 +20,7 @@ from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     format_gender_ending,
 )
-from secretariat.features.mail.text.template_engine import compile_template
+from secretariat.features.mail.text.template_engine import compile_template, may_use_field
 from secretariat.features.meetings.documents.convocation_values import (
     BLANK_RECIPIENT,
     DOTTED_LINE,
@@ -72,7 +72,9 @@ class ConvocationBuilder:
         self.draft = draft
 
         # Format only the member fields that the templates use: there may be thousands of letters.
-        self._facts = [field for field in MEMBER_FACT_FIELDS if any(field in text for text in texts.values())]
+        self._facts = [
+            field for field in MEMBER_FACT_FIELDS if any(may_use_field(text, field) for text in texts.values())
+        ]
         template = get_convocation_template(is_informal=draft.meeting.is_informal)
         self._letter = compile_template(template, texts[template.name])
         self._proxy = compile_template(PROXY, texts["proxy"])

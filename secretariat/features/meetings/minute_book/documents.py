@@ -13,7 +13,7 @@ from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import Placeholder
 from secretariat.features.meetings.documents.convocation_values import build_meeting_values

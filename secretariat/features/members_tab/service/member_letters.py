@@ -17,7 +17,8 @@ from secretariat.features.association.queries import load_customised_template_na
 from secretariat.features.association.rows import SignatoryRow, Stationery
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.mail.correspondence import LetterCorrespondence, build_signatory
+from secretariat.features.mail.correspondence import build_signatory
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import (
     Addressee,
     Enclosure,
@@ -26,6 +27,7 @@ from secretariat.features.mail.rows import (
     build_addressee,
     build_guest_recipient,
 )
+from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.member_templates import (
     CERTIFICATE,
@@ -83,7 +85,7 @@ def _load_officers(session: Session, stationery: Stationery) -> tuple[SignatoryR
 def _load_extra_recipients(
     session: Session, on: date, extra: Mapping[int, ExtraRecipient], *, with_guests: bool
 ) -> dict[int, MemberAddressee]:
-    """Load further contacts and typed addresses under their negative keys, without the contacts who have left."""
+    """Load further contacts and typed addresses under their stand-in ids, without the contacts who have left."""
     recipients = {}
     for key, (member_id, name) in extra.items():
         if member_id is None:
@@ -247,10 +249,10 @@ class MemberLettersService(LetterServiceBase):
 
         Args:
             kind: Name of the template.
-            people: By party id, the name of a contact who replaces the usual recipient. A negative key holds the
+            people: By party id, the name of a contact who replaces the usual recipient. A stand-in id holds the
                 text of an ``ExtraRecipient``.
         """
-        extra = {key: ExtraRecipient.from_text(text) for key, text in (people or {}).items() if key < 0}
+        extra = {key: ExtraRecipient.from_text(text) for key, text in (people or {}).items() if is_stand_in_id(key)}
         party_ids = [party_id for party_id in party_ids if party_id not in extra]
 
         with self._store.read() as unit:

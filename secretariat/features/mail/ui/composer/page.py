@@ -28,6 +28,7 @@ from secretariat.features.mail.correspondence import Correspondence, ObstacleSou
 from secretariat.features.mail.mail_merge import read_mail_attachment
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import ExtraRecipient, MailAttachment
+from secretariat.features.mail.rules.recipient_ids import find_unused_stand_in_id, has_party_record
 from secretariat.features.mail.templates import check_template_content, get_letter_template, load_correspondence
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, LETTER
 from secretariat.features.mail.text.template_engine import find_merge_field
@@ -90,7 +91,7 @@ class MailComposerPage(BaseComposerPage):
 
         self.route: ComposerRoute | None = None
         self._loader: CorrespondenceLoader = load_correspondence
-        # Recipients added by hand: {member id: name of the contact by which the member was found}. A negative key
+        # Recipients added by hand: {member id: name of the contact by which the member was found}. A stand-in id
         # holds the text of an ``ExtraRecipient``.
         self.added: Mapping[int, str] = {}
         self._is_list_requested = False
@@ -496,7 +497,8 @@ class MailComposerPage(BaseComposerPage):
     def _open_member_record(self, exclusion: RecipientExclusion) -> None:
         """Save the draft and open the record of an excluded recipient."""
         self.keep_draft()
-        if (party_id := exclusion.recipient.addressee.record_id) > 0:  # a typed address has no record
+        party_id = exclusion.recipient.addressee.record_id
+        if has_party_record(party_id):  # a typed address has none
             self.context.go_to(MemberRoute(party_id))
 
     # Options and recipients
@@ -583,7 +585,7 @@ class MailComposerPage(BaseComposerPage):
 
     def _add_extra_recipient(self, recipient: ExtraRecipient) -> None:
         text = recipient.to_text()
-        unused_key = min([0, *self.added]) - 1  # negative, so that it is no party's id
+        unused_key = find_unused_stand_in_id(self.added)
         key = next((key for key, added in self.added.items() if added == text), unused_key)
         if key in self.recipients.all:
             self.list.include(self.recipients.all[key])
