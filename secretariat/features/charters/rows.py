@@ -121,6 +121,11 @@ class SignatoryLine:
         return self.is_counted and self.commitment is SignatureStatus.SIGNED
 
     @property
+    def can_sign(self) -> bool:
+        """Return whether a signature of the current edition can be recorded, even after a withdrawal."""
+        return self.is_counted and not self.is_signatory
+
+    @property
     def is_to_ask(self) -> bool:
         """Return whether this signatory should be asked to sign the current edition."""
         return self.is_counted and self.commitment in STATUSES_TO_ASK

@@ -81,8 +81,9 @@ def format_signatory_count(detail: CharterDetail) -> str:
 def format_unnamed_count(detail: CharterDetail) -> str:
     """Format the number of signatories left out of a published list; empty if all are named."""
     count = len(detail.signatories) - len(detail.published)
-    text = ngettext("{count} signatory is not named here.", "{count} signatories are not named here.", count)
-    return text if count else ""
+    if not count:
+        return ""
+    return ngettext("{count} signatory is not named here.", "{count} signatories are not named here.", count)
 
 
 def format_signer(line: SignatoryLine) -> str:
@@ -100,18 +101,20 @@ def format_public_signer(line: SignatoryLine) -> str:
 
 def format_lobbying_status(lobbying: LobbyingSummary) -> tuple[str, str]:
     """Return two sentences: the approach count of the most active person, and the HATVP rule."""
-    text = ngettext(
-        "{name}: {count} lobbying contact in 12 months",
-        "{name}: {count} lobbying contacts in 12 months",
-        lobbying.count,
-        name=lobbying.person,
-    )
+    if lobbying.count:
+        status = ngettext(
+            "{name}: {count} lobbying contact in 12 months",
+            "{name}: {count} lobbying contacts in 12 months",
+            lobbying.count,
+            name=lobbying.person,
+        )
+    else:
+        status = _("No lobbying contact in 12 months")
+
     rule = _(
         "Above {limit} contacts by one person, the association must register with the HATVP and report yearly (next "
         "deadline: {date}).",
         limit=lobbying.limit,
         date=format_date(lobbying.declare_by),
     )
-    if not lobbying.count:
-        text = _("No lobbying contact in 12 months")
-    return text, rule
+    return status, rule

@@ -62,8 +62,9 @@ class MailAccountStorage:
         confirmed = self._get_choices().get("confirmed", ())
         entries = []
         for entry in self._entries:
-            if _hash_connection(_without_mailbox(entry)) in confirmed:
-                entries.append(entry if _hash_connection(entry) in confirmed else _without_mailbox(entry))
+            send_only = _without_mailbox(entry)
+            if _hash_connection(send_only) in confirmed:
+                entries.append(entry if _hash_connection(entry) in confirmed else send_only)
         return self._build_accounts(entries)
 
     def is_confirmed(self, account: MailAccount) -> bool:
@@ -199,6 +200,14 @@ class MailAccountStorage:
         )
 
     def _get_choices(self) -> dict[str, Any]:
+        """Return what this computer's settings hold about the association's mail. Any key may be missing.
+
+        - ``sender``: see ``chosen_sender``;
+        - ``confirmed``: the digests (``_hash_connection``) of the settings that the user has confirmed;
+        - ``used``: the entries of the accounts confirmed here, by address;
+        - ``adopted``: the addresses taken over from the settings of an older version;
+        - ``asked``: see ``asked_sender_details``.
+        """
         return self._settings.mail.get(self._association_key, {})
 
     def _update_choices(self, **values: object) -> None:
@@ -244,10 +253,10 @@ def remove_mail_account(storage: MailAccountStorage, account: MailAccount) -> No
 
 
 def _select_valid_options(entry: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
-    return {name: entry[name] for name in names if name in entry and _is_valid(name, entry[name])}
+    return {name: entry[name] for name in names if name in entry and _is_valid_option(name, entry[name])}
 
 
-def _is_valid(key: str, value: object) -> bool:
+def _is_valid_option(key: str, value: object) -> bool:
     """Return whether a stored value is usable for a field of an account."""
     if key == "port":
         return isinstance(value, int) and 0 < value <= _MAX_PORT

@@ -36,7 +36,9 @@ from secretariat.features.accounts_tab.ui.transaction_forms import (
     ask_new_category,
 )
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
+from secretariat.features.charters.ui.approach_form import build_approach_form
+from secretariat.features.charters.ui.charter_dialog import open_charter_dialog
+from secretariat.features.charters.ui.forms import build_signature_form
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor

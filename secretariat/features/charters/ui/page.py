@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, for_document, ngettext, pgettext
-from secretariat.core.locale_formatting import NOTHING, format_number, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
@@ -32,19 +31,19 @@ from secretariat.features.charters.rows import (
     SignatoryLine,
     SignatureRow,
 )
-from secretariat.features.charters.rules import CharterKind, SignatureStatus
+from secretariat.features.charters.rules import SignatureStatus
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.charters.text import format_edition, format_lobbying_status, format_signature_rate
+from secretariat.features.charters.text import format_edition, format_signature_rate
 from secretariat.features.charters.ui import forms
+from secretariat.features.charters.ui.approach_form import build_approach_form
+from secretariat.features.charters.ui.card import CharterCard, build_ask_button_action, has_signature_status
+from secretariat.features.charters.ui.charter_dialog import open_charter_dialog
 from secretariat.features.charters.ui.signatories import (
-    SIGNATURE_STATUS_STYLES,
     SignatoryInspector,
     build_signatory_columns,
 )
-from secretariat.features.mail.routes import MailingRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.list_pane import ListPane
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
@@ -58,134 +57,18 @@ from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
-    icon_button,
-    row,
     set_shown,
     with_accessible_name,
 )
-from secretariat.ui.widgets.card_figure import CardFigure
-from secretariat.ui.widgets.charts import Legend, StackBar
-from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
+from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.list_footer import BulkActionBar
-from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
 if TYPE_CHECKING:
     from secretariat.features.charters.letters import CharterDocumentsService
-
-
-def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:
-    """Return the label and route of the button that requests signatures.
-
-    The count in the label matches the recipients that the mail composer will preselect.
-    """
-    lines = detail.to_ask
-    route = RequestSignaturesRoute(detail.charter.id)
-    if not lines:
-        return _("Nobody to ask"), route
-    if count := sum(not (line.asked_on or line.has_pending_request) for line in lines):
-        return _("Request signatures ({count})", count=count), route
-    if mailing_ids := [line.pending_mailing_id for line in lines if line.pending_mailing_id is not None]:
-        return _("See the mailing"), MailingRoute(max(mailing_ids))
-    ids = tuple(line.id for line in lines)
-    return _("Send reminders ({count})", count=len(ids)), RequestSignaturesRoute(detail.charter.id, ids)
-
-
-def _format_status_caption(status: SignatureStatus, lines: Sequence[SignatoryLine], detail: CharterDetail) -> str:
-    """Format the caption under the number of the ``lines`` that have a status."""
-    if not lines:
-        return NOTHING
-    if status is SignatureStatus.SIGNED:
-        return ngettext("{count} may be published", "{count} may be published", len(detail.published))
-    if status is SignatureStatus.WITHDRAWN:
-        return _("no longer asked")
-
-    if pending_count := sum(line.has_pending_request for line in lines):
-        return ngettext("{count} request queued", "{count} requests queued", pending_count)
-    if asked_count := sum(line.asked_on is not None for line in lines):
-        return ngettext("{count} request sent", "{count} requests sent", asked_count)
-    return _("no request sent yet")
-
-
-class CharterCard(CardPanel):
-    """Show the signature counts of a charter; the page handles the buttons."""
-
-    def __init__(self) -> None:
-        super().__init__(margins=(16, 12, 16, 13), spacing=8)
-        self._is_compact = False
-        self._has_withdrawn = False
-
-        self.title = ElidedLabel("", "title")
-        self.detail = ElidedLabel("", "small")
-        self.approaches = button("", "link")
-        self.publish = button(_("Publish"), icon="globe", tip=_("List to display, website export and certificates"))
-        self.ask = button("", "primary", icon="send")
-        self.more = icon_button("more", _("Other actions"), kind="secondary")
-
-        self.bar = StackBar(thickness=12)
-        self.strip = ResultStrip("warn")
-        self.legend = Legend()
-        self.figures = {
-            status: CardFigure(_(status.label), f"{tone}_fill")
-            for status, (tone, _sign) in SIGNATURE_STATUS_STYLES.items()
-        }
-
-        head = row((column(self.title, self.detail, spacing=2), 1), self.more, self.approaches, self.publish, self.ask)
-        self.add(
-            head,
-            row((self.bar, 1), self.legend, spacing=16),
-            row(*((figure, 1) for figure in self.figures.values()), spacing=16),
-            self.strip,
-        )
-
-    def show_detail(self, detail: CharterDetail, lobbying: LobbyingSummary) -> None:
-        """Show a charter's signature counts and, for a manifesto, the approaches to officials."""
-        charter = detail.charter
-        self.title.setText(format_signature_rate(detail))
-        open_to = _("open to all") if charter.is_open else _("for members only")
-        self.detail.setText(join_details(format_edition(charter.edition), charter.edition.adopted_by, open_to))
-
-        text, route = build_ask_button_action(detail)
-        self.ask.setText(text)
-        restrict(route.permission, self.ask)
-        self.ask.setEnabled(bool(detail.to_ask))
-
-        self._show_counts(detail)
-        self._show_lobbying(lobbying, is_manifesto=charter.kind is CharterKind.MANIFESTO)
-        self.set_compact(self._is_compact)
-
-    def _show_counts(self, detail: CharterDetail) -> None:
-        parts = []
-        for status, (tone, _sign) in SIGNATURE_STATUS_STYLES.items():
-            lines = [line for line in detail.lines if _has_status(status, line)]
-            self.figures[status].show_amount(format_number(len(lines)), _format_status_caption(status, lines, detail))
-            if lines:
-                parts.append(BarPart(value=len(lines), token=f"{tone}_fill", text=_(status.label)))
-        self._has_withdrawn = any(_has_status(SignatureStatus.WITHDRAWN, line) for line in detail.lines)
-
-        descriptions = [figure.accessibleName() for figure in self.figures.values()]
-        self.bar.set_parts(parts, sentence=", ".join(descriptions))
-        self.legend.set_parts(parts)
-        self.bar.setToolTip("\n".join(descriptions))
-
-    def _show_lobbying(self, lobbying: LobbyingSummary, *, is_manifesto: bool) -> None:
-        self.approaches.setText(_("Lobbying contacts: {count}", count=len(lobbying.rows)))
-        set_shown(self.approaches, is_manifesto)
-
-        status, rule = format_lobbying_status(lobbying)
-        warning = status if is_manifesto and lobbying.is_near_limit else ""
-        self.strip.set_result("bad" if lobbying.is_over_limit else "warn", warning, rule)
-
-    def set_compact(self, is_compact: bool) -> None:
-        """Replace the figures by a legend beside the bar, to leave a short window to the list."""
-        self._is_compact = is_compact
-        set_shown(self.legend, is_compact)
-        for status, figure in self.figures.items():
-            set_shown(figure, not is_compact and (self._has_withdrawn or status is not SignatureStatus.WITHDRAWN))
 
 
 S = TypeVar("S", SaveSignature, RecordSignatures)
@@ -195,10 +78,6 @@ class _PageData(NamedTuple):
     charters: tuple[CharterRow, ...]
     detail: CharterDetail | None  # of the charter shown
     lobbying: LobbyingSummary
-
-
-def _has_status(commitment: SignatureStatus, line: SignatoryLine) -> bool:
-    return line.is_counted and line.commitment is commitment
 
 
 class ChartersPage(Page):
@@ -248,8 +127,8 @@ class ChartersPage(Page):
         chips = (
             ("all", pgettext("debts", "All"), lambda _line: True),
             ("ask", _("Yet to sign"), lambda line: line.is_to_ask),
-            (SignatureStatus.OUTDATED, _("Outdated version"), partial(_has_status, SignatureStatus.OUTDATED)),
-            (SignatureStatus.SIGNED, _("Charter signatories"), partial(_has_status, SignatureStatus.SIGNED)),
+            (SignatureStatus.OUTDATED, _("Outdated version"), partial(has_signature_status, SignatureStatus.OUTDATED)),
+            (SignatureStatus.SIGNED, _("Charter signatories"), partial(has_signature_status, SignatureStatus.SIGNED)),
             ("others", _("Non-members"), lambda line: not line.is_member),
         )
 
@@ -460,11 +339,7 @@ class ChartersPage(Page):
     @needs(Permission.SECRETARIAT)
     def open_bulk_signature_form(self) -> None:
         """Open the form that records the signatures of all ticked lines not yet signed."""
-        lines = [
-            line
-            for line in self.list.model.rows
-            if line.id in self.ticked_ids and line.is_counted and not line.is_signatory
-        ]
+        lines = [line for line in self.list.model.rows if line.id in self.ticked_ids and line.can_sign]
         if not lines:
             self.context.notify(_("All the selected members have already signed this version."), kind="refused")
             return
@@ -485,19 +360,19 @@ class ChartersPage(Page):
         assert self._lobbying is not None
         remove = partial(self.run_on_record, self._charters.remove_approach, then=self.split.close_form)
         self.split.show_form(
-            forms.build_approach_form(self.context, self.charter, self._lobbying, remove),
+            build_approach_form(self.context, self.charter, self._lobbying, remove),
             self._charters.record_approach,
         )
 
     @needs(Permission.SECRETARIAT)
     def create_charter(self) -> None:
         """Open the dialog for a new charter or manifesto."""
-        forms.open_charter_dialog(self, None, self._select_charter, is_correction=False)
+        open_charter_dialog(self, None, self._select_charter, is_correction=False)
 
     @needs(Permission.SECRETARIAT)
     def edit_charter(self, *, is_correction: bool) -> None:
         """Open the dialog to add an edition or correct the current one."""
-        forms.open_charter_dialog(self, self.charter, self._select_charter, is_correction=is_correction)
+        open_charter_dialog(self, self.charter, self._select_charter, is_correction=is_correction)
 
     # Menus and documents
 
@@ -560,7 +435,7 @@ class ChartersPage(Page):
     def _list_signing_items(self, signatory: SignatoryLine) -> list[MenuItem]:
         """List the actions that obtain a signature or, once it is given, certify it."""
         ids = (signatory.id,)
-        if signatory.is_counted and not signatory.is_signatory:
+        if signatory.can_sign:
             ask = partial(self.context.go_to, RequestSignaturesRoute(self.charter.id, ids))
             return [
                 (_("Record the signature"), partial(self.open_signature_form, signatory), True),
@@ -697,9 +572,8 @@ class ChartersPage(Page):
     def edit_record(self) -> None:
         """Open the signature form of the current line (Enter, F2)."""
         if (signatory := self.list.table.current_row()) is not None:
-            self.open_signature_form(
-                signatory, signatory.signature if signatory.is_signatory or not signatory.is_counted else None
-            )
+            existing = None if signatory.can_sign else signatory.signature
+            self.open_signature_form(signatory, existing)
 
     def on_escape(self) -> None:
         """Handle Escape by one step: close the form, clear the search, untick, or close the panel."""

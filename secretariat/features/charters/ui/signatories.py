@@ -166,10 +166,7 @@ class SignatoryInspector(Inspector):
                 request_text = _("requested on {date}", date=format_date(signatory.asked_on))
         self._request_label.setText(request_text)
 
-        if signatory.is_signatory or not signatory.is_counted:
-            self.sign_button.setText(_("Change the signature"))
-        else:
-            self.sign_button.setText(_("Record the signature"))
+        self.sign_button.setText(_("Record the signature") if signatory.can_sign else _("Change the signature"))
 
         clear_layout(self._signatures)
         for signature in signatory.signatures:
