@@ -248,7 +248,7 @@ def remove_mail_account(storage: MailAccountStorage, account: MailAccount) -> No
     storage.remove(account.address)
     if is_confirmed and all(other.keyring_key != account.keyring_key for other in storage.list_used_here()):
         forget_password(account.keyring_key)
-        if account.client_id:
+        if account.uses_microsoft:
             account.create_sign_in().forget()
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import replace
@@ -10,27 +9,17 @@ from html import escape
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
-from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.rules.family_mail import FamilyMail, format_joint_names, join_family_mail
 from secretariat.features.members.rules.members import Channel
-from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs, LetterPart
-
-_WEB_ADDRESS = re.compile(r"(?i:https?://|\bwww\.)[^\s<]*[^\s<.,)]|\b(?:[\w-]+\.)+[a-z]{2,}/[^\s<]*[^\s<.,)]")
-_CODE_IN_PATH = re.compile(r"\w[/?#].*[\dA-Z]")
-_VOTE_WORDS = re.compile(
-    r"\b(vot(e[srz]?|ere?[az]|ants?|ons|ing)|scrutins?|suffrages?|urnes?|elect(ion|eur|rice)s?|eli(re|sez)"
-    r"|procurations?|candidate?s?|resolutions?|bulletins?(?! d'(adhesion|inscription|information))"
-    r"|ballots?|balotilo|belenios)\b"
-)
-_ASSEMBLY_WORDS = re.compile(r"\b((?i:assembl[ée]e|convocation)|AG[OE]?)\b")
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
 
 
 def group_addressees(addressees: Iterable[Addressee]) -> list[list[Addressee]]:
     """Group the addressees who get one e-mail or one envelope by their ``channel``, in order of first appearance.
 
-    Persons share an e-mail if it goes to the same address, and an envelope if they live together. An organisation, and
-    anybody who signs for a letter, stays alone.
+    Persons share an e-mail if it goes to the same address, and an envelope if they live together. Organisations, and
+    letters that are registered or handed over, are never grouped.
     """
     groups: defaultdict[Hashable, list[Addressee]] = defaultdict(list)
     for rank, addressee in enumerate(addressees):
@@ -44,7 +33,7 @@ def group_addressees(addressees: Iterable[Addressee]) -> list[list[Addressee]]:
 
 
 def address_together(group: Sequence[Addressee]) -> list[Addressee]:
-    """Return the addressees of one e-mail or envelope, each addressed and greeted as the whole group."""
+    """Return the addressees of one e-mail or envelope, each with the address and greeting of the whole group."""
     if len(group) == 1:
         return list(group)
     family = join_family_mail([addressee.family for addressee in group if addressee.family is not None])
@@ -53,6 +42,7 @@ def address_together(group: Sequence[Addressee]) -> list[Addressee]:
 
 def address_second_parents(emailed: Sequence[Addressee]) -> list[list[Addressee]]:
     """Readdress children to their second parents, grouped by address, unless that address gets the mail already."""
+    # The empty address stands for a child without a second parent.
     served = {"", *(addressee.email.casefold() for addressee in emailed)}
     copies = []
     for child in emailed:
@@ -65,49 +55,6 @@ def address_second_parents(emailed: Sequence[Addressee]) -> list[list[Addressee]
         email = family.second_parent_email
         copies.append(replace(child, channel=Channel.EMAIL, email=email, address_lines=(), family=children_only))
     return group_addressees(copies)
-
-
-def may_hold_ballot_link(subject: str, text: str, *, is_for_one_address: bool = False) -> bool:
-    """Return whether a message has a link, and speaks of voting or has an assembly as its subject.
-
-    A personal link is pasted for one address, so there any mention of an assembly, or a code in the link, is enough.
-    """
-    message = f"{subject} {text}"
-    links = [match[0] for match in _WEB_ADDRESS.finditer(message)]
-    if not links:
-        return False
-
-    if is_for_one_address and (_ASSEMBLY_WORDS.search(text) or any(map(_CODE_IN_PATH.search, links))):
-        return True
-    return bool(_ASSEMBLY_WORDS.search(subject) or _VOTE_WORDS.search(normalize(message)))
-
-
-def replace_links(text: str, replacement: str) -> str:
-    """Replace each web address of a text."""
-    return _WEB_ADDRESS.sub(replacement, text)
-
-
-def hide_typed_links(letter: Letter) -> Letter:
-    """Take the web addresses out of a letter's subject, paragraphs and agenda, for a second parent.
-
-    A ballot may be on any site, so its link cannot be told from the others.
-    """
-
-    def hide(text: str) -> str:
-        return replace_links(text, _("[link sent to the legal guardian]"))
-
-    def hide_in_item(item: LetterListItem) -> LetterListItem:
-        details = tuple(map(hide, item.details))
-        return LetterListItem(title=hide(item.title), details=details, heading=hide(item.heading))
-
-    def hide_in_part(part: LetterPart) -> LetterPart:
-        if isinstance(part, LetterParagraphs):
-            return replace(part, paragraphs=tuple(map(hide, part.paragraphs)))
-        if isinstance(part, LetterList):
-            return replace(part, points=tuple(map(hide_in_item, part.points)))
-        return part
-
-    return replace(letter, subject=hide(letter.subject), parts=tuple(map(hide_in_part, letter.parts)))
 
 
 def number_envelope_letters(letters: Sequence[Addressee], rank: int) -> list[Addressee]:
@@ -176,7 +123,10 @@ def combine_letters(letters: Sequence[tuple[str, Letter]], *, is_about_money: bo
 
 
 def _add_names_heading(passage: Sequence[LetterPart], names: Sequence[str]) -> list[LetterPart]:
-    """Return a passage headed with the members whom it concerns, unless it is one paragraph that names the first."""
+    """Put the names of the members whom a passage concerns before it.
+
+    A single paragraph that already names the first of them needs no heading.
+    """
     title = _("For {names}:", names=format_list(names))
     heading = f"<b>{title}</b>"
     start, *rest = passage

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.registry import Hook
 from secretariat.features.association.export_archive import FULL_EXPORT, ArchivePath, ExportArchive
 from secretariat.features.mail import FEATURE
-from secretariat.features.mail.family_letters import may_hold_ballot_link, replace_links
+from secretariat.features.mail.ballot_links import may_hold_ballot_link, replace_links
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import MessagePartsCache, load_message_content
 

@@ -84,7 +84,7 @@ def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
         return ()
 
     explanation = _("This message could not reach you by e-mail. Please tell us an address that works.")
-    if message.digest:
+    if message.digest:  # only set if the letter itself was attached
         return (explanation,)
 
     without_signature = message.text.partition("\n-- \n")[0]

@@ -19,15 +19,11 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
-from secretariat.features.mail.accounts import send_test
+from secretariat.features.mail.account_verification import send_test
+from secretariat.features.mail.ballot_links import hide_typed_links, may_hold_ballot_link
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.family_letters import (
-    address_together,
-    group_addressees,
-    hide_typed_links,
-    may_hold_ballot_link,
-)
+from secretariat.features.mail.family_letters import address_together, group_addressees
 from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID

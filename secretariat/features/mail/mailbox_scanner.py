@@ -11,7 +11,8 @@ from datetime import timedelta
 from secretariat.core.clock import Clock
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
-from secretariat.features.mail.accounts import MailAccount, build_mailbox_error
+from secretariat.features.mail.account_errors import build_mailbox_error
+from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.service.outbox import OutboxService

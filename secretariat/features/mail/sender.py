@@ -22,7 +22,8 @@ from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
 from secretariat.core.user_dirs import sent_mail_log_file
-from secretariat.features.mail.accounts import MailAccount, build_account_error
+from secretariat.features.mail.account_errors import build_account_error
+from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.refusal_streak import RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult, UndeliveredEmail

@@ -9,15 +9,11 @@ from pathlib import Path
 import pytest
 
 from secretariat.core import credentials
-from secretariat.features.mail import accounts
-from secretariat.features.mail.accounts import (
-    AccountTestStep,
-    MailAccount,
-    MailAccountError,
-    build_account_error,
-    detect_mail_provider,
-    verify_mail_account,
-)
+from secretariat.features.mail import account_discovery
+from secretariat.features.mail.account_discovery import detect_mail_provider
+from secretariat.features.mail.account_errors import MailAccountError, build_account_error
+from secretariat.features.mail.account_verification import AccountTestStep, BounceDetection, verify_mail_account
+from secretariat.features.mail.accounts import MailAccount
 from secretariat.net import imap_mailbox_reader
 from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
@@ -129,7 +125,7 @@ def test_account_errors_give_advice_for_the_provider() -> None:
 def test_the_provider_is_detected_from_the_domain_or_its_mx_record(
     monkeypatch: pytest.MonkeyPatch, address: str, exchanger: str, name: str, username: str
 ) -> None:
-    monkeypatch.setattr(accounts, "_resolve_mx_hosts", lambda _domain: [exchanger])
+    monkeypatch.setattr(account_discovery, "_resolve_mx_hosts", lambda _domain: [exchanger])
     provider = detect_mail_provider(address)
     assert provider is not None
     assert (provider.name, provider.derive_username(address)) == (name, username)
@@ -143,7 +139,7 @@ def test_verification_finds_and_checks_the_mailbox_before_sending_the_test_messa
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         steps: list[AccountTestStep] = []
         checked_account = verify_mail_account(
-            account(server), PASSWORD, lambda step, _detail: steps.append(step), reads_bounces=True
+            account(server), PASSWORD, lambda step, _detail: steps.append(step), bounces=BounceDetection.REQUIRED
         )
         assert steps == [
             AccountTestStep.SERVER,
@@ -155,11 +151,11 @@ def test_verification_finds_and_checks_the_mailbox_before_sending_the_test_messa
 
         box.on_password = "NO IMAP is off"
         with pytest.raises(MailAccountError, match="n’autorise pas la lecture") as refused:
-            verify_mail_account(checked_account, PASSWORD, lambda *_step: None, reads_bounces=True)
+            verify_mail_account(checked_account, PASSWORD, lambda *_step: None, bounces=BounceDetection.REQUIRED)
         assert refused.value.field == "refusals"
 
     with pytest.raises(MailAccountError, match="serveur entrant") as refused:
-        verify_mail_account(account(server), PASSWORD, lambda *_step: None, reads_bounces=True)
+        verify_mail_account(account(server), PASSWORD, lambda *_step: None, bounces=BounceDetection.REQUIRED)
     assert refused.value.field == "incoming"
 
     assert server.readers == [USER]

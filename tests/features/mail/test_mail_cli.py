@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.core.workstation_settings import load_settings
-from secretariat.features.mail import accounts
+from secretariat.features.mail import account_discovery
 from secretariat.features.mail.rules.smtp import MailProvider
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.members.rules.members import Channel
@@ -73,7 +73,7 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         mail_account = account(server)
         monkeypatch.setattr(
-            accounts,
+            account_discovery,
             "detect_mail_provider",
             lambda _address: MailProvider(name="Amis", server=mail_account.server, port=mail_account.port),
         )

@@ -20,17 +20,14 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
 from secretariat.core.user_dirs import sign_ins_folder
-from secretariat.features.mail import accounts, cli
-from secretariat.features.mail.accounts import (
-    MailAccount,
-    MailAccountError,
-    MailProvider,
-    build_relay_account,
-    verify_microsoft_account,
-)
+from secretariat.features.mail import account_discovery, account_verification
+from secretariat.features.mail.account_errors import MailAccountError
+from secretariat.features.mail.account_verification import verify_microsoft_account
+from secretariat.features.mail.accounts import MailAccount, build_relay_account
+from secretariat.features.mail.cli import account as account_command
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.mail.rules.message_states import SendingHaltReason
-from secretariat.features.mail.rules.smtp import BREVO, INFOMANIAK, MICROSOFT_365
+from secretariat.features.mail.rules.smtp import BREVO, INFOMANIAK, MICROSOFT_365, MailProvider
 from secretariat.net import graph_client, microsoft_sign_in
 from secretariat.net.smtp_replies import BounceReason
 from tests.helpers.cli.runner import Run
@@ -270,11 +267,13 @@ def test_the_command_explains_the_registration_then_signs_in(
     personal = run("--db", file, "mail", "account", "club@hotmail.fr")
     assert (personal.code, "Hotmail" in personal.err, "--relay brevo" in personal.err) == (1, True, True)
 
-    monkeypatch.setattr(accounts, "detect_mail_provider", lambda _address: MICROSOFT_365)
+    monkeypatch.setattr(account_discovery, "detect_mail_provider", lambda _address: MICROSOFT_365)
     assert "4. " in run("--db", file, "mail", "account", USER).err
     assert "36 caractères" in run("--db", file, "mail", "account", USER, "--client-id", "abc").err
 
-    monkeypatch.setattr(cli, "echo_error", lambda line: line.startswith("https://") and microsoft.browse(line))
+    monkeypatch.setattr(
+        account_command, "echo_error", lambda line: line.startswith("https://") and microsoft.browse(line)
+    )
     assert run("--db", file, "mail", "account", USER, "--client-id", CLIENT_ID, "--name", "Amis").code == 0
     assert "dans Outlook" in run("--db", file, "mail", "account", USER).out
     assert [message["From"] for message in microsoft.messages] == [f"Amis <{USER}>"] * 2
@@ -283,7 +282,7 @@ def test_the_command_explains_the_registration_then_signs_in(
 @pytest.mark.parametrize(("relay", "sender"), [(BREVO, "club@hotmail.fr"), (INFOMANIAK, "club@ik.me")])
 def test_replies_to_mail_sent_through_a_relay_go_to_the_usual_address(relay: MailProvider, sender: str) -> None:
     account = build_relay_account("club@hotmail.fr", relay, login="club@ik.me", name="", reply_to="")
-    message = message_from_bytes(accounts._build_test_message(account))
+    message = message_from_bytes(account_verification._build_test_message(account))
     assert (message["From"], message["Reply-To"]) == (sender, "club@hotmail.fr")
     assert (account.server, account.username) == (relay.server, "club@ik.me")
 

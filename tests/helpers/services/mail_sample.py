@@ -7,9 +7,10 @@ from collections.abc import Iterable
 from secretariat.application import Application
 from secretariat.core.text_normalization import sort_name
 from secretariat.features.association.models import Association
-from secretariat.features.mail.accounts import Encryption, MailAccount
+from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage
+from secretariat.features.mail.rules.smtp import Encryption
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.mail_server import USER, MailServer

@@ -15,7 +15,7 @@ from secretariat.cli.command_context import (
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
+from secretariat.features.mail.cli.letters import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.cli import Subparsers

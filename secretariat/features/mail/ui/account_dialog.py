@@ -28,24 +28,33 @@ from secretariat.features.mail.account_advice import (
     describe_personal_microsoft_mailbox,
     describe_unreadable_mailbox,
 )
+from secretariat.features.mail.account_discovery import detect_mail_provider
+from secretariat.features.mail.account_errors import MailAccountError
 from secretariat.features.mail.account_storage import DRAFTS, save_mail_account
-from secretariat.features.mail.accounts import (
+from secretariat.features.mail.account_verification import (
     AccountTestStep,
-    Encryption,
-    MailAccount,
-    MailAccountError,
-    MailProvider,
-    build_microsoft_account,
-    build_relay_account,
-    choose_client_id,
-    detect_mail_provider,
-    get_keyring_label,
-    parse_client_id,
+    BounceDetection,
     verify_mail_account,
     verify_microsoft_account,
 )
+from secretariat.features.mail.accounts import (
+    MailAccount,
+    build_microsoft_account,
+    build_relay_account,
+    choose_client_id,
+    get_keyring_label,
+    parse_client_id,
+)
 from secretariat.features.mail.rules.message_states import SendingHaltReason
-from secretariat.features.mail.rules.smtp import BREVO, DEFAULT_PORT, OUTLOOK_COM, RELAYS, find_provider_by_smtp_server
+from secretariat.features.mail.rules.smtp import (
+    BREVO,
+    DEFAULT_PORT,
+    OUTLOOK_COM,
+    RELAYS,
+    Encryption,
+    MailProvider,
+    find_provider_by_smtp_server,
+)
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.actions import act
@@ -820,9 +829,12 @@ class MailAccountDialog(ModalDialog):
         self._submit_test(account, password, signs_in=signs_in)
 
     def _submit_test(self, account: MailAccount, password: str | None, *, signs_in: bool) -> None:
-        reads_bounces: bool | None = self._wants_bounces
-        if reads_bounces and not self._is_reading_chosen and not account.incoming:
-            reads_bounces = None  # a box that is only ticked by default must not keep the user from sending
+        if not self._wants_bounces:
+            bounces = BounceDetection.OFF
+        elif self._is_reading_chosen or account.incoming:
+            bounces = BounceDetection.REQUIRED
+        else:  # a box that is only ticked by default must not keep the user from sending
+            bounces = BounceDetection.IF_POSSIBLE
 
         def verify(progress: Progress) -> MailAccount:
             def report_step(step: AccountTestStep, detail: str) -> None:
@@ -832,7 +844,7 @@ class MailAccountDialog(ModalDialog):
             if account.client_id:
                 open_browser = self.browser_requested.emit if signs_in else None
                 return verify_microsoft_account(account, open_browser, report_step, progress)
-            return verify_mail_account(account, password, report_step, reads_bounces=reads_bounces)
+            return verify_mail_account(account, password, report_step, bounces=bounces)
 
         # The job's owner is deleted on cancellation, so that a late result is dropped.
         self._test_owner = QObject(self)

@@ -14,8 +14,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.core import credentials
 from secretariat.features.mail.account_storage import save_mail_account
-from secretariat.features.mail.accounts import Encryption, MailProvider
-from secretariat.features.mail.rules.smtp import MICROSOFT_365
+from secretariat.features.mail.rules.smtp import MICROSOFT_365, Encryption, MailProvider
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.mail.ui import account_dialog as account_module
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog

@@ -1,14 +1,13 @@
-"""Define the mailing commands: mail list, show, send, release, post, again, forget, report, refusals, account."""
+"""Register the ``mail`` commands, and run those that work on the outbox."""
 
 from __future__ import annotations
 
 import getpass
 import sys
-from argparse import BooleanOptionalAction, Namespace
-from collections.abc import Sequence
+from argparse import Namespace
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -21,23 +20,16 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json
 from secretariat.core.credentials import save_password
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import InfrastructureError, UserError
-from secretariat.core.file_names import find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date, format_time
 from secretariat.core.lock_preserving_file_reads import read_user_file
-from secretariat.core.roles import Permission
+from secretariat.features.mail.cli.account import add_account_command
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, MessageState, SendingHaltReason
-from secretariat.features.mail.rules.smtp import RELAYS
-from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.mail.account_advice import AccountAdvice
-    from secretariat.features.mail.accounts import MailAccount, MailProvider
-    from secretariat.features.mail.correspondence import Correspondence
-    from secretariat.features.mail.rows import Addressee
 
 _MAX_REPORT_BYTES = 10_000_000
 
@@ -74,23 +66,7 @@ def add_commands(commands: Subparsers) -> None:
     report = add_command(mail, "report", read_report, _("read a bounce or a request to unsubscribe"))
     report.add_argument("file", metavar="REPORT.eml")
     add_command(mail, "refusals", read_bounces, _("look for bounces in the mailbox"), has_json=True)
-    _add_account_command(mail)
-
-
-def _add_account_command(mail: Subparsers) -> None:
-    account = add_command(mail, "account", set_up_mail_account, _("test a sending address, then save it"))
-    account.add_argument("address", metavar=_("ADDRESS"))
-    account.add_argument("--name", default="", help=_("the sender’s name"))
-    account.add_argument("--server", default="", help=_("the outgoing server, if it is not detected"))
-    account.add_argument("--reply-to", default="", metavar=_("ADDRESS"), help=_("the address that replies go to"))
-    account.add_argument(
-        "--client-id", default="", metavar="ID", help=_("sign in with Microsoft, with this application ID")
-    )
-    account.add_argument("--relay", choices=RELAYS, help=_("send through this relay"))
-    account.add_argument("--login", default="", help=_("the Brevo login, or the Infomaniak address"))
-    account.add_argument(
-        "--refusals", action=BooleanOptionalAction, help=_("detect undelivered e-mails in this mailbox")
-    )
+    add_account_command(mail)
 
 
 def list_mailings(context: CommandContext, arguments: Namespace) -> None:
@@ -229,10 +205,10 @@ def release_mailing(context: CommandContext, arguments: Namespace) -> None:
         if not arguments.yes:
             raise UserError(N_("Add --yes to send them from this computer."))
 
-    echo(_format_queued_count(app.outbox.release(arguments.mailing)))
+    echo(format_queued_count(app.outbox.release(arguments.mailing)))
 
 
-def _format_queued_count(count: int) -> str:
+def format_queued_count(count: int) -> str:
     waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
     return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
 
@@ -242,7 +218,7 @@ def _ask_passwords(app: Application) -> None:
     if not sys.stdin.isatty():
         return
     for account in app.accounts():
-        if not account.client_id and not account.has_credentials:
+        if not account.uses_microsoft and not account.has_credentials:
             save_password(account.keyring_key, getpass.getpass(_("Password of {address}: ", address=account.address)))
 
 
@@ -341,167 +317,6 @@ def read_bounces(context: CommandContext, arguments: Namespace) -> None:
             echo(notice)
         echo(ngettext("{count} e-mail bounced", "{count} e-mails bounced", len(result.messages)))
 
-    for address, trouble in result.errors.items():
+    if result.errors:
+        address, trouble = next(iter(result.errors.items()))
         raise InfrastructureError(N_("{name}: {reason}"), name=address, reason=trouble)
-
-
-def set_up_mail_account(context: CommandContext, arguments: Namespace) -> None:
-    """Test a sender account and save it.
-
-    The password is prompted for, or read from standard input. For Microsoft, the link of the sign-in page is printed.
-
-    Raises ``UserError`` if a setting is missing, and ``MailAccountError`` if the test fails.
-    """
-    from secretariat.features.mail import accounts
-    from secretariat.features.mail.account_advice import describe_microsoft_bounces, describe_unreadable_mailbox
-    from secretariat.features.mail.account_storage import save_mail_account
-
-    def echo_step(step: accounts.AccountTestStep, detail: str) -> None:
-        echo(" ".join(filter(None, (_(step.label), detail))))
-
-    def echo_link(url: str) -> None:
-        echo_error(_("To sign in, open this link in a browser on this computer. Ctrl+C cancels."))
-        echo_error(url)
-
-    context.app.store.check_permission(Permission.COMMON)  # before a test message leaves
-    account = _build_account(context, arguments)
-
-    password = ""
-    if account.client_id:
-        accounts.verify_microsoft_account(account, echo_link, echo_step, ConsoleProgress())
-        echo(describe_microsoft_bounces())
-    else:
-        prompt = _("SMTP key: ") if arguments.relay == "brevo" else _("Password of this mailbox: ")
-        password = getpass.getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline().rstrip("\n")
-        reads_bounces = arguments.refusals
-        if reads_bounces is None and arguments.relay:
-            reads_bounces = False  # the password is the relay's, not the mailbox's
-        account = accounts.verify_mail_account(account, password, echo_step, reads_bounces=reads_bounces)
-        if reads_bounces is None and not account.incoming:
-            echo_error(describe_unreadable_mailbox())
-
-    is_password_stored = save_mail_account(context.app.mail_accounts, account, password)
-    if account.client_id and not accounts.get_keyring_label():
-        echo_error(_("This computer has no keyring: the sign-in is forgotten when this command ends."))
-    elif not account.client_id and not is_password_stored:
-        echo_error(_("This computer has no keyring: the password is asked for again at the next start."))
-
-
-def _build_account(context: CommandContext, arguments: Namespace) -> MailAccount:
-    """Build the account that the arguments describe, or print how to get what is missing and raise ``UserError``."""
-    from secretariat.core.identifier_validation import check_email
-    from secretariat.features.mail import account_advice, accounts
-
-    address = arguments.address
-    saved = context.app.mail_accounts.list_all()
-    if arguments.reply_to:
-        check_email(arguments.reply_to)
-    common = {"name": arguments.name, "reply_to": arguments.reply_to}
-
-    if arguments.relay:
-        if not arguments.login:
-            _echo_advice(account_advice.build_relay_advice(RELAYS[arguments.relay]))
-            raise UserError(N_("Give the Brevo login or the Infomaniak address after --login."))
-        return accounts.build_relay_account(address, RELAYS[arguments.relay], login=arguments.login, **common)
-
-    provider = accounts.detect_mail_provider(address)
-    previous = [account for account in saved if account.client_id and account.address == address]
-    is_microsoft_address = bool(previous) or (provider is not None and provider.wants_sign_in)
-    if arguments.client_id or (is_microsoft_address and not arguments.server):
-        client_id = arguments.client_id or accounts.choose_client_id([*previous, *saved])
-        if not client_id:
-            _refuse_missing_client_id(provider)
-        if previous:  # signing in again keeps what was set
-            common = {
-                "name": arguments.name or previous[0].name,
-                "reply_to": arguments.reply_to or previous[0].reply_to,
-            }
-        return accounts.build_microsoft_account(address, provider, client_id=client_id, **common)
-
-    server = arguments.server or (provider.server if provider else "")
-    if not server:
-        raise UserError(N_("The outgoing server of this address was not found. Give it after --server."))
-    if provider is not None and provider.server == server:
-        common |= {
-            "port": provider.port,
-            "encryption": provider.encryption,
-            "username": provider.derive_username(address),
-        }
-    return accounts.MailAccount(address=address, server=server, **common)
-
-
-def _refuse_missing_client_id(provider: MailProvider | None) -> NoReturn:
-    """Print how to get a client id from Microsoft, and raise ``UserError``."""
-    from secretariat.features.mail import account_advice
-
-    if provider is not None and provider.is_personal:
-        echo_error(account_advice.describe_personal_microsoft_mailbox())
-    else:
-        _echo_advice(account_advice.build_registration_advice())
-    raise UserError(
-        N_(
-            "To sign in with Microsoft, give the application ID after --client-id. "
-            "Otherwise, send through a relay: --relay brevo or --relay infomaniak."
-        )
-    )
-
-
-def _echo_advice(advice: AccountAdvice) -> None:
-    echo_error(f"{advice.title} ({advice.url})")
-    for number, step in enumerate(advice.steps, 1):
-        echo_error(f"{number}. {step}")
-
-
-def warn_of_missing_sender_details(letters: Correspondence) -> None:
-    """Print what the letters cannot say about their sender, if anything."""
-    from secretariat.features.mail.sender_details import format_missing_sender_details
-
-    if missing := letters.list_missing_sender_details():
-        echo_error(format_missing_sender_details(missing))
-
-
-def send_letters(
-    app: Application,
-    letters: Correspondence,
-    recipients: Sequence[Addressee],
-    enclosure_keys: Sequence[str],
-    target: Path | None,
-) -> str:
-    """Queue e-mails and print letters according to each recipient's channel, and return a status message.
-
-    E-mails use the mail account chosen on this workstation. Without an account they are written as drafts, in a
-    folder beside ``target`` or in the working directory.
-    """
-    from secretariat.features.mail.family_letters import group_addressees
-    from secretariat.features.mail.mail_merge import queue_mailing
-
-    sender = next((account.address for account in app.accounts()), "")
-    channels = {addressee.party_id: (addressee.channel,) for addressee in recipients}
-    pdf_path = target if any(addressee.channel is not Channel.EMAIL for addressee in recipients) else None
-    mailing_id = queue_mailing(
-        app,
-        letters,
-        channels,
-        enclosures=enclosure_keys,
-        sender=sender,
-        letters_to=pdf_path,
-        held_s=0,
-        progress=ConsoleProgress(),
-    )
-
-    for row in app.outbox.messages(mailing_id):
-        if row.trouble is not None:  # refused without asking a server: the address is malformed, or the files too large
-            echo_error(_("{name}: {reason}", name=row.name, reason=_(row.trouble.label)))
-
-    count = sum(group[0].channel is Channel.EMAIL for group in group_addressees(recipients))
-    if sender or not count:
-        return _format_queued_count(count)
-
-    folder = find_unused_path((target.parent if target else Path.cwd()) / safe_file_name(letters.mailing_title))
-    app.draft_files.write(mailing_id, folder)
-    return ngettext(
-        "{count} e-mail to send with your mail program: {folder}",
-        "{count} e-mails to send with your mail program: {folder}",
-        count,
-        folder=folder,
-    )

@@ -1,0 +1,1 @@
+"""Define the mail commands of the command line."""
