@@ -34,7 +34,8 @@ from secretariat.features.dues.text.letter_template_types import (
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind, StaleChecks
-from secretariat.features.mail.rules.message_states import COPY_MAILING_KIND, StaleReason
+from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.rules.recipient_ids import has_party_record
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType

@@ -62,8 +62,9 @@ from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.queries.allocations import is_of_payments
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.numbering import format_serial_number
-from secretariat.features.mail.queries import load_messages_by_document
-from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
+from secretariat.features.mail.addressees import build_addressee, build_guest_recipient, find_already_sent_reason
+from secretariat.features.mail.queries.messages import load_messages_by_document
+from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees

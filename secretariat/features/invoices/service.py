@@ -69,8 +69,10 @@ from secretariat.features.ledger.queries.receivable_balances import BalanceSql, 
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind, ReceivableKind
-from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
-from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
+from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
+from secretariat.features.mail.queries.contents import load_personal_document
+from secretariat.features.mail.queries.messages import load_messages_by_document
+from secretariat.features.mail.rows import Addressee, MessageRow
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.members.models import Activity, Membership, Party
 from secretariat.features.members.mutations.edit_member import set_departement, update_party_names

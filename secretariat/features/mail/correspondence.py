@@ -21,7 +21,7 @@ from secretariat.features.mail.family_letters import (
     combine_letters,
 )
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
-from secretariat.features.mail.rules.message_states import BILLING_MAILING_KINDS, is_news_mailing
+from secretariat.features.mail.rules.kinds import BILLING_MAILING_KINDS, is_news_mailing
 from secretariat.features.mail.sender_details import SenderDetail
 from secretariat.features.mail.text.template_engine import (
     TemplateType,

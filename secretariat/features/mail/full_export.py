@@ -12,7 +12,7 @@ from secretariat.features.association.export_archive import FULL_EXPORT, Archive
 from secretariat.features.mail import FEATURE
 from secretariat.features.mail.ballot_links import may_hold_ballot_link, replace_links
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import MessagePartsCache, load_message_content
+from secretariat.features.mail.queries.contents import MessagePartsCache, load_message_content
 
 _PREFETCHED_MESSAGES = 50
 

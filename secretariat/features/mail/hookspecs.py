@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.mail.models import Mailing
-    from secretariat.features.mail.queries import PendingMessage
+    from secretariat.features.mail.queries.pending_messages import PendingMessage
     from secretariat.features.mail.rows import MailingRow
     from secretariat.features.mail.rules.message_states import StaleReason
 

@@ -59,9 +59,11 @@ class MailMerge:
 
     def _iter_emails(self, emailed: Sequence[Addressee], progress: Progress, total: int) -> Iterator[OutgoingMessage]:
         """Yield the recipients' e-mails, then the copies for second parents."""
+        # Organisations and guests have no family: they do not join the e-mail of the persons at their address.
         by_address: defaultdict[tuple[str, bool], list[Addressee]] = defaultdict(list)
         for addressee in emailed:
-            by_address[addressee.email.casefold(), addressee.family is None].append(addressee)
+            has_no_family = addressee.family is None
+            by_address[addressee.email.casefold(), has_no_family].append(addressee)
         groups = list(by_address.values())
 
         done = 0
@@ -79,7 +81,7 @@ class MailMerge:
                 done += len(recipients)
                 progress.update(done, total)
             yield from emails
-            emails.clear()
+            emails.clear()  # frees their attachments before the next batch is rendered
 
         for children in self.text.list_parent_copies(emailed):
             yield self._build_parent_copy(children, is_for_one_address=len(groups) == 1)
@@ -155,10 +157,10 @@ class MailMerge:
         personal_keys.add(self.text.letter_key)
 
         letter = self.text.build_email_letter(children)
-        may_vote = may_hold_ballot_link(
+        may_have_ballot = may_hold_ballot_link(
             letter.subject, render_letter_text(letter), is_for_one_address=is_for_one_address
         )
-        if self.text.about_table == "meeting" or may_vote:
+        if self.text.about_table == "meeting" or may_have_ballot:
             letter = hide_typed_links(letter)
 
         note = _("This is a copy for your information. Personal documents go to the legal guardian only.")

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail import FEATURE
 from secretariat.features.mail.hookspecs import MAILING_KINDS
-from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.templates import declare_member_letter

@@ -7,16 +7,11 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import NamedTuple
 
-from secretariat.core.i18n import N_, Reason, _
-from secretariat.core.locale_formatting import format_date
-from secretariat.core.postal_addresses import PostalAddress
-from secretariat.core.text_normalization import sort_name
+from secretariat.core.i18n import Reason, _
 from secretariat.features.mail.rules.message_states import HoldReason, MessageState, SendingHaltReason
 from secretariat.features.mail.rules.recipient_ids import has_party_record
-from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.members import Channel
-from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.net.smtp_replies import TOO_LARGE_REPLY, BounceReason
 
 
@@ -74,6 +69,7 @@ class ExtraRecipient(NamedTuple):
     name: str
 
     def to_text(self) -> str:
+        """Return the form that drafts store: ``member id:name``, with nothing before the colon for an address."""
         return f"{self.member_id or ''}:{self.name}"
 
     @classmethod
@@ -91,63 +87,6 @@ def format_shortened_names(names: Sequence[str], limit: int) -> str:
     """Join at most ``limit`` names, with an ellipsis if there are more."""
     shown = ", ".join(names[:limit])
     return f"{shown}…" if len(names) > limit else shown
-
-
-def build_guest_recipient(
-    stand_in_id: int, name: str, email: str, *, person: str = "", is_person: bool = False
-) -> MemberAddressee:
-    """Build a recipient who has no party record and is known only by an e-mail address.
-
-    Args:
-        stand_in_id: Takes the place of the party id; see ``rules.recipient_ids``.
-        person: Name of an organisation's contact, or of a person's employer.
-    """
-    parsed_name = split_full_name(name if is_person else person)
-    return MemberAddressee(
-        party_id=stand_in_id,
-        number="",
-        name=name,
-        sort_key=sort_name(name),
-        is_organisation=not is_person,
-        civility=parsed_name.civility,
-        first_name=parsed_name.first_name,
-        last_name=parsed_name.last_name,
-        function="",
-        representative=person,
-        channel=Channel.EMAIL,
-        email=email,
-        address=PostalAddress(),
-        address_lines=(),
-        address_problem=(N_("has no e-mail address"), {}),
-    )
-
-
-def build_addressee(
-    reader: MemberAddressee, detail: str = "", exclusion_reason: Reason | None = None, *, is_registered: bool = False
-) -> Addressee:
-    """Build the composer's entry for a recipient, excluded if there is no usable address.
-
-    A registered letter always needs a postal address.
-    """
-    is_out_of_reach = not reader.address_lines and (is_registered or not reader.email)
-    if is_out_of_reach:
-        exclusion_reason = reader.address_problem or (N_("has no postal address"), {})
-
-    return Addressee(
-        party_id=reader.party_id,
-        name=reader.name,
-        sort_key=reader.sort_key,
-        number=reader.number,
-        person=reader.representative,
-        email="" if is_registered else reader.email,
-        address_lines=reader.address_lines,
-        channel=Channel.REGISTERED if is_registered else reader.channel,
-        detail=detail,
-        exclusion_reason=exclusion_reason,
-        contact_id=reader.contact_id,
-        family=reader.family,
-        may_be_included=not is_out_of_reach,
-    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -333,15 +272,3 @@ class MessageRow:
     def is_resendable_refusal(self) -> bool:
         """Return whether this is a refused e-mail, except one so large that its attachments were never stored."""
         return self.state is MessageState.REFUSED and self.reply != TOO_LARGE_REPLY
-
-
-def find_already_sent_reason(
-    previous_messages: Mapping[int | str, MessageRow], reader: MemberAddressee
-) -> Reason | None:
-    """Return the reason to exclude a recipient whose message was already sent or queued, or None."""
-    message = previous_messages.get(reader.party_id if has_party_record(reader.party_id) else reader.email)
-    if message is None:
-        return None
-    if message.sent_on is None:
-        return N_("already has one waiting to be sent"), {}
-    return N_("was sent it on {date}"), {"date": format_date(message.sent_on)}

@@ -27,7 +27,8 @@ from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.refusal_streak import RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult, UndeliveredEmail
-from secretariat.features.mail.rules.message_states import COPY_MAILING_KIND, MessageState, SendingHaltReason
+from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
+from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
 from secretariat.features.mail.rules.smtp import SMTP_PACE_S, find_provider_by_smtp_server
 from secretariat.features.mail.service.outbox import OutboxService
 from secretariat.features.mail.service.send_attempts import SendOutcome

@@ -15,7 +15,9 @@ from secretariat.db.change_journal import journal_change, journal_entry, load_ro
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.hookspecs import StaleChecks, find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import PendingMessage, has_other_readers, load_message_content
+from secretariat.features.mail.queries.addresses import has_other_readers
+from secretariat.features.mail.queries.contents import load_message_content
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.members.models import Contact, Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.queries.addressees import load_addressees, load_contact_emails

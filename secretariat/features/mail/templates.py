@@ -11,12 +11,13 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.registry import get_features
 from secretariat.features.association.queries import load_stationery
+from secretariat.features.mail.addressees import build_addressee
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS, MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
-from secretariat.features.mail.rows import Addressee, build_addressee
+from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.member_templates import (
     COPYABLE_TEMPLATES,
     CUSTOM_TEMPLATE_PREFIX,

@@ -18,9 +18,10 @@ from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.mail.addressees import build_addressee
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rows import Addressee, MailAttachment, build_addressee
+from secretariat.features.mail.queries.pending_messages import PendingMessage
+from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.mail.text.template_engine import compile_template
 from secretariat.features.members.models import Contact, Party

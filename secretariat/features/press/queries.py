@@ -16,7 +16,7 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow

@@ -28,7 +28,8 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.mail.rows import MailAttachment, build_guest_recipient
+from secretariat.features.mail.addressees import build_guest_recipient
+from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import Consent, MemberPhoto, Party

@@ -11,7 +11,8 @@ from secretariat.core.text_normalization import is_same_name
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules.message_states import ACCESS_ANSWER_KIND, SENT_STATES
+from secretariat.features.mail.rules.kinds import ACCESS_ANSWER_KIND
+from secretariat.features.mail.rules.message_states import SENT_STATES
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight
 

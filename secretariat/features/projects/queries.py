@@ -17,7 +17,7 @@ from secretariat.features.association.queries import load_territory
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
-from secretariat.features.mail.queries import load_messages_by_document
+from secretariat.features.mail.queries.messages import load_messages_by_document
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES

@@ -27,9 +27,10 @@ from secretariat.features.committees.mutations import add_person_by_name
 from secretariat.features.committees.new_mandates import build_mandate
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
+from secretariat.features.mail.addressees import build_addressee
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rows import Enclosure, build_addressee
+from secretariat.features.mail.queries.pending_messages import PendingMessage
+from secretariat.features.mail.rows import Enclosure
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.meetings.commands import SaveMeeting
@@ -40,7 +41,7 @@ from secretariat.features.meetings.queries.meetings import load_agenda_records, 
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.service.agenda import insert_agenda_item
+from secretariat.features.meetings.service.agenda_items import insert_agenda_item
 from secretariat.features.meetings.service.meetings import add_meeting
 from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
 from secretariat.features.meetings.voting.queries.resolutions import load_recusal_rows

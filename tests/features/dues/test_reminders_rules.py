@@ -14,7 +14,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     find_reminder_hold,
     list_reminder_dates,
 )
-from secretariat.features.mail.rules.message_states import BILLING_MAILING_KINDS
+from secretariat.features.mail.rules.kinds import BILLING_MAILING_KINDS
 from tests.helpers.dues_status import reason_text
 from tests.helpers.services.invoices import BILLING_TEMPLATES
 

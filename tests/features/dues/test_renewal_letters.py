@@ -23,7 +23,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import find_stale_reason
 from secretariat.features.members.rules.discounts import Discount

@@ -15,7 +15,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import find_stale_reason
 from secretariat.features.members.rules.members import State

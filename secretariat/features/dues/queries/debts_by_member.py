@@ -36,7 +36,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_credits,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.mail.queries import load_bounced_addresses
+from secretariat.features.mail.queries.addresses import load_bounced_addresses
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.field_definitions import TEMPLATE_FACTS
 

@@ -30,7 +30,7 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import has_changed_since_mailing
+from secretariat.features.mail.queries.pending_messages import has_changed_since_mailing
 from secretariat.features.mail.rules.message_states import (
     UNDELIVERED_STATES,
     MessageState,

@@ -13,7 +13,7 @@ from secretariat.features.dues.queries.balance_sql import select_payments_of_due
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients import load_debtor_emails
-from secretariat.features.dues.queries.payments import load_open_charges
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
 from secretariat.features.ledger.models import (
@@ -24,7 +24,7 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.queries.invoices import is_credited
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
 
 
@@ -79,7 +79,7 @@ def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
 
 def has_other_debt_changed(outgoing: PendingMessage) -> bool:
     """Return whether the recipients' places or sales were paid or changed after the message was written."""
-    emails = {} if all(outgoing.party_ids) else load_debtor_emails(outgoing.session)
+    emails = load_debtor_emails(outgoing.session) if outgoing.has_guest else {}
     guest_ids = [id_ for id_, email in emails.items() if email == outgoing.address]
     return outgoing.has_changed(Receivable, Receivable.party_id.in_(outgoing.party_ids) | Receivable.id.in_(guest_ids))
 

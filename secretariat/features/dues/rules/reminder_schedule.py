@@ -9,7 +9,7 @@ from typing import Self
 
 from secretariat.core.i18n import N_, Reason, TextChoices, _
 from secretariat.core.locale_formatting import format_date
-from secretariat.features.mail.rules.message_states import REMINDER_MAILING_KINDS
+from secretariat.features.mail.rules.kinds import REMINDER_MAILING_KINDS
 
 # Kinds of the dues mailings in the outbox.
 CALL = "dues_call"

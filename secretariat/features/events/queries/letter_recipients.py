@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import alias
 from secretariat.features.events.models import Registration
-from secretariat.features.mail.rows import build_guest_recipient
+from secretariat.features.mail.addressees import build_guest_recipient
 from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.addressees import (

@@ -31,15 +31,11 @@ from secretariat.features.events.rules.events import (
     RegistrationState,
     get_place_standing,
 )
+from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.queries import PendingMessage, load_changes_since_mailing, load_previous_messages
-from secretariat.features.mail.rows import (
-    Enclosure,
-    MailAttachment,
-    MessageRow,
-    build_addressee,
-    find_already_sent_reason,
-)
+from secretariat.features.mail.queries.messages import load_previous_messages
+from secretariat.features.mail.queries.pending_messages import PendingMessage, load_changes_since_mailing
+from secretariat.features.mail.rows import Enclosure, MailAttachment, MessageRow
 from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID, has_party_record
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType

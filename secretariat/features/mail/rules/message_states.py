@@ -1,4 +1,7 @@
-"""Define message states and failure reasons. Delivery is confirmed by a server or user, never assumed."""
+"""Define the states of a message, and the reasons why one is not sent or not delivered.
+
+Delivery is confirmed by a server or a user, never assumed.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +28,6 @@ class MessageState(TextChoices):
     WITHDRAWN = "withdrawn", N_("Sending cancelled")  # before it was sent
 
 
-COPY_MAILING_KIND = "copy"
-"""Kind of a mailing that resends a single e-mail at the recipient's request."""
-
 SEND_DELAY_S = 20
 """Seconds during which sending can still be cancelled."""
 
@@ -51,39 +51,6 @@ QUEUED_STATES = frozenset({MessageState.WAITING, MessageState.LATER})
 
 UNSENT_STATES = QUEUED_STATES | MANUAL_SEND_STATES
 """States of messages that have not been sent, as far as is known."""
-
-REMINDER_MAILING_KINDS = ("reminder", "formal_notice")
-"""Kinds of mailing that request all overdue amounts, whatever the year."""
-
-BILLING_MAILING_KINDS = frozenset(
-    {
-        "dues_call",
-        "renewal",
-        *REMINDER_MAILING_KINDS,
-        "payment_reminder",
-        "receipt",
-        "payment_certificate",
-        "invoice",
-        "credit_note",
-        "headcount_request",
-        "dues_correction",
-    }
-)
-"""Kinds of mailing that go to the billing contact."""
-
-NEWS_MAILING_KINDS = frozenset(
-    {"letter", "newsletter", "convocation", "cancellation", "invitation", "event_reminder", "event_change"}
-)
-"""Kinds of mailing of which a child's second parent gets a copy."""
-
-
-def is_news_mailing(kind: str) -> bool:
-    """Return whether a child's second parent gets a copy of this kind of mailing.
-
-    The kind of a custom template is ``letter:`` followed by its title, and counts as ``letter``.
-    """
-    base_kind, _colon, _custom_title = kind.partition(":")
-    return base_kind in NEWS_MAILING_KINDS
 
 
 class StaleReason(TextChoices):
@@ -153,7 +120,3 @@ class SendingHaltReason(TextChoices):
     LIMIT = "limit", N_("The provider asks to try again later")
     ACCOUNT = "account", N_("No address to send from on this computer")
     SERVER = "server", N_("The server rejects the e-mails")
-
-
-ACCESS_ANSWER_KIND = "data_answer"
-"""Mailing kind of the letter that answers an access request."""

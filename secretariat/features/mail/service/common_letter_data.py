@@ -22,7 +22,7 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail, Stationery
 from secretariat.features.mail.correspondence import LETTER_KEY
 from secretariat.features.mail.models import StoredMailAccount
-from secretariat.features.mail.queries import load_personal_document
+from secretariat.features.mail.queries.contents import load_personal_document
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.membership_cards import (

@@ -17,10 +17,25 @@ from secretariat.core.signed_qr_codes import CodeStatus
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.queries import load_code_reader, load_time_zone
-from secretariat.features.mail import queries
 from secretariat.features.mail.holds import load_holds
 from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
+from secretariat.features.mail.queries.addresses import load_bounced_addresses, load_current_addresses
+from secretariat.features.mail.queries.contents import (
+    has_combined_attachments,
+    load_message_content,
+    load_message_files,
+)
+from secretariat.features.mail.queries.mailings import load_mailings, load_withdrawn_mailing_ids
+from secretariat.features.mail.queries.messages import (
+    is_superseded,
+    load_companion_messages,
+    load_mailing_messages,
+    load_party_messages,
+    load_previous_messages,
+    load_sibling_messages,
+    search_posted_letters,
+)
 from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules.message_states import (
     MANUAL_SEND_STATES,
@@ -64,12 +79,12 @@ class DeliveryTrackingActions(OutboxBase):
     def mailings(self, search: str = "") -> tuple[MailingRow, ...]:
         """Return the mailings, newest first; ``search`` matches recipients, titles and subjects."""
         with self._store.read() as unit:
-            return self._add_holds(unit, queries.load_mailings(unit.session, search))
+            return self._add_holds(unit, load_mailings(unit.session, search))
 
     def mailing(self, mailing_id: int) -> MailingRow:
         """Return one mailing. Raises ``NotFoundError`` if it does not exist or was withdrawn."""
         with self._store.read() as unit:
-            rows = self._add_holds(unit, queries.load_mailings(unit.session, mailing_id=mailing_id))
+            rows = self._add_holds(unit, load_mailings(unit.session, mailing_id=mailing_id))
         if not rows:
             raise NotFoundError(N_("This mailing does not exist or was cancelled."))
         return rows[0]
@@ -83,12 +98,12 @@ class DeliveryTrackingActions(OutboxBase):
     def messages(self, mailing_id: int) -> tuple[MessageRow, ...]:
         """Return a mailing's messages sorted by recipient; of resent messages, only the latest."""
         with self._store.read() as unit:
-            return queries.load_mailing_messages(unit.session, mailing_id, self._today(unit))
+            return load_mailing_messages(unit.session, mailing_id, self._today(unit))
 
     def party_messages(self, party_id: int) -> tuple[MessageRow, ...]:
         """Return the messages addressed to a party, newest first."""
         with self._store.read() as unit:
-            return queries.load_party_messages(unit.session, party_id, self._today(unit))
+            return load_party_messages(unit.session, party_id, self._today(unit))
 
     def previous_messages(self, kind: str, about_table: str, about_id: int | None) -> Mapping[int | str, MessageRow]:
         """Return each recipient's latest message of a template type about a record.
@@ -96,20 +111,18 @@ class DeliveryTrackingActions(OutboxBase):
         The keys are party ids, or addresses for guests.
         """
         with self._store.read() as unit:
-            return queries.load_previous_messages(unit.session, kind, about_table, about_id, self._today(unit))
+            return load_previous_messages(unit.session, kind, about_table, about_id, self._today(unit))
 
     def bounced_addresses(self) -> Mapping[str, date]:
         """Return the e-mail addresses last reported as nonexistent, in lower case, with the bounce date."""
         with self._store.read() as unit:
-            return queries.load_bounced_addresses(unit.session)
+            return load_bounced_addresses(unit.session)
 
     def message_content(self, message_id: int) -> OutgoingMessage:
         """Return a message exactly as it was sent, with its attachments."""
         with self._store.read() as unit:
             message = unit.get(Message, message_id)
-            return queries.load_message_content(
-                unit.session, message, queries.load_sibling_messages(unit.session, message)
-            )
+            return load_message_content(unit.session, message, load_sibling_messages(unit.session, message))
 
     def search_posted_letters(self, text: str) -> tuple[MessageRow, ...]:
         """Find posted letters by scanned member code or by name, in order to record a return.
@@ -121,7 +134,7 @@ class DeliveryTrackingActions(OutboxBase):
             code = load_code_reader(unit.session, today).read(text)
             if code is not None and (code.status is CodeStatus.UNKNOWN or code.is_badge) and code.error:
                 raise code.error
-            return queries.search_posted_letters(unit.session, text, code.member_numbers if code else (), today)
+            return search_posted_letters(unit.session, text, code.member_numbers if code else (), today)
 
     def mark_sent(
         self,
@@ -211,7 +224,7 @@ class DeliveryTrackingActions(OutboxBase):
             if message.state not in SENT_STATES:
                 raise MessageStateError(N_("Only a message that was sent can be marked as returned."))
 
-            for returned in (message, *queries.load_companion_messages(unit.session, message)):
+            for returned in (message, *load_companion_messages(unit.session, message)):
                 returned.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
                 returned.state_at = unit.now
                 returned.returned_on = self._today(unit)
@@ -272,7 +285,7 @@ class DeliveryTrackingActions(OutboxBase):
     def withdrawn_mailing_ids(self) -> frozenset[int]:
         """Return the ids of the mailings whose messages were all withdrawn."""
         with self._store.read() as unit:
-            return queries.load_withdrawn_mailing_ids(unit.session)
+            return load_withdrawn_mailing_ids(unit.session)
 
     def import_unsubscribe_reply(self, content: bytes, *, is_automatic: bool = False) -> str:
         """Honour a raw e-mail that asks for no more mail, and return a notice; empty for any other e-mail.
@@ -347,7 +360,7 @@ class DeliveryTrackingActions(OutboxBase):
         """Add a copy of each message for its recipient's current address; e-mails wait until ``send_at``."""
         mailings = [unit.get(Mailing, message.mailing_id) for message in messages]
         message_kinds = [(message, mailing.kind) for message, mailing in zip(messages, mailings, strict=True)]
-        addresses = queries.load_current_addresses(unit.session, message_kinds, self._today(unit), by_post=by_post)
+        addresses = load_current_addresses(unit.session, message_kinds, self._today(unit), by_post=by_post)
 
         new_numbers: dict[tuple[str, str], str] = {}
         for message, mailing in zip(messages, mailings, strict=True):
@@ -370,11 +383,11 @@ class DeliveryTrackingActions(OutboxBase):
     def _check_not_stale(self, unit: WriteUnit, message: Message, mailing: Mailing) -> None:
         if stale_reason := self._find_stale_reason(unit, mailing, [message]):
             raise MessageStateError(stale_reason.label)
-        if queries.is_superseded(unit.session, message, mailing):
+        if is_superseded(unit.session, message, mailing):
             raise MessageStateError(
                 N_("This message is not resent, because {name} has a more recent one."), name=message.name
             )
-        if queries.has_combined_attachments(unit.session, message):
+        if has_combined_attachments(unit.session, message):
             raise MessageStateError(
                 N_("This e-mail contains documents for several members. Write a new message to this member.")
             )
@@ -415,5 +428,5 @@ def _add_replacement(
         replacement.number = shared_number
     new_numbers[message.number, address] = replacement.number
 
-    for part in queries.load_message_files(unit.session, message):
+    for part in load_message_files(unit.session, message):
         unit.add(MessageFile(**MessageFile.column_values(part) | {"message_id": replacement.id}))

@@ -13,7 +13,7 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rows import OutgoingMessage, format_shortened_names
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,

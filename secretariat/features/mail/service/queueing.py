@@ -27,17 +27,17 @@ from secretariat.features.mail.holds import IS_HELD, build_hold_parameters
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.message_spool import MessageSpool
 from secretariat.features.mail.models import Mailing, Message, MessageFile, StoredMailAccount
-from secretariat.features.mail.queries import (
+from secretariat.features.mail.queries.addresses import load_current_addresses
+from secretariat.features.mail.queries.contents import (
     HTML_MEDIA_TYPE,
     TEXT_MEDIA_TYPE,
-    PendingMessage,
     has_combined_attachments,
-    load_current_addresses,
     load_message_content,
 )
+from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
+from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
 from secretariat.features.mail.rules.message_states import (
-    COPY_MAILING_KIND,
     MANUAL_SEND_STATES,
     QUEUED_STATES,
     UNSENT_STATES,

@@ -27,7 +27,7 @@ from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.verified_copy import copy_database
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.queries import MessagePartsCache
+from secretariat.features.mail.queries.contents import MessagePartsCache
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
     SENT_STATES,

@@ -20,9 +20,9 @@ from secretariat.db.change_journal import counter
 from secretariat.db.column_types import UtcDateTime
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.mail import queries
 from secretariat.features.mail.holds import CLOCK_TOLERANCE, IS_HELD, build_hold_parameters
 from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries.contents import MessagePartsCache, load_message_content
 from secretariat.features.mail.refusal_streak import RefusalStreak, RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, HoldReason, MessageState, StaleReason
@@ -71,7 +71,7 @@ class _CachedMailing(NamedTuple):
 
     mailing: Mailing
     time_zone: str
-    parts: queries.MessagePartsCache
+    parts: MessagePartsCache
 
 
 class SendQueueActions(OutboxBase):
@@ -84,7 +84,7 @@ class SendQueueActions(OutboxBase):
         cached = self._mailing_cache
         if cached is None or cached.mailing.id != mailing_id:
             copy = Mailing(id=mailing_id, **Mailing.column_values(unit.get(Mailing, mailing_id)))
-            cached = _CachedMailing(copy, load_time_zone(unit.session), queries.MessagePartsCache(_PREFETCH_COUNT))
+            cached = _CachedMailing(copy, load_time_zone(unit.session), MessagePartsCache(_PREFETCH_COUNT))
             self._mailing_cache = cached
         return cached
 
@@ -108,7 +108,7 @@ class SendQueueActions(OutboxBase):
                 previous_mailing_id = mailing.id
 
                 if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
-                    content = queries.load_message_content(unit.session, message, others, parts_cache)
+                    content = load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=message.number, kind=mailing.kind, content=content)
                 self._release_stale_email(unit, mailing, claimed, stale_reason)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from functools import cache
 
 from secretariat.core.i18n import N_
-from secretariat.features.mail.rules.message_states import ACCESS_ANSWER_KIND
+from secretariat.features.mail.rules.kinds import ACCESS_ANSWER_KIND
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 

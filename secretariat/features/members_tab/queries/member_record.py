@@ -15,7 +15,7 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import RegistrationState
-from secretariat.features.mail.queries import load_party_messages
+from secretariat.features.mail.queries.messages import load_party_messages
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.members.queries.addressees import load_family_contact

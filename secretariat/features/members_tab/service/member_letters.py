@@ -17,16 +17,10 @@ from secretariat.features.association.queries import load_customised_template_na
 from secretariat.features.association.rows import SignatoryRow, Stationery
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.mail.addressees import build_addressee, build_guest_recipient
 from secretariat.features.mail.correspondence import build_signatory
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
-from secretariat.features.mail.rows import (
-    Addressee,
-    Enclosure,
-    ExtraRecipient,
-    MailAttachment,
-    build_addressee,
-    build_guest_recipient,
-)
+from secretariat.features.mail.rows import Addressee, Enclosure, ExtraRecipient, MailAttachment
 from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.member_templates import (

@@ -24,7 +24,7 @@ from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account, Invoice, Receivable, Transaction
 from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
+from secretariat.features.mail.queries.contents import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.members.models import ImportMapping, MemberPhoto
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,

@@ -15,7 +15,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import WriteToMembersRoute
-from secretariat.features.mail.rules.message_states import ACCESS_ANSWER_KIND
+from secretariat.features.mail.rules.kinds import ACCESS_ANSWER_KIND
 from secretariat.features.members.ui.shared.consents import (
     ConsentHistoryWidget,
     list_unused_purposes,

@@ -16,7 +16,7 @@ from secretariat.features.committees.queries.officer_notices import build_vacant
 from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.queries import load_previous_messages
+from secretariat.features.mail.queries.messages import load_previous_messages
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.finished_minutes.queries.seals import load_seal_rows, load_signed_document_rows
 from secretariat.features.meetings.finished_minutes.rows import PostMeetingTasks

@@ -33,7 +33,8 @@ from secretariat.features.committees.queries.officer_notices import (
 from secretariat.features.committees.queries.signatories import load_signatories_on
 from secretariat.features.committees.rows import OfficersDiff
 from secretariat.features.committees.rules import CommitteeKind, compute_declaration_deadline
-from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
+from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
+from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.finished_minutes.queries.former_names import (
     load_association_of_the_day,

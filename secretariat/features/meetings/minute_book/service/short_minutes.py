@@ -15,7 +15,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
-from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee
+from secretariat.features.mail.addressees import build_addressee
+from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content

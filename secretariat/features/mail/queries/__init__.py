@@ -1,0 +1,1 @@
+"""Query the mailings and messages of the outbox."""

@@ -1,0 +1,43 @@
+"""Name the kinds of mailing that the outbox treats in a special way."""
+
+from __future__ import annotations
+
+COPY_MAILING_KIND = "copy"
+"""Kind of a mailing that resends a single e-mail at the recipient's request."""
+
+REMINDER_MAILING_KINDS = ("reminder", "formal_notice")
+"""Kinds of mailing that request all overdue amounts, whatever the year."""
+
+BILLING_MAILING_KINDS = frozenset(
+    {
+        "dues_call",
+        "renewal",
+        *REMINDER_MAILING_KINDS,
+        "payment_reminder",
+        "receipt",
+        "payment_certificate",
+        "invoice",
+        "credit_note",
+        "headcount_request",
+        "dues_correction",
+    }
+)
+"""Kinds of mailing that go to the billing contact."""
+
+NEWS_MAILING_KINDS = frozenset(
+    {"letter", "newsletter", "convocation", "cancellation", "invitation", "event_reminder", "event_change"}
+)
+"""Kinds of mailing of which a child's second parent gets a copy."""
+
+
+def is_news_mailing(kind: str) -> bool:
+    """Return whether a child's second parent gets a copy of this kind of mailing.
+
+    The kind of a custom template is ``letter:`` followed by its title, and counts as ``letter``.
+    """
+    base_kind, _colon, _custom_title = kind.partition(":")
+    return base_kind in NEWS_MAILING_KINDS
+
+
+ACCESS_ANSWER_KIND = "data_answer"
+"""Mailing kind of the letter that answers an access request."""
