@@ -43,7 +43,7 @@ from secretariat.core.text_normalization import (
     normalize,
     split_words,
 )
-from secretariat.features.meetings.rules.presence import MeetingOfficers
+from secretariat.features.meetings.rules.officers import MeetingOfficers
 from secretariat.features.meetings.ui.live_meeting.name_completion import complete_name
 from secretariat.features.tasks.rules.tasks import find_colleague
 from tests.helpers.discovery import (

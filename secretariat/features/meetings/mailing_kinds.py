@@ -24,7 +24,7 @@ from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DR
 from secretariat.features.meetings.minute_book.mailing_check import check_mailed_minutes_current
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
-from secretariat.features.meetings.service.convocations import (
+from secretariat.features.meetings.service.convocation_sending import (
     check_convocation_mailing,
     is_convocation_stale,
     on_convocations_sent,

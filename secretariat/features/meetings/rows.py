@@ -18,16 +18,15 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, TotalsRequirements
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline, ManualSending, PostponementRow
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.officers import MeetingOfficers, find_officers_at
 from secretariat.features.meetings.rules.presence import (
     Elector,
-    MeetingOfficers,
     MovementEvent,
     MovementKind,
     ParticipationMode,
     PresenceSnapshot,
     QuorumCount,
     compute_presence_snapshot,
-    find_officers_at,
 )
 from secretariat.features.meetings.rules.proxies import EvaluatedProxy, ReceivedProxy
 from secretariat.features.meetings.rules.quorum import QuorumFigures

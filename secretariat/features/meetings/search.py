@@ -53,7 +53,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+_VOTED_STATES = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _NUMBERED_HEADING = re.compile(r"(?P<number>\d+)\. ")
 
 
@@ -111,15 +111,15 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
         agendas[meeting_id] += filter(None, texts)
 
     meetings_by_id = _load_searched_meetings(session)
-    for id_, room, city in session.execute(select(Meeting.id, Meeting.room, Meeting.city)):
-        meeting = meetings_by_id[id_]
+    for meeting_id, room, city in session.execute(select(Meeting.id, Meeting.room, Meeting.city)):
+        meeting = meetings_by_id[meeting_id]
         minutes_label = meeting.minutes_label if meeting.source.status else ""
         yield SearchEntry(
             SearchGroup.OCCASIONS,
-            MeetingRoute(id_),
+            MeetingRoute(meeting_id),
             meeting.source,
             title=meeting.source.title,
-            text="\n".join(agendas[id_]),
+            text="\n".join(agendas[meeting_id]),
             detail=join_details(meeting.source.subtitle, room),
             day=meeting.day,
             codes=(meeting.reference,),
@@ -172,7 +172,7 @@ def _iter_resolutions(session: Session, meetings_by_id: Mapping[int, _SearchedMe
         meeting = meetings_by_id[meeting_id]
         outcome = outcomes.get((resolution_id, text)) if state is ResolutionState.ADOPTED else None
         yield SearchEntry(
-            SearchGroup.DECISIONS if state in _VOTED else SearchGroup.MINUTES,
+            SearchGroup.DECISIONS if state in _VOTED_STATES else SearchGroup.MINUTES,
             MeetingRoute(meeting.id, MeetingStep.MINUTES),
             meeting.source,
             title=title,
@@ -247,8 +247,8 @@ def _shorten_heading(heading: str) -> str:
 def iter_meeting_files(session: Session) -> Iterator[StoredFile]:
     """Yield the documents and annexes of meetings, the errata and the statutes."""
     meetings = _load_searched_meetings(session)
-    for kind in (MeetingDocument, Annex):
-        query = select(kind.meeting_id, kind.title, kind.file_name, kind.digest).where(kind.digest.is_not(None))
+    for model in (MeetingDocument, Annex):
+        query = select(model.meeting_id, model.title, model.file_name, model.digest).where(model.digest.is_not(None))
         for meeting_id, title, name, digest in session.execute(query):
             meeting = meetings[meeting_id]
             yield StoredFile(

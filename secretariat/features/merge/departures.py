@@ -38,7 +38,7 @@ from secretariat.features.mail.stale_mail import DEATH_RECORDED
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, RollLine
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import load_roll_record
-from secretariat.features.meetings.service.agenda import insert_agenda_item
+from secretariat.features.meetings.service.agenda_items import insert_agenda_item
 from secretariat.features.members.models import Consent, Contact, Membership, Party
 from secretariat.features.members.mutations.edit_member import end_contact, set_roles
 from secretariat.features.members.mutations.membership_states import change_membership_state

@@ -20,14 +20,17 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.mail.service.queueing import NothingToSendError
+from secretariat.features.mail.service.spooling import NothingToSendError
 from secretariat.features.mail.text.template_engine import CompiledTemplate, InvalidTemplateError, check_template
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder
 from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.service.convocations import ConvocationChangedError, ConvocationIncompleteError
+from secretariat.features.meetings.service.convocation_sending import (
+    ConvocationChangedError,
+    ConvocationIncompleteError,
+)
 from secretariat.features.meetings.text.letter_templates import CONVOCATION
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.members.commands import AddMember, ChangeState, NewAddress, NewContact

@@ -28,7 +28,7 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.rules.vote_enums import VoteProcedure
-from secretariat.features.meetings.service.agenda import ReservedSubjectError
+from secretariat.features.meetings.service.agenda_items import ReservedSubjectError
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.service import EffectiveDateConflictError

@@ -10,7 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.i18n import Reason
-from secretariat.features.meetings.rules.electoral_roll import build_electoral_roll, find_takeover_warnings
+from secretariat.features.meetings.rules.electoral_roll import build_electoral_roll
+from secretariat.features.meetings.rules.takeover_warnings import find_takeover_warnings
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
 

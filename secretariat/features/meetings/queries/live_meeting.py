@@ -39,13 +39,8 @@ from secretariat.features.meetings.rows import (
     PremarkedAttendee,
     RollDetail,
 )
-from secretariat.features.meetings.rules.presence import (
-    MODE_BY_ATTENDANCE,
-    Elector,
-    MeetingOfficers,
-    MovementKind,
-    find_officers_at,
-)
+from secretariat.features.meetings.rules.officers import MeetingOfficers, find_officers_at
+from secretariat.features.meetings.rules.presence import MODE_BY_ATTENDANCE, Elector, MovementKind
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_cards import load_card_holders, load_door_code_reader
 

@@ -1,15 +1,48 @@
-"""Decide who may vote, and find the signs of a takeover in the electoral roll."""
+"""Define the entries of the electoral roll, and decide who may vote."""
+
+# The reasons for having no vote.
+_CONSULTATIVE = N_("category “{category}” without a vote")
+_TOO_RECENT = N_("member only since {date}")
+_ENTERED_LATER = N_("record added on {date}, without a joining date")
+_SUSPENDED = N_("membership suspended")
+_NOT_ADMITTED = N_("admission not decided by the board")
+_NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
+_LEGAL_PERSON = N_("legal person: the statutes give it no vote")
+_STAYED_AWAY = N_("came to no assembly within the year")
+_UNDER_AGE = N_("under {age} years old")
+MERGED = N_("same member as {name}: the two records were merged")
+# These reasons exclude a member from every quorum; unpaid dues only suspend the vote (AG-20).
+REASONS_OUTSIDE_QUORUM = frozenset(
+    (
+        _CONSULTATIVE,
+        _TOO_RECENT,
+        _ENTERED_LATER,
+        _SUSPENDED,
+        _NOT_ADMITTED,
+        _NOT_SENIOR,
+        _LEGAL_PERSON,
+        _STAYED_AWAY,
+        MERGED,
+        _UNDER_AGE,
+    )
+)
+# By (the child is a girl, the guardian's name is known).
+_GUARDIAN_NOTES = {
+    (False, True): N_("represented by their legal guardian, {name}"),
+    (True, True): N_("represented by her legal guardian, {name}"),
+    (False, False): N_("represented by their legal guardian"),
+    (True, False): N_("represented by her legal guardian"),
+}
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
-from fractions import Fraction
 from typing import Any
 
 from secretariat.core.date_parsing import add_months
-from secretariat.core.i18n import N_, Reason
+from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import (
     Statutes,
     VotingRightsCutoff,
@@ -151,40 +184,6 @@ def compare_rolls(frozen: Iterable[RollEntry], current: Iterable[RollEntry]) -> 
     return tuple(differences)
 
 
-_CONSULTATIVE = N_("category “{category}” without a vote")
-_TOO_RECENT = N_("member only since {date}")
-_ENTERED_LATER = N_("record added on {date}, without a joining date")
-_SUSPENDED = N_("membership suspended")
-_NOT_ADMITTED = N_("admission not decided by the board")
-_NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
-_LEGAL_PERSON = N_("legal person: the statutes give it no vote")
-_STAYED_AWAY = N_("came to no assembly within the year")
-_UNDER_AGE = N_("under {age} years old")
-MERGED = N_("same member as {name}: the two records were merged")
-# These reasons exclude a member from every quorum; unpaid dues only suspend the vote (AG-20).
-REASONS_OUTSIDE_QUORUM = frozenset(
-    (
-        _CONSULTATIVE,
-        _TOO_RECENT,
-        _ENTERED_LATER,
-        _SUSPENDED,
-        _NOT_ADMITTED,
-        _NOT_SENIOR,
-        _LEGAL_PERSON,
-        _STAYED_AWAY,
-        MERGED,
-        _UNDER_AGE,
-    )
-)
-# By (the child is a girl, the guardian's name is known).
-_GUARDIAN_NOTES = {
-    (False, True): N_("represented by their legal guardian, {name}"),
-    (True, True): N_("represented by her legal guardian, {name}"),
-    (False, False): N_("represented by their legal guardian"),
-    (True, False): N_("represented by her legal guardian"),
-}
-
-
 def find_guardian_note(reasons: Iterable[Reason]) -> Reason | None:
     """Find, among the reasons of a roll entry, the note that a child's guardian votes in the child's name."""
     for reason in reasons:
@@ -288,62 +287,3 @@ def compute_roll_reference_date(
     if statutes.reference_day == VotingRightsCutoff.FIXED:
         return fixed_on or held_on
     return min(convened_on or today, held_on)
-
-
-_RECENT_MONTHS = 3
-
-
-def find_takeover_warnings(
-    roll: Iterable[RollEntry],
-    statutes: Statutes,
-    *,
-    held_on: date,
-    joined: Mapping[int, date],
-    proxies: Mapping[int, int],
-) -> tuple[Reason, ...]:
-    """Return non-blocking warnings about new voters, undecided admissions and concentrated proxies.
-
-    The thresholds come from the statutes. ``joined`` maps party ids to join dates, ``proxies`` giver ids to holder ids.
-    """
-    entries = tuple(roll)
-    voters = {entry.party_id: entry for entry in entries if entry.may_vote}
-    warnings: list[Reason] = []
-
-    since = add_months(held_on, -_RECENT_MONTHS)
-    recent = sum(joined.get(party_id, date.min) > since for party_id in voters)
-    if _reaches_share(recent, len(voters), statutes.admissions_watch):
-        message = N_("Voters who joined since {date}: {count} of {total}. Look at how they were admitted.")
-        warnings.append((message, {"date": since.strftime("%d/%m/%Y"), "count": recent, "total": len(voters)}))
-
-    if undecided := sum(entry.awaits_admission for entry in entries):
-        message = N_("Members whom the board has not admitted yet: {count}. They do not vote.")
-        warnings.append((message, {"count": undecided}))
-
-    names = {entry.party_id: entry.representative or entry.name for entry in entries}
-    return (*warnings, *_list_proxy_warnings(voters, names, proxies, statutes))
-
-
-def _list_proxy_warnings(
-    voters: Mapping[int, RollEntry], names: Mapping[int, str], proxies: Mapping[int, int], statutes: Statutes
-) -> list[Reason]:
-    """Warn about each holder whose proxies make up too large a share of the votes, the largest first."""
-    total = sum(entry.votes for entry in voters.values())
-    votes_by_holder: dict[int, list[int]] = {}
-    for giver, holder in proxies.items():
-        if giver in voters and giver != holder:
-            votes_by_holder.setdefault(holder, []).append(voters[giver].votes)
-
-    warnings: list[Reason] = []
-    for holder in sorted(votes_by_holder, key=lambda holder: (-sum(votes_by_holder[holder]), holder)):
-        votes = votes_by_holder[holder]
-        is_watched = len(votes) > 1 or statutes.specifies("proxies_watch")
-        if holder in names and is_watched and _reaches_share(sum(votes), total, statutes.proxies_watch):
-            message = N_("Proxies in the hands of {name}: {count}, that is {votes} of {total} votes.")
-            warnings.append(
-                (message, {"name": names[holder], "count": len(votes), "votes": sum(votes), "total": total})
-            )
-    return warnings
-
-
-def _reaches_share(part: int, whole: int, share: Fraction | None) -> bool:
-    return share is not None and part > 0 and part * share.denominator >= share.numerator * whole

@@ -178,7 +178,7 @@ def evaluate_proxies(
 
 def _waive_defects(proxy_ids: Iterable[int], statuses: dict[int, ProxyStatus]) -> dict[int, ProxyStatus]:
     """Make overruled proxies count, and return their former statuses by id."""
-    waived = {id_: statuses[id_] for id_ in proxy_ids if statuses[id_] in WAIVABLE_DEFECTS}
+    waived = {proxy_id: statuses[proxy_id] for proxy_id in proxy_ids if statuses[proxy_id] in WAIVABLE_DEFECTS}
     statuses.update(dict.fromkeys(waived, ProxyStatus.COUNTS))
     return waived
 
@@ -186,7 +186,8 @@ def _waive_defects(proxy_ids: Iterable[int], statuses: dict[int, ProxyStatus]) -
 def _find_holder(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> int | None:
     named = proxy.holder_at(at)
     if named is None and proxy.holder_name:
-        return proxy.giver_id  # It is not blank, so it must not go to anybody else.
+        # It is not blank, so it must not go to anybody else. A giver who is her own holder is ``HOLDER_REFUSED``.
+        return proxy.giver_id
     if named is None and context.statutes.blank_proxies is BlankProxyPolicy.TO_PRESIDENT:
         return context.president_id
     return named

@@ -24,8 +24,8 @@ class QuorumFigures:
 
     ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
     ``non_voter_ids`` are the parties who count towards it without voting, such as late payers. ``is_remote_assumed`` if
-    the statutes are silent on video: ``video_decision`` is then the chair's, once taken. ``counts_proxies_apart`` is
-    for old meetings.
+    the statutes are silent on video: ``video_decision`` is then the chair's, once taken. With ``counts_proxies_apart``,
+    set for old meetings only, a proxy counts even if its holder attends by video and does not.
     """
 
     member_count: int
@@ -75,12 +75,13 @@ def compute_quorum_figures(
         if statutes.quorum_base is QuorumBase.ROLL and not entry.may_vote and not entry.is_outside_quorum
     ]
 
-    base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
-    roll_base = base
+    roll_base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
     if totals is not None and statutes.quorum_base is QuorumBase.VOTES:
         base = totals.count_member_votes(votes)
     elif totals is not None and totals.members is not None:
         base = totals.members
+    else:
+        base = roll_base
 
     fraction = statutes.quorum
     threshold = None

@@ -2,44 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from datetime import date
-
-from sqlalchemy.orm import Session
-
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content, store_attachment
-from secretariat.db.statement_cache import load_records_by
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument
-from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
-from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_document_records
-from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject, get_default_part
-from secretariat.features.meetings.rules.agenda_titles import guess_subject, names_both_reports
-from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text, omit_standard_text
-from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, DocumentState, MeetingState
-from secretariat.features.meetings.rules.voted_subjects import guess_voted_subject
+from secretariat.features.meetings.rules.states import DocumentState
+from secretariat.features.meetings.service.agenda_items import move_item, store_agenda_item
 from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
     check_agenda_not_fixed,
     check_meeting_editable,
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.voting.subject_questions import ask_for_voted_subject, choose_subject
-
-_CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
-
-
-class ReservedSubjectError(UserError):
-    """The statutes reserve the subject for an extraordinary assembly."""
 
 
 class AgendaActions(MeetingsServiceBase):
@@ -116,188 +94,3 @@ class AgendaActions(MeetingsServiceBase):
             unit.label(N_("Document “{title}” removed"), title=document.title)
             check_minutes_not_signed(unit.get(Meeting, document.meeting_id))
             unit.delete(document)
-
-
-def store_agenda_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
-    """Add or change an agenda item, before the meeting or from its minutes, and label the action.
-
-    Raises ``AgendaFixedError`` for a new item or title at a second meeting, ``ReservedSubjectError`` if the subject
-    needs an extraordinary assembly, and ``UserError`` for a change to a text that was already put to the vote.
-    """
-    message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
-    unit.label(message, title=collapse_spaces(command.title))
-    if command.item_id is None:
-        item = _add_item(unit, meeting, command, today)
-    else:
-        item = unit.get(MeetingAgendaItem, command.item_id)
-        with unit.session.no_autoflush:  # An edited row is written once; see ``WriteUnit.edit``.
-            _change_item(unit, meeting, item, command, today)
-    _check_subject_allowed(unit.session, meeting, item)
-    return item
-
-
-def _add_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
-    check_agenda_not_fixed(meeting)
-    items = load_agenda_records(unit.session, meeting.id)
-    item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
-    item.subject = _settle_announced_subject(meeting, item, command, command.subject or guess_subject(item.title), "")
-    item.is_late = _is_agenda_announced(unit.session, meeting, today)
-    item.part = command.part or AssemblyPart.ORDINARY
-    if command.part is None or command.subject not in (None, item.subject):
-        item.part = get_default_part(item.subject, meeting.kind, item.part)
-
-    index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
-    renumber_agenda_items([*items[:index], item, *items[index:]], _find_first_part(meeting, items, today))
-    return unit.add(item)
-
-
-def _change_item(
-    unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem, command: SaveAgendaItem, today: date
-) -> None:
-    title = collapse_spaces(command.title)
-    subject = command.subject or item.subject
-    details = command.details.strip()
-    if title != item.title:
-        check_agenda_not_fixed(meeting)
-        if subject is item.subject:
-            subject = _ask_for_subject(item, title)
-    subject = _settle_announced_subject(meeting, item, command, subject, item.details)
-
-    values: dict[str, object] = {"subject": subject, "part": command.part or item.part, "position": item.position}
-    values["is_dropped"] = item.is_dropped and details == item.details
-    if subject is not item.subject:
-        values["about"] = ""
-        if subject is not command.subject:  # The form could not follow a subject chosen in a question.
-            values["part"] = get_default_part(subject, meeting.kind, command.part or item.part)
-        # The standard text of the former subject would be false, and nobody has read that of the new one.
-        if details == item.details:
-            details = omit_standard_text(details)
-        # Until the day, a corrected convocation can still announce the new subject.
-        if title != item.title and meeting.held_on <= today:
-            values["is_late"] = item.is_late or _is_agenda_announced(unit.session, meeting, today)
-    elif details and not omit_standard_text(details) and names_both_reports(title) != names_both_reports(item.title):
-        details = get_standard_resolution_text(subject, meeting.kind, title)
-
-    if details != item.details and meeting.state is MeetingState.OPEN:
-        _check_text_not_voted(unit.session, item)
-
-    items = load_agenda_records(unit.session, meeting.id)
-    first_part = _find_first_part(meeting, items, today)
-    unit.save(MeetingAgendaItem, item.id, command, details=details, **values)
-    renumber_agenda_items(items, first_part)
-
-
-def _find_first_part(meeting: Meeting, items: Sequence[MeetingAgendaItem], today: date) -> AssemblyPart | None:
-    """Return the part that must lead once an agenda has changed; None to follow the order in which it is typed up."""
-    if len({item.part for item in items}) > 1:
-        return items[0].part
-    return AssemblyPart.ORDINARY if meeting.held_on > today else None
-
-
-def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
-    """Return the subject of a renamed item, asking the user if the new title suggests another one."""
-    suggested = guess_subject(title)
-    if suggested is AgendaSubject.REPORT and names_both_reports(item.title) and not names_both_reports(title):
-        return suggested
-    if suggested in (item.subject, guess_subject(item.title)):
-        return item.subject
-
-    text = _(
-        "This item is of type “{former}”, but its new title suggests “{suggested}”. The type sets the majority "
-        "and what is declared to the prefecture.",
-        former=_(item.subject.label),
-        suggested=_(suggested.label),
-    )
-    chosen = choose_subject(item.subject, suggested, _("Change the type of this item?"), text)
-    _record_answer(item, suggested, chosen)
-    return chosen
-
-
-def _settle_announced_subject(
-    meeting: Meeting, item: MeetingAgendaItem, command: SaveAgendaItem, subject: AgendaSubject, former_text: str
-) -> AgendaSubject:
-    """Return the subject of an item, asking the user if its new text announces something to declare."""
-    if meeting.kind not in ASSEMBLIES or command.ballot is Ballot.NONE or subject in SPECIAL_RULE_SUBJECTS:
-        return subject
-    suggested = guess_voted_subject(command.details, meeting.kind)
-    if suggested in (AgendaSubject.OTHER, subject, guess_voted_subject(former_text, meeting.kind)):
-        return subject
-
-    chosen = ask_for_voted_subject(subject, suggested)
-    _record_answer(item, suggested, chosen)
-    return chosen
-
-
-def _record_answer(item: MeetingAgendaItem, suggested: AgendaSubject, chosen: AgendaSubject) -> None:
-    """Remember a declined subject, so that the item's vote is neither asked about again nor declared as such."""
-    if suggested is not AgendaSubject.OTHER:
-        item.declined_subject = None if chosen is suggested else suggested
-
-
-def _is_agenda_announced(session: Session, meeting: Meeting, today: date) -> bool:
-    """Return whether the members received the agenda as it is stored."""
-    if not meeting.is_past_on(today) and meeting.state is not MeetingState.CLOSED:
-        return meeting.state is not MeetingState.DRAFT
-    # A past agenda may have been typed afterwards: only convocations issued here tell what was announced.
-    return load_meeting_detail(session, meeting, meeting.held_on).issued_count > 0
-
-
-def _check_text_not_voted(session: Session, item: MeetingAgendaItem) -> None:
-    resolutions = load_records_by(session, Resolution.agenda_item_id, item.id)
-    if any(resolution.has_item_text and resolution.is_recorded_live for resolution in resolutions):
-        raise UserError(N_("This text was already put to the vote. Correct it in the minutes."))
-
-
-def move_item(unit: WriteUnit, item: MeetingAgendaItem, position: int) -> list[MeetingAgendaItem]:
-    """Move an item to a position, counted from 1, and return the agenda in its new order.
-
-    An item stays in its part. If it already borders the other part and is moved into it, the two parts swap.
-    """
-    items = load_agenda_records(unit.session, item.meeting_id)
-    others = [other for other in items if other.id != item.id]
-    index = max(0, min(position - 1, len(others)))
-    ordered = renumber_agenda_items([*others[:index], item, *others[index:]], items[0].part)
-
-    if ordered == items and items[index].part is not item.part:
-        return renumber_agenda_items(items, items[-1].part)
-    return ordered
-
-
-def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:
-    """Insert an item created by another feature at its default position on an upcoming agenda."""
-    items = load_agenda_records(unit.session, meeting.id)
-    item.meeting_id = meeting.id
-    item.part = AssemblyPart.ORDINARY
-    item.subject = AgendaSubject.OTHER
-    item.is_late = meeting.state is not MeetingState.DRAFT
-
-    index = _find_default_index(items, item)
-    renumber_agenda_items([*items[:index], item, *items[index:]])
-    unit.add(item)
-
-
-def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaItem) -> int:
-    """Return the index at the end of the item's part, before formalities and other business."""
-    if new.subject in _CLOSING_SUBJECTS:
-        closing = _CLOSING_SUBJECTS[_CLOSING_SUBJECTS.index(new.subject) + 1 :]
-    else:
-        closing = _CLOSING_SUBJECTS
-    index = max((rank for rank, item in enumerate(items, start=1) if item.part is new.part), default=len(items))
-    while index and items[index - 1].subject in closing:
-        index -= 1
-    return index
-
-
-def _check_subject_allowed(session: Session, meeting: Meeting, item: MeetingAgendaItem) -> None:
-    if meeting.kind is not MeetingKind.ORDINARY or item.ballot is Ballot.NONE:
-        return
-
-    rules = load_statutes_for_part(session, meeting, item.part, item.id)
-    is_reserved = {
-        AgendaSubject.STATUTES: rules.statutes_reserved,
-        AgendaSubject.DISSOLUTION: rules.dissolution_reserved,
-    }
-    if is_reserved.get(item.subject):
-        raise ReservedSubjectError(
-            N_("Your statutes reserve this vote for an extraordinary assembly. Convene one, or choose another subject.")
-        )

@@ -16,7 +16,8 @@ from secretariat.features.mail.addressees import build_addressee, find_already_s
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries.messages import load_previous_messages
 from secretariat.features.mail.rows import MailAttachment
-from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_card_enclosure
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.service.enclosures import build_card_enclosure
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries.convocation_recipients import (
     load_convocation_recipients,

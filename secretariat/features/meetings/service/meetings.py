@@ -46,7 +46,6 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.queries.voters import load_children, load_join_dates
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import find_takeover_warnings
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
@@ -56,9 +55,11 @@ from secretariat.features.meetings.rules.states import (
     awaits_closing,
     format_meeting_reference,
 )
+from secretariat.features.meetings.rules.takeover_warnings import find_takeover_warnings
 from secretariat.features.meetings.service.agenda import AgendaActions
 from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
-from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
+from secretariat.features.meetings.service.convocation_sending import mark_convened, withdraw_convocations
+from secretariat.features.meetings.service.convocations import ConvocationActions
 from secretariat.features.meetings.service.date_change import format_default_meeting_title
 from secretariat.features.meetings.service.roll import (
     RollActions,

@@ -25,7 +25,7 @@ from secretariat.features.meetings.queries.convocation_send_log import (
 from secretariat.features.meetings.queries.meetings import load_postponement_records, load_postponement_rows
 from secretariat.features.meetings.rules.convocation import PostponementRow
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.service.convocations import flag_late_items, withdraw_convocations
+from secretariat.features.meetings.service.convocation_sending import flag_late_items, withdraw_convocations
 
 
 def record_postponement_if_announced(

@@ -11,10 +11,8 @@ from secretariat.features.meetings.models.live_meeting import (
     OfficerHandover,
 )
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
-from secretariat.features.meetings.rules.presence import (
-    MeetingOfficers,
-    MovementKind,
-)
+from secretariat.features.meetings.rules.officers import MeetingOfficers
+from secretariat.features.meetings.rules.presence import MovementKind
 
 
 def set_opening_officers(live_meeting: LiveMeeting, command: OpenLiveMeeting) -> None:

@@ -22,7 +22,7 @@ from secretariat.features.committees.terms import select_in_office
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
-from secretariat.features.meetings.rules.presence import MeetingOfficers
+from secretariat.features.meetings.rules.officers import MeetingOfficers
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name, join_formatted_names
 from secretariat.features.members.models import Party

@@ -29,7 +29,7 @@ from secretariat.features.meetings.planning.agenda_numbering import renumber_age
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_minutes_record, load_resolutions
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
-from secretariat.features.meetings.service.agenda import move_item, store_agenda_item
+from secretariat.features.meetings.service.agenda_items import move_item, store_agenda_item
 from secretariat.features.meetings.service_base import check_agenda_not_fixed
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
 from secretariat.features.meetings.voting.service.resolution_setup import delete_resolution
