@@ -15,7 +15,8 @@ import pytest
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import Territory
-from secretariat.features.member_import.column_mapping import detect_column_mapping, list_skipped_columns
+from secretariat.features.member_import.column_detection import detect_column_mapping
+from secretariat.features.member_import.column_mapping import list_skipped_columns
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.row_parser import MemberRowParser

@@ -64,7 +64,10 @@ class _AddressParts(NamedTuple):
 
 
 def _extract_postcode(draft: MemberImportDraft, prefix: str, postcode: str, city: str) -> tuple[str, str]:
-    """Return the postcode and town found in the town or street cell, else the given ones."""
+    """Return the postcode and town found in the town or street cell, else the given ones.
+
+    The draft's street loses what is taken from it, and a second address goes to the notes.
+    """
     values = draft.values
     _keep_first_address(draft, prefix)
 
@@ -92,17 +95,17 @@ def _extract_country(values: dict[str, Any], prefix: str, city: str) -> str:
 
 
 def normalize_draft_address(
-    draft: MemberImportDraft, prefix: str, territory: Territory, *, splits: bool = False
+    draft: MemberImportDraft, prefix: str, territory: Territory, *, finds_postcode: bool = False
 ) -> None:
     """Validate the postcode of the draft's address under ``prefix``, and move each part to its field.
 
-    With ``splits``, look for the postcode in the town or street cell. An invalid postcode is reported and kept in the
-    notes.
+    With ``finds_postcode``, look for the postcode in the town or street cell. An invalid postcode is reported and kept
+    in the notes.
     """
     values = draft.values
     postcode = values.get(f"{prefix}postcode", "")
     city = values.get(f"{prefix}city", "")
-    if not postcode and splits:
+    if not postcode and finds_postcode:
         postcode, city = _extract_postcode(draft, prefix, postcode, city)
         values[f"{prefix}postcode"] = postcode
         values[f"{prefix}city"] = city
@@ -191,6 +194,7 @@ def _infer_country_from_phone(values: dict[str, Any]) -> str:
 
     A four-digit postcode is as likely to be Swiss or Belgian as to have lost its leading zero.
     """
+    # A cell may hold several numbers, separated by slashes.
     number = (values.get("phone") or values.get("mobile") or "").partition("/")[0]
     if not number.startswith(("+", "00")):
         return ""

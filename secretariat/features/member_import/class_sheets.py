@@ -46,7 +46,10 @@ def find_class_sheets(
     table: ParsedTable, keys: Sequence[str], read_sheet: Callable[[str], ParsedTable | None]
 ) -> list[ParsedTable]:
     """Return ``table`` and the sheets with its columns and season, in workbook order; empty if there is no other."""
-    if not 1 < len(table.sheets) <= _MAX_SHEETS or {"name", "ordered_on"}.intersection(keys) or not _is_class(table):
+    if not 1 < len(table.sheets) <= _MAX_SHEETS:
+        return []
+    lists_organisations_or_orders = "name" in keys or "ordered_on" in keys
+    if lists_organisations_or_orders or not _is_class(table):
         return []
 
     candidates = (table if name == table.sheet else read_sheet(name) for name in table.sheets)
@@ -162,31 +165,42 @@ def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColu
     have_paid = [any(sum_cell(row.cells[position]) for position in paid) for row in rows]
 
     merged = []
-    for position, key in enumerate(mapping.keys):
-        cells = [row.cells[position] for row in rows]
-        distinct = _list_distinct_cells(cells)
-        role = mapping.roles.get(position)
-        is_money = role in _MONEY_ROLES or position in mapping.asked
-        is_about_dues = key == KEPT_AS_EXTRA and _DUES_TITLE.search(normalize(headers[position]))
-
-        cell: str | None = ", ".join(distinct)
-        if role is ColumnRole.ACTIVITY and all(map(is_tick, distinct)):
-            cell = max(cells)
-        elif is_money and any(sum_cell(text) is not None for text in cells):
-            cell = _add_amounts(cells)
-        elif is_about_dues and list(map(bool, cells)) == have_paid and _is_one_means(distinct):
-            cell = distinct[0]
-        elif is_money or is_about_dues:
-            # « oui » or « chèque » on one sheet says nothing of the other class.
-            is_same = len(distinct) == 1 and all(cells) and "%" not in cells[0] and not sum_cell(cells[0])
-            cell = cells[0] if is_same or all(map(is_blank, cells)) else None
-        elif key not in ("", KEPT_AS_EXTRA, "notes") and len(distinct) > 1:
-            cell = None
-
+    for position in range(len(mapping.keys)):
+        cell = _merge_column([row.cells[position] for row in rows], have_paid, headers[position], mapping, position)
         if cell is None:
             return None
         merged.append(cell)
     return tuple(merged)
+
+
+def _merge_column(
+    cells: Sequence[str], have_paid: list[bool], header: str, mapping: MemberColumnMapping, position: int
+) -> str | None:
+    """Return one cell for a person's ``cells`` in a column, or None if they conflict.
+
+    ``have_paid`` says, for each cell, whether its line shows a payment.
+    """
+    key = mapping.keys[position]
+    role = mapping.roles.get(position)
+    distinct = _list_distinct_cells(cells)
+    is_money = role in _MONEY_ROLES or position in mapping.asked
+    is_about_dues = key == KEPT_AS_EXTRA and _DUES_TITLE.search(normalize(header))
+
+    if role is ColumnRole.ACTIVITY and all(map(is_tick, distinct)):
+        return max(cells)  # a tick, if any cell has one
+    if is_money and any(sum_cell(text) is not None for text in cells):
+        return _add_amounts(cells)
+    if is_about_dues and list(map(bool, cells)) == have_paid and _is_one_means(distinct):
+        return distinct[0]
+    if is_money or is_about_dues:
+        # « oui » or « chèque » on one sheet says nothing of the other class.
+        is_same = len(distinct) == 1 and all(cells) and "%" not in cells[0] and not sum_cell(cells[0])
+        return cells[0] if is_same or all(map(is_blank, cells)) else None
+
+    holds_one_value = key not in ("", KEPT_AS_EXTRA, "notes")
+    if holds_one_value and len(distinct) > 1:
+        return None
+    return ", ".join(distinct)
 
 
 def _list_distinct_cells(cells: Sequence[str]) -> list[str]:

@@ -1,14 +1,12 @@
-"""Define the roles of the columns of a list of persons, the fields hidden from it, and how rates compare."""
+"""Define the roles of the columns of a list of persons, and the fields that are hidden from such a list."""
 
 from __future__ import annotations
 
 import enum
-import re
 from collections.abc import Iterable
 
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
-from secretariat.core.text_normalization import group_key
 from secretariat.features.members.fields.importable_fields import BILLING, BY_KEY
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.members import PartyKind
@@ -88,15 +86,6 @@ _ROLES_BY_HEADER = {
     "foyer": ColumnRole.HOUSEHOLD,
     "household": ColumnRole.HOUSEHOLD,
 }
-_RATE_FILLER_WORDS = frozenset(("adhesion", "cotisation", "e", "eur", "euro", "formule", "tarif"))
-_FEMININE_ENDING = re.compile(r"(\w)\1?e$")  # « réduite », « individuelle »
-_PRICE = re.compile(r"\d+(?:[.,]\d+)? ?(?:€|euros?\b)")
-
-
-def build_rate_key(name: str) -> str:
-    """Return the comparison key of a rate: « Tarif étudiante (25 €) » and « ÉTUDIANT » have the same."""
-    words = [word for word in group_key(_PRICE.sub(" ", name)).split() if word not in _RATE_FILLER_WORDS]
-    return " ".join(_FEMININE_ENDING.sub(r"\1", word) for word in words) or group_key(name)
 
 
 def detect_option_role(header: str, cells: Iterable[str], member_kind: MemberKind) -> ColumnRole | None:

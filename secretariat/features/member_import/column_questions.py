@@ -95,7 +95,8 @@ def _list_roles(lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, po
         roles.append(ColumnRole.DEDUCTED_PAYMENT)
     if _is_below_instalments(lines, mapping, position):
         roles.remove(ColumnRole.PAYMENT)
-    if "name" not in mapping.keys:
+    is_list_of_persons = "name" not in mapping.keys
+    if is_list_of_persons:
         roles.append(ColumnRole.ACTIVITY)
     return list(dict.fromkeys((*roles, ColumnRole.INFORMATION, answer or ColumnRole.INFORMATION)))
 

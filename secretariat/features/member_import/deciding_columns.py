@@ -1,4 +1,7 @@
-"""Read the cells that decide whether somebody is a member, is alive and may be written to. None has a default."""
+"""Read the cells that decide whether somebody is a member, is alive and may be written to.
+
+A value that is not understood is asked about, never replaced by a default.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +43,7 @@ from secretariat.importing.values import (
 _YEAR = re.compile(r"\b(?:19|20)\d\d\b")
 _MIN_OPT_OUT_LINES = 3  # fewer may be new members who all happen to refuse
 _STATUS_SAMPLE_ROWS = 200
+_MAX_OTHER_STATUSES = 2  # texts of a mailing status column that are neither a consent nor a refusal
 
 
 class DecidingColumns:
@@ -52,24 +56,24 @@ class DecidingColumns:
         self._answers = answers
         self._today = today
 
-        self._keys = {index: key for index, key in enumerate(keys) if key in BY_KEY and BY_KEY[key].choices}
+        self._keys_by_column = {index: key for index, key in enumerate(keys) if key in BY_KEY and BY_KEY[key].choices}
         self._status_columns = [
             index
             for index, key in enumerate(keys)
             if key in ("state", KEPT_AS_EXTRA) and self._is_mailing_status(index)
         ]
-        self._keys |= dict.fromkeys(self._status_columns, "unsubscribed")
+        self._keys_by_column |= dict.fromkeys(self._status_columns, "unsubscribed")
 
         self._date_parsers = {
             index: cache(partial(self._parse_date, has_month_first(row.cells[index] for row in table.rows)))
-            for index in self._keys
+            for index in self._keys_by_column
         }
-        self._tick_columns = [index for index in self._keys if self._is_ticked_or_empty(index)]
+        self._tick_columns = [index for index in self._keys_by_column if self._is_ticked_or_empty(index)]
         self._unknown: defaultdict[int, list[str]] = defaultdict(list)
 
         name = f" {normalize_value(PurePath(file_name).stem)} "
         # « membres avec désinscrits.csv » has a column of states; a mailing tool's file has none.
-        self._is_named_opt_out = {"state", "deceased"}.isdisjoint(self._keys.values()) and any(
+        self._is_named_opt_out = {"state", "deceased"}.isdisjoint(self._keys_by_column.values()) and any(
             f" {header} " in name for header in BY_KEY["unsubscribed"].headers if "opposition" not in header
         )
         self._has_names = any(key.endswith("name") for key in keys)
@@ -81,21 +85,21 @@ class DecidingColumns:
         cells = {row.cells[index] for row in self._table.rows[:_STATUS_SAMPLE_ROWS]}
         texts = {normalize_value(cell) for cell in cells if cell}
         other_texts = texts - REFUSAL - CONSENT
-        return bool(texts & UNSUBSCRIBED) and len(other_texts) <= 2 and "actif" not in texts
+        return bool(texts & UNSUBSCRIBED) and len(other_texts) <= _MAX_OTHER_STATUSES and "actif" not in texts
 
     def _is_ticked_or_empty(self, index: int) -> bool:
         """Return whether a column of consents never says no, so that its empty cells are its refusals."""
-        key = self._keys[index]
+        key = self._keys_by_column[index]
         if not key.startswith("accepts_") or (key == "accepts_newsletter" and self._status_columns):
             return False
 
         # A second column, such as the date of the consent, leaves the answer to the fuller one.
         rows = self._table.rows
-        columns = [other for other, other_key in self._keys.items() if other_key == key]
+        columns = [other for other, other_key in self._keys_by_column.items() if other_key == key]
         if index != max(columns, key=lambda other: sum(bool(row.cells[other]) for row in rows)):
             return False
 
-        choices = {self._read(index, cell) for cell in {row.cells[index] for row in rows} if cell}
+        choices = {self._read_choice(index, cell) for cell in {row.cells[index] for row in rows} if cell}
         return ACCEPTS in choices and REFUSES not in choices
 
     def iter_tick_notes(self) -> Iterator[str]:
@@ -107,28 +111,28 @@ class DecidingColumns:
     def is_opt_out_list(self) -> bool:
         """Return whether the file lists those who unsubscribed, as mailing tools write it, rather than members."""
         rows = self._table.rows
-        columns = [index for index, key in self._keys.items() if key == "unsubscribed"]
+        columns = [index for index, key in self._keys_by_column.items() if key == "unsubscribed"]
         if self._is_named_opt_out or (columns and not self._has_names):
             return True
         return len(rows) >= _MIN_OPT_OUT_LINES and all(
-            any(row.cells[index] and self._read(index, row.cells[index]) == REFUSES for index in columns)
+            any(row.cells[index] and self._read_choice(index, row.cells[index]) == REFUSES for index in columns)
             for row in rows
         )
 
     def apply(self, draft: MemberImportDraft, cells: Sequence[str]) -> None:
         """Set a line's state and refusals. A line with a value that is not understood is rejected until it is."""
-        if self._is_named_opt_out and set(self._keys.values()) <= {"accepts_image"}:
+        if self._is_named_opt_out and set(self._keys_by_column.values()) <= {"accepts_image"}:
             draft.values[NEWSLETTER_KEY] = NewsletterAnswer(refuses=True)
 
-        for index, key in self._keys.items():
+        for index, key in self._keys_by_column.items():
             is_implied = not cells[index] and index in self._tick_columns
             cell = "non" if is_implied else cells[index]
             if not cell or (key == "state" and parse_member_state(cell)):
                 continue
 
-            choice = self._read(index, cell)
+            choice = self._read_choice(index, cell)
             day = self._date_parsers[index](cell)
-            if self._read_known(index, cell) is None:
+            if self._read_known_choice(index, cell) is None:
                 self._unknown[index].append(cell)
                 if choice == NOTHING:
                     continue
@@ -173,18 +177,20 @@ class DecidingColumns:
             if day and not is_too_early:
                 values["left_on"] = values["state_since"] = day
 
-    def _read(self, index: int, cell: str) -> str | None:
+    def _read_choice(self, index: int, cell: str) -> str | None:
+        """Return the user's answer about a cell, else the choice that it means; None if it must be asked about."""
         answer = self._answers.get((index, normalize_value(cell)))
-        check_answer(answer, BY_KEY[self._keys[index]].choices)
-        return answer or self._read_known(index, cell)
+        check_answer(answer, BY_KEY[self._keys_by_column[index]].choices)
+        return answer or self._read_known_choice(index, cell)
 
-    def _read_known(self, index: int, cell: str) -> str | None:
+    def _read_known_choice(self, index: int, cell: str) -> str | None:
         """Return the choice that a cell means without asking. A date means yes."""
-        key = self._keys[index]
+        key = self._keys_by_column[index]
         is_dated = key != "state" and (self._date_parsers[index](cell) or (key == "deceased" and _YEAR.fullmatch(cell)))
         return read_choice(index, "oui" if is_dated else cell, BY_KEY[key].choices, {})
 
     def _parse_date(self, is_month_first: bool, cell: str) -> date | None:
+        """Return the date that fills, starts or ends a cell; None if there is none or it is in the future."""
         if cell.isdecimal():
             return None
         for text in (cell, cell.partition(" ")[0], cell.rpartition(" ")[2]):
@@ -200,6 +206,6 @@ class DecidingColumns:
         """Return one question per value that is not understood, answered or not."""
         questions: list[ValueQuestion] = []
         for index, cells in sorted(self._unknown.items()):
-            choices = BY_KEY[self._keys[index]].choices
+            choices = BY_KEY[self._keys_by_column[index]].choices
             questions += list_value_questions(index, self._table.headers[index], cells, choices)
         return questions

@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _, document_language
 from secretariat.features.member_import.amount_cells import sum_cell
-from secretariat.features.member_import.club_columns import build_rate_key
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import RateQuestion
 from secretariat.formats.table_reader import ParsedTable
 

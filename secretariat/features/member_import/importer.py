@@ -27,20 +27,10 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
-from secretariat.features.member_import.apply_import import (
-    ImportGroupIds,
-    apply_member_change,
-    build_category_finder,
-    find_new_categories,
-    insert_imported_members,
-)
+from secretariat.features.member_import.apply_import import apply_member_change, insert_imported_members
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, PRICE_ROLES, ColumnRole
-from secretariat.features.member_import.column_mapping import (
-    describe_mapping,
-    detect_other_parent_roles,
-    is_record_export,
-    list_skipped_columns,
-)
+from secretariat.features.member_import.column_detection import detect_other_parent_roles
+from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_columns import find_compound_names, split_activities
@@ -54,6 +44,7 @@ from secretariat.features.member_import.exact_matching import (
     load_undecided_lines,
     redirect_merged_numbers,
 )
+from secretariat.features.member_import.exported_columns import is_record_export
 from secretariat.features.member_import.exported_prices import propose_exported_prices
 from secretariat.features.member_import.exported_seasons import ExportedCells, load_exported_cells
 from secretariat.features.member_import.family_links import FamilyLinks, drop_relative_details
@@ -68,6 +59,7 @@ from secretariat.features.member_import.hookspecs import (
     OrderedChoice,
 )
 from secretariat.features.member_import.image_answers import IMAGE_KEY, StoredImageConsents
+from secretariat.features.member_import.import_groups import ImportGroupIds, build_category_finder, find_new_categories
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.features.member_import.known_member_warnings import (

@@ -207,7 +207,7 @@ def _normalize_address_and_phones(draft: MemberImportDraft, territory: Territory
     """Normalize the main address, then the phones, whose form depends on its country."""
     values = draft.values
     if columns.has_country or not is_normalized_postcode(values.get("postcode", ""), territory):
-        normalize_draft_address(draft, "", territory, splits=not columns.has_postcode)
+        normalize_draft_address(draft, "", territory, finds_postcode=not columns.has_postcode)
     if "building" in values and is_street(values["building"]) and _is_address_complement(values.get("street", "")):
         values["building"], values["street"] = values["street"], values["building"]
     if city := values.get("city"):

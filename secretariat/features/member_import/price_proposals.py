@@ -6,9 +6,10 @@ from dataclasses import replace
 from decimal import Decimal
 
 from secretariat.features.member_import.amount_cells import is_blank, split_priced_name, sum_cell
-from secretariat.features.member_import.club_columns import ColumnRole, build_rate_key
+from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.money_columns import is_fee_title
 from secretariat.features.member_import.price_inference import PricedLine, find_unproven_items, infer_prices
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import RateQuestion
 
 _MIN_SECTION_SHARE = 0.7  # of the lines that must have the usual price of their section

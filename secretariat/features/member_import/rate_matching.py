@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import group_key
-from secretariat.features.member_import.club_columns import build_rate_key
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import ImportReport, RateAnswer, RateQuestion
 from secretariat.features.members.models import ImportMapping
 

@@ -14,7 +14,8 @@ from typing import overload
 from secretariat.core.i18n import N_, _, document_language, for_document
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.column_mapping import MemberColumnMapping, detect_column_mapping
+from secretariat.features.member_import.column_detection import detect_column_mapping
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
 from secretariat.features.member_import.dues_columns import DuesColumnDetector
 from secretariat.features.member_import.imported_line_draft import build_line_key

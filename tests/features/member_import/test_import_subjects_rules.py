@@ -9,7 +9,8 @@ import pytest
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.column_mapping import MemberColumnMapping, detect_column_mapping
+from secretariat.features.member_import.column_detection import detect_column_mapping
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.row_parser import MemberRowParser
 from secretariat.formats.table_reader import read_table

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from secretariat.features.member_import.column_mapping import (
-    MemberColumnMapping,
-    detect_column_mapping,
-    resolve_field_key,
-)
+from secretariat.features.member_import.column_detection import detect_column_mapping
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.mapping_overrides import resolve_field_key
 from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.formats.table_reader import ParsedTable, read_table
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from secretariat.features.member_import.column_mapping import detect_column_mapping
+from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.formats.table_reader import read_table
 
 pytestmark = pytest.mark.quick

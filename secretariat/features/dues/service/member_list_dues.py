@@ -19,8 +19,8 @@ from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.service.due_changes import compute_new_total
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.member_import.apply_import import build_category_finder
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
+from secretariat.features.member_import.import_groups import build_category_finder
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import RateAnswer
 from secretariat.features.members.queries.dues_options import load_activity_names

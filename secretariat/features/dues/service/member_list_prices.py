@@ -20,12 +20,12 @@ from secretariat.features.dues.service.rates import (
     write_rates,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.member_import.apply_import import build_category_finder
 from secretariat.features.member_import.errors import UnpricedSeasonError
 from secretariat.features.member_import.hookspecs import (
     ListedMember,
     NewPrices,
 )
+from secretariat.features.member_import.import_groups import build_category_finder
 
 
 def list_answered_rates(context: ListImportContext, lines: Mapping[int, ListedMember]) -> list[Rate]:

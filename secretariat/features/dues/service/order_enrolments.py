@@ -23,9 +23,9 @@ from secretariat.features.dues.service.member_list_enrolments import ListedEnrol
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_code
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
-from secretariat.features.member_import.club_columns import build_rate_key
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
 from secretariat.features.member_import.member_refs import resolve_ref
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import DepositQuestion, ImportAnswers
 
 

@@ -19,7 +19,7 @@ from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
-from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.purchases import PurchaseKind
 from secretariat.features.dues.service.member_list_claims import ListedClaim
@@ -34,10 +34,10 @@ from secretariat.features.dues.service.order_list_purchases import OrderPurchase
 from secretariat.features.dues.service.order_seasons import list_late_seasons, move_to_season, pass_on_rates
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.member_import.club_columns import build_rate_key
 from secretariat.features.member_import.hookspecs import ListedDuesSource, ListedMember, ListedOrders
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
 from secretariat.features.members.rules.members import State
 

@@ -17,8 +17,8 @@ from secretariat.features.dues.service.order_enrolments import SeasonPurchases
 from secretariat.features.dues.service.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.service.order_purchases import PurchaseMatcher
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.member_import.club_columns import build_rate_key
 from secretariat.features.member_import.hookspecs import ListedMember, OrderedChoice
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rate_matching import RateMatcher
 from secretariat.features.members.models import Activity, Category, Erasure, Membership, Party
 from secretariat.features.members.rules.members import State
