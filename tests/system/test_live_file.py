@@ -54,7 +54,7 @@ import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service
 import secretariat.features.grants.ui.files_dialog
 import secretariat.features.invoices.service
-import secretariat.features.mail.sender
+import secretariat.features.mail.sent_mail_log
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
 import secretariat.features.meetings.finished_minutes.queries.seals
@@ -104,7 +104,7 @@ pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 # The modules that open files directly, and why those are never an association. All others use ``read_user_file``.
 OPENERS = {
-    secretariat.features.mail.sender: "the numbers of the messages sent by this workstation, in its own folder",
+    secretariat.features.mail.sent_mail_log: "the numbers of the messages sent by this workstation, in its own folder",
     secretariat.features.association.default_letter_texts: "the texts of the program",
     secretariat.core.sandbox: "the pipes between two processes",
     secretariat.core.catalogues: "the catalogues of the program",

@@ -9,7 +9,7 @@ from secretariat.core.locale_formatting import format_date, format_percent
 from secretariat.features.charters.rows import CharterDetail, EditionRow, LobbyingSummary, SignatoryLine
 from secretariat.features.charters.rules import SIGNATURE_REQUEST_KIND, SignatureStatus
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, TemplateType
 
 _CHARTER_FIELDS = {
     "pledge": MergeField(label=N_("Title of the text")),

@@ -38,7 +38,7 @@ from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.rules.recipient_ids import has_party_record
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, TemplateType
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -6,7 +6,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
 LINK = Placeholder(mark="[lien]", label=N_("Video link"), origin=N_("taken from the event"))
 _FIELDS = add_common_fields(

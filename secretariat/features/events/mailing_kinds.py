@@ -22,7 +22,7 @@ from secretariat.features.mail.hookspecs import MAILING_KINDS, StaleChecks
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, TemplateType
 
 if TYPE_CHECKING:
     from secretariat.application import Application

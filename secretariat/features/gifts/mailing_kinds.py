@@ -19,7 +19,7 @@ from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.i18n import N_
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, TemplateType
 
 TAX_RECEIPT = TemplateType(
     name="tax_receipt",

@@ -17,7 +17,7 @@ from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, LetterTable, PaymentInstructions
 

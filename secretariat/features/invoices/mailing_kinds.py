@@ -17,7 +17,7 @@ from secretariat.features.mail.composer_hookspecs import LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 
 if TYPE_CHECKING:
     from secretariat.application import Application

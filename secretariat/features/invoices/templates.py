@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 from secretariat.features.dues.text.letter_template_types import OWED_FIELDS, PAYMENT_INSTRUCTIONS
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
 PARTIES = Placeholder(
     mark="[émetteur et client]", label=N_("Issuer and customer"), origin=N_("details as of the invoice date")

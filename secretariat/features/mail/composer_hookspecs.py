@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from secretariat.core.routes import Route
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.mail.routes import ComposerRoute
-    from secretariat.features.mail.text.template_engine import MergeField, TemplateType
+    from secretariat.features.mail.text.template_types import MergeField, TemplateType
 
 MAX_SAMPLE_RECIPIENTS = 200
 MAX_SAMPLE_RECORDS = 12

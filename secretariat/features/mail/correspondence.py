@@ -23,10 +23,7 @@ from secretariat.features.mail.family_letters import (
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.rules.kinds import BILLING_MAILING_KINDS, is_news_mailing
 from secretariat.features.mail.sender_details import SenderDetail
-from secretariat.features.mail.text.template_engine import (
-    TemplateType,
-    find_custom_merge_fields,
-)
+from secretariat.features.mail.text.template_types import TemplateType, find_custom_merge_fields
 from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letter_content import Letter

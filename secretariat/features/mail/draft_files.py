@@ -10,9 +10,9 @@ from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import OperationCancelledError, SecretariatError
 from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
 from secretariat.core.progress import Progress
+from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.rows import ClaimedEmail, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.mail.service.outbox import OutboxService
 from secretariat.formats.eml_writer import write_mail
 

@@ -29,21 +29,19 @@ from secretariat.features.mail.text.merge_fields import (
     build_recipient_values,
     format_place_and_date,
 )
-from secretariat.features.mail.text.template_engine import (
-    BOX,
-    BOX_END,
-    Placeholder,
-    compile_template,
-    find_custom_merge_fields,
-    find_names_in_tags,
-    guard_empty_values,
-    may_use_field,
-    render_subject,
-)
-from secretariat.features.mail.text.template_parser import (
+from secretariat.features.mail.text.template_conditions import (
     describe_condition_results,
     evaluate_condition,
     find_personal_conditions,
+)
+from secretariat.features.mail.text.template_engine import compile_template, guard_empty_values, render_subject
+from secretariat.features.mail.text.template_types import (
+    BOX,
+    BOX_END,
+    Placeholder,
+    find_custom_merge_fields,
+    find_names_in_tags,
+    may_use_field,
 )
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import infer_gender

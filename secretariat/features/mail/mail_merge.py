@@ -24,10 +24,10 @@ from secretariat.features.mail.ballot_links import hide_typed_links, may_hold_ba
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.family_letters import address_together, group_addressees
+from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID
-from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.members.rules.members import Channel
 from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id
 from secretariat.pdf.atomic_file_output import PdfWriteError

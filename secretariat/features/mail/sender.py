@@ -6,35 +6,26 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Sequence
-from contextlib import ExitStack, closing, suppress
+from contextlib import ExitStack, closing
 from contextvars import Context
 from dataclasses import replace
-from datetime import datetime, timedelta
-from hashlib import sha256
-from typing import TYPE_CHECKING, BinaryIO
-from urllib.parse import quote
+from datetime import timedelta
+from typing import TYPE_CHECKING
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.clock import Clock
-from secretariat.core.error_trace import suppress_and_log
-from secretariat.core.errors import InfrastructureError
-from secretariat.core.file_names import ensure_folder
-from secretariat.core.i18n import _, document_language
+from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.user_dirs import sent_mail_log_file
 from secretariat.features.mail.account_errors import build_account_error
 from secretariat.features.mail.accounts import MailAccount
-from secretariat.features.mail.hookspecs import find_mailing_kinds
+from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.refusal_streak import RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult, UndeliveredEmail
-from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
 from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
 from secretariat.features.mail.rules.smtp import SMTP_PACE_S, find_provider_by_smtp_server
+from secretariat.features.mail.sent_mail_log import SentMailLog
 from secretariat.features.mail.service.outbox import OutboxService
 from secretariat.features.mail.service.send_attempts import SendOutcome
 from secretariat.formats.eml_writer import (
-    Attachment,
-    ComposedMail,
     InvalidMailAddressError,
     build_eml_bytes,
     to_ascii_address,
@@ -54,9 +45,6 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 
-_MAX_ENTRIES = 20_000
-_DISCARDED = b"-"
-"""Prefix of a line of the log that cancels an earlier one."""
 _SHORT_PAUSE_MINUTES = 1
 _PAUSE_MINUTES = 15
 _LONG_PAUSE_MINUTES = 60
@@ -68,57 +56,6 @@ _HALTS = {
 }
 """By connection fault, the reason for pausing delivery and the minutes before the next attempt."""
 _MAX_PACE_S = 60
-
-
-class SentMailLog:
-    """Keep the hashes of the last 20,000 Message-IDs sent from this workstation.
-
-    File errors are ignored: the outbox is then the only record.
-    """
-
-    def __init__(self) -> None:
-        self._file = sent_mail_log_file()
-        lines = list[bytes]()
-        with suppress(OSError, InfrastructureError):
-            ensure_folder(self._file.parent)
-            lines = self._file.read_bytes().splitlines(keepends=True)
-            if len(lines) > 2 * _MAX_ENTRIES:
-                with write_atomically(self._file) as shorter:
-                    shorter.write_bytes(b"".join(lines[-_MAX_ENTRIES:]))
-
-        self._lines: set[bytes] = set()
-        for line in lines:
-            if line.startswith(_DISCARDED):
-                self._lines.discard(line.removeprefix(_DISCARDED))
-            else:
-                self._lines.add(line)
-        self._stream: BinaryIO | None = None
-
-    def close(self) -> None:
-        """Close the log file. Writes are unbuffered, so every id is already saved."""
-        if self._stream is not None:
-            with suppress(OSError):
-                self._stream.close()
-
-    def __contains__(self, message_id: str) -> bool:
-        return _hash_line(message_id) in self._lines
-
-    def add(self, message_id: str) -> None:
-        """Record that the e-mail with this ``Message-ID`` is about to leave."""
-        self._append(_hash_line(message_id))
-
-    def discard(self, message_id: str) -> None:
-        """Record that an e-mail has certainly not left."""
-        self._append(_DISCARDED + _hash_line(message_id))
-
-    def _append(self, line: bytes) -> None:
-        with suppress_and_log("a sent e-mail was not noted on this computer", OSError):
-            self._stream = self._stream or self._file.open("ab", buffering=0)
-            self._stream.write(line)
-
-
-def _hash_line(message_id: str) -> bytes:
-    return sha256(message_id.encode()).hexdigest()[:24].encode() + b"\n"
 
 
 class MailSender:
@@ -215,7 +152,7 @@ class _AccountDelivery:
     def run(self) -> DeliveryResult:
         """Send until nothing is due, the run is cancelled, or the server accepts no more."""
         if not self._account.has_credentials:
-            halt = SendingHaltReason.SIGN_IN if self._account.client_id else SendingHaltReason.UNTYPED
+            halt = SendingHaltReason.SIGN_IN if self._account.uses_microsoft else SendingHaltReason.UNTYPED
             return self._build_halted_result(halt, _SHORT_PAUSE_MINUTES, self._account.address)
 
         with self._account.create_connection() as connection, closing(self._sent_log), ExitStack() as on_exit:
@@ -241,13 +178,15 @@ class _AccountDelivery:
                 if due_at is None or due_at > self._clock.now():
                     return None
                 if delay_s >= _MAX_PACE_S:
-                    return self._build_halted_result(SendingHaltReason.LIMIT, delay_s / 60, _name_limit("Microsoft"))
+                    return self._build_halted_result(
+                        SendingHaltReason.LIMIT, delay_s / 60, _describe_limit("Microsoft")
+                    )
                 self._progress.sleep(delay_s)
                 continue
 
             began = time.monotonic()
             if self._quota is not None and self._sent_count >= self._quota:
-                detail = _name_limit(self._provider_name)
+                detail = _describe_limit(self._provider_name)
                 return self._build_halted_result(SendingHaltReason.LIMIT, _LONG_PAUSE_MINUTES, detail)
 
             try:
@@ -259,7 +198,7 @@ class _AccountDelivery:
                     return None
             except MailConnectionError as fault:
                 logger.info("the mail connection failed: %s", fault.fault, exc_info=True)
-                if fault.fault is MailConnectionFault.THROTTLED:
+                if fault.fault is MailConnectionFault.THROTTLED:  # the next turn waits for ``connection.delay_s``
                     continue
                 if halted := self._handle_fault(fault):
                     return halted
@@ -278,7 +217,7 @@ class _AccountDelivery:
 
     def _handle_fault(self, fault: MailConnectionError) -> DeliveryResult | None:
         """Return the result of a run that a connection fault halts, or slow down and return None."""
-        if fault.fault is MailConnectionFault.SENDER and self._account.client_id:
+        if fault.fault is MailConnectionFault.SENDER and self._account.uses_microsoft:
             advice = str(build_account_error(self._account, fault))
             halted = self._build_halted_result(SendingHaltReason.SERVER, _PAUSE_MINUTES, advice)
             return replace(halted, is_sender_refused=True)
@@ -342,19 +281,20 @@ class _AccountDelivery:
             self._pending_result = SendOutcome(claimed.number, MessageState.UNCERTAIN, "")
             return
 
+        content: bytes | None
         try:
             content = build_eml_bytes(build_outbox_mail(claimed, self._account, self._clock.now()))
             recipient = to_ascii_address(claimed.content.address)
         except InvalidMailAddressError:
-            content = b""
+            content = None
 
         # Logged first: after a crash, a colleague's copy may replace the file that holds the claim.
         self._sent_log.add(claimed.number)
         try:
-            if content:
-                answer = connection.send(self._account.address, recipient, content)
-            else:
+            if content is None:
                 answer = SmtpResult(SmtpOutcome.REFUSED, BAD_ADDRESS_REPLY)
+            else:
+                answer = connection.send(self._account.address, recipient, content)
         except MailConnectionError as fault:
             self._sent_log.discard(claimed.number)
             self._requeue(claimed.number, fault)
@@ -363,10 +303,13 @@ class _AccountDelivery:
         # An uncertain e-mail may have left, so it stays in the log.
         if answer.outcome not in (SmtpOutcome.ACCEPTED, SmtpOutcome.UNCERTAIN):
             self._sent_log.discard(claimed.number)
-        self._pending_result = SendOutcome(claimed.number, self._judge_answer(claimed, answer), answer.reply)
+        self._pending_result = SendOutcome(claimed.number, self._record_answer(claimed, answer), answer.reply)
 
     def _requeue(self, number: str, fault: MailConnectionError) -> None:
-        """Queue an unsent e-mail again. The attempt only counts if it is put off again while others have left."""
+        """Put back in the queue an e-mail that a connection fault kept from leaving.
+
+        This counts as an attempt only if a busy server puts the same e-mail off again, although it accepted others.
+        """
         if fault.fault is not MailConnectionFault.BUSY:
             self._outbox.requeue(number)
         elif self._refusals.is_repeated(number, fault.reply) and self._outbox.has_accepted_others(number):
@@ -374,7 +317,7 @@ class _AccountDelivery:
         else:
             self._outbox.requeue(number, defer=True, reply=fault.reply)
 
-    def _judge_answer(self, claimed: ClaimedEmail, answer: SmtpResult) -> MessageState:
+    def _record_answer(self, claimed: ClaimedEmail, answer: SmtpResult) -> MessageState:
         """Count the server's answer to an e-mail, and return the state that it gives to the e-mail."""
         if answer.outcome is SmtpOutcome.ACCEPTED:
             self._sent_count += 1
@@ -385,39 +328,11 @@ class _AccountDelivery:
         self._undelivered.append(UndeliveredEmail(name=content.name, address=content.address, reply=answer.reply))
         if answer.outcome is not SmtpOutcome.UNCERTAIN and answer.reply:
             refusal = classify_reply(answer.reply, answer.step, sender=self._account.address, recipient=content.address)
-            if self._refusals.add_refusal(RefusedEmail(claimed.number, answer.reply, refusal)):
+            is_in_doubt = self._refusals.add_refusal(RefusedEmail(claimed.number, answer.reply, refusal))
+            if is_in_doubt:
                 return MessageState.LATER
         return MessageState(answer.outcome.value)
 
 
-def _name_limit(provider: str) -> str:
+def _describe_limit(provider: str) -> str:
     return _("This limit is set by {name}.", name=provider)
-
-
-@document_language()
-def build_outbox_mail(
-    claimed: ClaimedEmail, account: MailAccount | None = None, sent_at: datetime | None = None
-) -> ComposedMail:
-    """Build the e-mail for an outbox message; without ``account``, build a draft with no sender."""
-    content = claimed.content
-    unsubscribe_subject = _("No more letters")
-    can_unsubscribe = any(kind.can_unsubscribe for kind in find_mailing_kinds(claimed.kind))
-    if claimed.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page:
-        can_unsubscribe = True  # the original has a link to unsubscribe
-
-    return ComposedMail(
-        name=content.addressed_to or content.name,
-        email=content.address,
-        subject=content.subject,
-        text=content.text,
-        page=content.page,
-        attachments=tuple(
-            Attachment(name=file.name, content=file.content, kind=file.media_type) for file in content.files
-        ),
-        sender=account.address if account else "",
-        sender_name=account.name if account else "",
-        reply_to=account.reply_to if account else "",
-        number=claimed.number,
-        at=sent_at,
-        unsubscribe_subject=unsubscribe_subject if can_unsubscribe else "",
-    )

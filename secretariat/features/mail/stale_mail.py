@@ -152,12 +152,13 @@ def has_family_changed(message: PendingMessage) -> bool:
         return False
 
     relative_ids = _load_relative_ids(message)
-    is_shared_email = bool(relative_ids) and "@" in message.address
-    return any(
-        has_other_readers(reader, (*relative_ids, *message.party_ids))
-        or (is_shared_email and reader.email.casefold() != message.address.casefold())
-        for reader in load_addressees(session, message.at.date(), party_ids=message.party_ids).values()
-    )
+    is_shared_email = bool(relative_ids) and message.is_email
+    for reader in load_addressees(session, message.at.date(), party_ids=message.party_ids).values():
+        if has_other_readers(reader, (*relative_ids, *message.party_ids)):
+            return True
+        if is_shared_email and reader.email.casefold() != message.address.casefold():
+            return True
+    return False
 
 
 def _find_deceased_contacts(message: PendingMessage) -> Iterator[_ContactLink]:
@@ -180,7 +181,7 @@ def _is_addressed_to(message: PendingMessage, person_id: int, work_email: str) -
     person = message.session.get(Party, person_id)
     if person is None:
         return False
-    if "@" in message.address:
+    if message.is_email:
         is_own_address = message.address.casefold() in (work_email.casefold(), person.email.casefold())
         return is_own_address or _greets_at_general_address(message, person)
     return is_named_in(person.name, message.address)

@@ -20,12 +20,13 @@ from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, W
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.member_templates import (
     COPYABLE_TEMPLATES,
-    CUSTOM_TEMPLATE_PREFIX,
     LETTER,
     NEW_TEMPLATE,
     get_custom_template,
+    is_custom_template,
 )
-from secretariat.features.mail.text.template_engine import TemplateType, check_template, find_custom_merge_fields
+from secretariat.features.mail.text.template_engine import check_template
+from secretariat.features.mail.text.template_types import TemplateType, find_custom_merge_fields
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel
 
@@ -126,7 +127,7 @@ def build_template_sample(app: Application, name: str, *, is_copy: bool = False)
     """
     kind = get_letter_template(name)
     if is_copy:
-        is_copyable = name.startswith(CUSTOM_TEMPLATE_PREFIX) or kind.template in COPYABLE_TEMPLATES
+        is_copyable = is_custom_template(name) or kind.template in COPYABLE_TEMPLATES
         sample = build_template_sample(app, name if is_copyable else LETTER.name)
         return replace(
             sample, template=NEW_TEMPLATE, title=_(NEW_TEMPLATE.label), subject="", outbox_title="", kinds=()
@@ -150,7 +151,7 @@ class _FictionalLetters(LetterCorrespondence):
     @document_language()
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
         filled_values = {name: value for name, value in super().build_merge_values(addressee).items() if value != ""}
-        return {**build_example_fields(self.template, f"{self.subject} {self.body}"), **filled_values}
+        return {**build_example_fields(self.template, self.full_text), **filled_values}
 
 
 def _build_fictional_sample(app: Application, template: TemplateType) -> Correspondence:

@@ -16,7 +16,7 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.documents.convocation_content import offers_proxy_form
 from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters

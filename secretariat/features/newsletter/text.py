@@ -8,7 +8,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, TemplateType
 from secretariat.features.members.rules.members import Purpose
 
 NEWSLETTER = TemplateType(

@@ -10,7 +10,7 @@ from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, Let
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.press import FEATURE
 from secretariat.features.press.queries import has_release_changed, is_release_unwanted
 from secretariat.features.press.routes import CONTACTS_PART, PressRoute

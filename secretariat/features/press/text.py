@@ -16,7 +16,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.text_normalization import drop_repeated_association, name_key
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 from secretariat.features.press.rows import CoverageRow, PressFigures, ReleaseRow
 
 RELEASE_PLACEHOLDER = Placeholder(

@@ -9,7 +9,7 @@ from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, Let
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.service import ProjectsService, is_project_letter_stale
 from secretariat.features.projects.text import TEMPLATES

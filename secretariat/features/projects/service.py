@@ -32,7 +32,7 @@ from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rows import Enclosure
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Recusal, Resolution

@@ -7,7 +7,7 @@ from fractions import Fraction
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_number
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, TemplateType
 from secretariat.features.projects.rows import OpinionRow, ProjectRow
 from secretariat.features.projects.rules import Opinion, ProjectStage, truncate_score
 

@@ -17,8 +17,9 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentRevers
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.mail.text.template_engine import TemplateType
-from secretariat.features.mail.text.template_parser import describe_condition, parse_paragraphs
+from secretariat.features.mail.text.template_conditions import describe_condition
+from secretariat.features.mail.text.template_parser import parse_paragraphs
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import Channel, State
 from tests.helpers.dues_status import reason_text

@@ -13,9 +13,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.progress import Progress
 from secretariat.features.mail.letter_reprinting import print_letters
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.rows import OutgoingMessage
 from secretariat.features.mail.rules.message_states import MessageState, StaleReason
-from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.members.commands import AddConsent, ChangeState, EditMember, NewGuardian
 from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.features.members_tab.ui.address_labels_dialog import load_address_labels

@@ -20,7 +20,8 @@ from secretariat.features.events.rules.events import EventMode
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.member_templates import TEMPLATES as TO_MEMBERS
-from secretariat.features.mail.text.template_engine import EmptyFieldError, TemplateType
+from secretariat.features.mail.text.template_engine import EmptyFieldError
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.members.commands import AddMember, EditMember, NewContact
 from secretariat.features.members.models import Category
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind

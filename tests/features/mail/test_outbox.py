@@ -20,10 +20,10 @@ from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.models import Message, MessageFile
+from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.rows import ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
 from secretariat.features.mail.rules.message_states import MessageState, ReturnReason
-from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules.members import Channel

@@ -12,23 +12,17 @@ from secretariat.features.association.default_letter_texts import (
     load_stock_paragraphs,
 )
 from secretariat.features.mail.templates import build_example_fields
-from secretariat.features.mail.text.template_engine import (
-    CompiledTemplate,
-    TemplateType,
-    check_template,
-    find_merge_field,
-    parse_placeholder,
-)
+from secretariat.features.mail.text.template_conditions import describe_condition, describe_condition_results
+from secretariat.features.mail.text.template_engine import CompiledTemplate, check_template
 from secretariat.features.mail.text.template_parser import (
     TemplateConditionalNode,
     TemplateNode,
     TemplateRawNode,
-    describe_condition,
-    describe_condition_results,
     parse_paragraphs,
     parse_template,
     unparse_template,
 )
+from secretariat.features.mail.text.template_types import TemplateType, find_merge_field, parse_placeholder
 from tests.helpers.rules.template_passages import TEMPLATES, TEXTS, unparse_paragraph
 
 pytestmark = pytest.mark.quick

@@ -15,7 +15,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, MessageState
 from secretariat.features.mail.service.delivery_tracking import InvalidMailDateError
-from secretariat.features.mail.service.queueing import AlreadySentError
+from secretariat.features.mail.service.withdrawing import AlreadySentError
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
 from secretariat.features.meetings.rules.states import MeetingState

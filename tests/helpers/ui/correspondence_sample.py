@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs

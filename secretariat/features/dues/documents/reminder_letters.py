@@ -28,7 +28,7 @@ from secretariat.features.dues.text.letter_template_types import (
 )
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.pdf.letter_content import LetterPart
 
 

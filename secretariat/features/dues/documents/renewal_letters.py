@@ -25,7 +25,7 @@ from secretariat.features.dues.text.letter_template_types import (
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.pdf.letter_content import LetterPart
 
 

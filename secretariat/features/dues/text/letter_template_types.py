@@ -6,7 +6,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, OTHER_REMINDER, REMINDER
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
 _YEAR = MergeField(label=N_("Year of the dues"))
 _CALLED = MergeField(label=N_("Amount requested"), is_personal=True)

@@ -25,7 +25,7 @@ from secretariat.features.events.rules.events import (
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
-from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.pdf.letter_content import LetterLink, LetterPart
 
 CALENDAR = "date"

@@ -38,7 +38,7 @@ from secretariat.features.mail.queries.pending_messages import PendingMessage, l
 from secretariat.features.mail.rows import Enclosure, MailAttachment, MessageRow
 from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID, has_party_record
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind

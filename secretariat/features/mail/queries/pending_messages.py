@@ -78,6 +78,11 @@ class PendingMessage(NamedTuple):
     is_parent_copy: bool = False  # ``party_ids`` are then the children
 
     @property
+    def is_email(self) -> bool:
+        """Return whether ``address`` is an e-mail address rather than the lines of an envelope."""
+        return "@" in self.address
+
+    @property
     def has_guest(self) -> bool:
         """Return whether a recipient has no party record."""
         return NO_PARTY_ID in self.party_ids

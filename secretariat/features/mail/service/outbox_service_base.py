@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, select
+from sqlalchemy import Row, bindparam, select
 
 from secretariat.db.journal_actions import FULLY_SENT_MESSAGE
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
@@ -44,8 +44,6 @@ _FIND_UNSENT = (
 class OutboxBase(BaseService):
     """Hold the helpers shared by the outbox actions."""
 
-    _notified_at = 0.0
-
     def _get_file_identity(self) -> str:
         """Return the inode and name of the database file, which differ for a copy; empty on a server."""
         file = self._store.file
@@ -57,15 +55,19 @@ class OutboxBase(BaseService):
         unit.is_undoable = False
 
     def _find_stale_reason(
-        self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any], at: datetime | None = None
+        self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Message | Row[Any]], at: datetime | None = None
     ) -> StaleReason | None:
-        """Return why the messages of one letter or e-mail must no longer be sent, now or ``at`` a time, or None."""
+        """Return why the messages of one letter or e-mail must no longer be sent, now or ``at`` a time, or None.
+
+        Only the ``id``, ``party_id`` and ``address`` of each message are read.
+        """
         party_ids = [to_recipient_id(message.party_id) for message in messages]
         first = messages[0]
         now = at or self._store.clock.now()
         return find_stale_reason(PendingMessage(unit.session, mailing, party_ids, first.address, now, first.id))
 
     def _notify_if_fully_sent(self, unit: WriteUnit, mailing_id: int) -> None:
+        """Run the ``on_sent`` hook of a mailing's kind if none of its messages remains to be sent."""
         unit.session.flush()
         if unit.session.scalar(_FIND_UNSENT, {"mailing": mailing_id}) is not None:
             return

@@ -83,7 +83,8 @@ def _read_in_current_format(version: Path) -> Iterator[Session]:
         engine = create_sqlite_engine(version, read_only=True)
         stack.callback(engine.dispose)
 
-        if read_current_revision(engine) in list_revisions()[:-1]:
+        is_older_format = read_current_revision(engine) in list_revisions()[:-1]
+        if is_older_format:
             copy = stack.enter_context(make_temp_folder()) / version.name
             copy_database(version, copy, is_checked=False)
             engine = create_sqlite_engine(copy)

@@ -78,6 +78,7 @@ class SendQueueActions(OutboxBase):
     """Manage the send queue. These actions are in no undo history, and notify screens only periodically."""
 
     _mailing_cache: _CachedMailing | None = None
+    _notified_at = 0.0  # the ``time.monotonic`` at which screens were last told of sent e-mails
 
     def _load_cached_mailing(self, unit: WriteUnit, mailing_id: int) -> _CachedMailing:
         """Load a mailing, unless it is the last one used in this delivery run."""
@@ -107,7 +108,8 @@ class SendQueueActions(OutboxBase):
                     self._notify_if_fully_sent(unit, previous_mailing_id)
                 previous_mailing_id = mailing.id
 
-                if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
+                stale_reason = self._find_stale_reason(unit, mailing, claimed)
+                if stale_reason is None:
                     content = load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=message.number, kind=mailing.kind, content=content)
                 self._release_stale_email(unit, mailing, claimed, stale_reason)
@@ -182,7 +184,7 @@ class SendQueueActions(OutboxBase):
                     )
 
     def load_refusal_streak(self, sender: str) -> RefusalStreak:
-        """Load what earlier runs left in doubt for a sender address."""
+        """Load a sender's deferred e-mails, and their permanent refusals after which no e-mail was accepted."""
         deferred = _select_queued(Message.number, Message.reply, Message.state_at).where(
             Message.state == MessageState.LATER, Mailing.sender == sender, Message.reply != ""
         )
@@ -350,6 +352,7 @@ def _change_state(
         _UPDATE_STATE,
         {
             "message_number": number,
+            # The statement has a fixed number of parameters: a single state fills both.
             "old_state": min(states),
             "other_old_state": max(states),
             "new_state": state,

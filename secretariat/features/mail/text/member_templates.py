@@ -8,7 +8,7 @@ from functools import cache
 from secretariat.core.i18n import N_
 from secretariat.features.mail.rules.kinds import ACCESS_ANSWER_KIND
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
 _FIELDS = add_common_fields(
     {
@@ -41,6 +41,11 @@ CUSTOM_TEMPLATE_PREFIX = f"{LETTER.name}:"
 NEW_TEMPLATE = TemplateType(name=CUSTOM_TEMPLATE_PREFIX, label=N_("New template"), fields=_FIELDS, hint=LETTER.hint)
 
 
+def is_custom_template(name: str) -> bool:
+    """Return whether a template's name is that of a letter which the association saved."""
+    return name.startswith(CUSTOM_TEMPLATE_PREFIX)
+
+
 @cache
 def get_custom_template(name: str) -> TemplateType:
     """Return the template type of a letter that the association saved under this prefixed name."""
@@ -49,4 +54,4 @@ def get_custom_template(name: str) -> TemplateType:
 
 def list_custom_templates(names: Iterable[str]) -> tuple[TemplateType, ...]:
     """Return the custom letter templates among these template names, sorted by title."""
-    return tuple(get_custom_template(name) for name in sorted(names) if name.startswith(CUSTOM_TEMPLATE_PREFIX))
+    return tuple(get_custom_template(name) for name in sorted(names) if is_custom_template(name))

@@ -12,13 +12,19 @@ from secretariat.core.locale_formatting import format_date, format_list, format_
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin
 from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions import REGISTRY_ID, TEMPLATE_FACTS, list_fields_tagged
 from secretariat.features.members.rules.members import Gender, PartyKind, format_civility_salutation, infer_gender
+
+# The French endings of an adjective, as in « convoqué(e) ».
+_FEMININE = "e"
+_UNKNOWN_GENDER = "(e)"
+_PLURAL = "s"
+_FEMININE_PLURAL = "es"
 
 MEMBER_FACT_FIELDS: Mapping[str, str] = {f"member_{name}": name for name in TEMPLATE_FACTS}
 """Member attribute by merge field name; the attributes are declared with the member's fields."""
@@ -145,8 +151,8 @@ def format_gender_ending(civilities: Sequence[str]) -> str:
     """Return the French ending of an adjective about the people with these civilities, such as « e » or « s »."""
     gender = _find_common_gender(civilities)
     if len(civilities) > 1:
-        return "es" if gender is Gender.WOMAN else "s"
-    return {Gender.WOMAN: "e", Gender.MAN: "", Gender.NONE: "(e)"}[gender]
+        return _FEMININE_PLURAL if gender is Gender.WOMAN else _PLURAL
+    return {Gender.WOMAN: _FEMININE, Gender.MAN: "", Gender.NONE: _UNKNOWN_GENDER}[gender]
 
 
 def _list_civilities(recipient: LetterRecipientData) -> list[str]:
@@ -203,14 +209,14 @@ def _format_salutation(recipient: LetterRecipientData, call: str, ending: str) -
     """
     family = recipient.family
     is_read_by_members = family is None or (family.adults and set(family.adults) <= set(family.members))
-    if not is_read_by_members or (ending == "(e)" and not recipient.is_organisation):
+    if not is_read_by_members or (ending == _UNKNOWN_GENDER and not recipient.is_organisation):
         return f"{call},"
 
-    if ending == "es":
+    if ending == _FEMININE_PLURAL:
         return pgettext("women", "{civility}, dear members,", civility=call)
-    if ending == "s":
+    if ending == _PLURAL:
         return _("{civility}, dear members,", civility=call)
-    if ending == "e":  # also for a representative: « Madame, cher adhérent » looks like a mistake
+    if ending == _FEMININE:  # also for a representative: « Madame, cher adhérent » looks like a mistake
         return pgettext("woman", "{civility}, dear member,", civility=call)
     return _("{civility}, dear member,", civility=call)
 

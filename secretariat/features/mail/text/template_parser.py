@@ -6,15 +6,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache
 from typing import TypeAlias
 
-from jinja2 import TemplateError, nodes
-
-from secretariat.core.i18n import N_, _
-from secretariat.features.mail.text.template_engine import Placeholder, environment, find_merge_field, parse_placeholder
+from secretariat.features.mail.text.template_types import Placeholder, parse_placeholder
 
 _TAG = re.compile(r"(\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\})", re.S)
 # Empty lines end a paragraph, and a placeholder such as « [ordre du jour] » has its own line.
@@ -168,36 +164,36 @@ def _parse_conditional(
 def parse_paragraphs(text: str) -> tuple[Paragraph, ...]:
     """Split a template at its empty lines; a conditional with its own empty line is a paragraph."""
     parsed: list[Paragraph] = []
-    current: list[TemplateNode] = []
+    open_nodes: list[TemplateNode] = []
 
     def close(gap: str = "", *, is_off: bool = False) -> None:
-        nonlocal current
-        if current or gap:
-            parsed.append(Paragraph(tuple(current), gap, is_off))
-        current = []
+        nonlocal open_nodes
+        if open_nodes or gap:
+            parsed.append(Paragraph(tuple(open_nodes), gap, is_off))
+        open_nodes = []
 
     def add_text(literal: str) -> None:
         for rank, piece in enumerate(_GAP.split(literal)):
             is_gap = rank % 2 == 1
-            if is_gap and parsed and not current and not parsed[-1].gap:
+            if is_gap and parsed and not open_nodes and not parsed[-1].gap:
                 parsed[-1] = replace(parsed[-1], gap=piece)
             elif is_gap:
                 close(piece)
             elif piece:
-                current.append(TemplateTextNode(piece))
+                open_nodes.append(TemplateTextNode(piece))
 
     for node in parse_template(text):
         if isinstance(node, TemplateTextNode):
             add_text(node.text)
         elif isinstance(node, TemplateRawNode) and node.raw.startswith(_OFF) and node.raw.endswith(_END):
             close()
-            current = list(parse_template(node.raw[len(_OFF) : -len(_END)]))
+            open_nodes = list(parse_template(node.raw[len(_OFF) : -len(_END)]))
             close(is_off=True)
-        elif not current and _ends_with_paragraph_break(node):
-            current = [node]
+        elif not open_nodes and _ends_with_paragraph_break(node):
+            open_nodes = [node]
             close()
         else:
-            current.append(node)
+            open_nodes.append(node)
 
     close()
     return tuple(parsed)
@@ -209,98 +205,3 @@ def _ends_with_paragraph_break(node: TemplateNode) -> bool:
         return False
     last = node.cases[-1].body[-1]
     return isinstance(last, TemplateTextNode) and _GAP.search(last.text) is not None
-
-
-def find_personal_conditions(text: str) -> tuple[str, ...]:
-    """Return the distinct conditions of a template that depend on the recipient."""
-    conditions: dict[str, None] = {}
-
-    def walk(parts: Sequence[TemplateNode]) -> None:
-        for node in parts:
-            if isinstance(node, TemplateConditionalNode):
-                for case in node.cases:
-                    fields = [find_merge_field(name) for name in re.findall(r"\w+", case.condition)]
-                    if any(field is not None and field.is_personal for field in fields):
-                        conditions[case.condition] = None
-                    walk(case.body)
-
-    walk(parse_template(text))
-    return tuple(conditions)
-
-
-def describe_condition_results(results: Sequence[tuple[str, bool]]) -> str:
-    """Describe (condition, is true) pairs in words: « L’adhérent vote, l’adresse n’est pas connue »."""
-    facts = []
-    for condition, holds in results:
-        if test := _parse_condition(condition):
-            facts += _split_test(test, holds, nodes.And)
-    stated = {_describe_test(*fact) for fact in facts}
-
-    texts = []
-    or_word = _("or")
-    for fact in facts:
-        # Of « A or B », what another fact rules out is left unsaid.
-        options = [
-            _describe_test(test, holds)
-            for test, holds in _split_test(*fact, nodes.Or)
-            if _describe_test(test, not holds) not in stated - {""}
-        ]
-        if all(options) and (len(options) == 1 or stated.isdisjoint(options)):
-            texts.append(f" {or_word} ".join(options))
-
-    text = ", ".join(dict.fromkeys(filter(None, texts)))
-    return text[:1].upper() + text[1:]
-
-
-def describe_condition(condition: str) -> str:
-    """Describe a template condition in words that follow « si »; empty for a custom or invalid condition."""
-    test = _parse_condition(condition)
-    return _describe_test(test, True) if test else ""
-
-
-def _parse_condition(condition: str) -> nodes.Node | None:
-    try:
-        (statement,) = environment.parse("{% if " + condition + " %}{% endif %}").body
-    except TemplateError:
-        return None
-    return statement.test if isinstance(statement, nodes.If) else None
-
-
-def _split_test(test: nodes.Node, holds: bool, joint: type[nodes.Node]) -> list[tuple[nodes.Node, bool]]:
-    """Return the (test, is true) pairs that ``joint`` joins; « not (A or B) » joins two with ``And``."""
-    if isinstance(test, nodes.Not):
-        return _split_test(test.node, not holds, joint)
-    if isinstance(test, (nodes.And, nodes.Or)) and isinstance(test, joint) == holds:
-        return _split_test(test.left, holds, joint) + _split_test(test.right, holds, joint)
-    return [(test, holds)]
-
-
-def _describe_test(test: nodes.Node, holds: bool) -> str:
-    if isinstance(test, nodes.Name):
-        field = find_merge_field(test.name)
-        if field is not None and field.if_so:
-            return _(field.if_so if holds else field.if_not)
-        return ""
-    if isinstance(test, nodes.Not):
-        return _describe_test(test.node, not holds)
-    if isinstance(test, (nodes.And, nodes.Or)):
-        first = _describe_test(test.left, holds)
-        second = _describe_test(test.right, holds)
-        joint = N_("{first} and {second}") if isinstance(test, nodes.And) == holds else N_("{first} or {second}")
-        return _(joint, first=first, second=second) if first and second else ""
-    return ""
-
-
-def evaluate_condition(condition: str, values: Mapping[str, object]) -> bool:
-    """Evaluate a template condition with merge field values; True if it is empty or fails."""
-    if not condition:
-        return True
-    try:
-        return bool(_compile_condition(condition)(**values))
-    except (TemplateError, TypeError, ValueError, ArithmeticError):
-        return True
-
-
-@lru_cache(maxsize=256)
-def _compile_condition(condition: str) -> Callable[..., object]:
-    return environment.compile_expression(condition)

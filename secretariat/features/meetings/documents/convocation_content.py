@@ -20,7 +20,8 @@ from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     format_gender_ending,
 )
-from secretariat.features.mail.text.template_engine import compile_template, may_use_field
+from secretariat.features.mail.text.template_engine import compile_template
+from secretariat.features.mail.text.template_types import may_use_field
 from secretariat.features.meetings.documents.convocation_values import (
     BLANK_RECIPIENT,
     DOTTED_LINE,

@@ -15,7 +15,7 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
-from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.features.meetings.documents.convocation_values import build_meeting_values
 from secretariat.features.meetings.finished_minutes.rows import PostMeetingTasks, SealRow, SignedDocumentRow
 from secretariat.features.meetings.finished_minutes.rules import format_fingerprint

@@ -33,7 +33,7 @@ from secretariat.features.mail.text.member_templates import (
     TEMPLATES,
     list_custom_templates,
 )
-from secretariat.features.mail.text.template_engine import (
+from secretariat.features.mail.text.template_types import (
     Placeholder,
     TemplateType,
     find_custom_merge_fields,

@@ -15,7 +15,7 @@ from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_short_day_month, format_time, join_details
 from secretariat.core.member_kind import MemberKind
-from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.features.newsletter.commands import SaveTender
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer, NewsletterProgrammeLine, TenderRow

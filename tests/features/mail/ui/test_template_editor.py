@@ -13,7 +13,8 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.features.association.default_letter_texts import load_stock_paragraphs
 from secretariat.features.mail.text.member_templates import LETTER
-from secretariat.features.mail.text.template_engine import CompiledTemplate, TemplateType
+from secretariat.features.mail.text.template_engine import CompiledTemplate
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.shared.letter_editor import FieldOriginPopup, LetterTemplateEditor

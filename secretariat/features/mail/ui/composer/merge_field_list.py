@@ -13,8 +13,8 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.default_letter_texts import load_stock_paragraphs
 from secretariat.features.mail.text.merge_fields import MEMBER_FACT_FIELDS, ORGANISATION_FIELDS
-from secretariat.features.mail.text.template_engine import TemplateType, find_custom_merge_fields
 from secretariat.features.mail.text.template_parser import TemplateFieldNode
+from secretariat.features.mail.text.template_types import TemplateType, find_custom_merge_fields
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor, describe_tile, draw_tile, tile_width
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap

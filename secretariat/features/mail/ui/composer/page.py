@@ -31,7 +31,7 @@ from secretariat.features.mail.rows import ExtraRecipient, MailAttachment
 from secretariat.features.mail.rules.recipient_ids import find_unused_stand_in_id, has_party_record
 from secretariat.features.mail.templates import check_template_content, get_letter_template, load_correspondence
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, LETTER
-from secretariat.features.mail.text.template_engine import find_merge_field
+from secretariat.features.mail.text.template_types import find_merge_field
 from secretariat.features.mail.ui.composer.data import (
     ComposerData,
     can_add_recipients,

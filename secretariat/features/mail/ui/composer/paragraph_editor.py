@@ -29,7 +29,7 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QLayout, QSizePolicy, QTextEdit
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.core.tones import OptionalTone, Tone
-from secretariat.features.mail.text.template_engine import find_merge_field
+from secretariat.features.mail.text.template_conditions import describe_condition, evaluate_condition
 from secretariat.features.mail.text.template_parser import (
     Paragraph,
     TemplateBranch,
@@ -38,11 +38,10 @@ from secretariat.features.mail.text.template_parser import (
     TemplateNode,
     TemplateRawNode,
     TemplateTextNode,
-    describe_condition,
-    evaluate_condition,
     parse_template,
     unparse_template,
 )
+from secretariat.features.mail.text.template_types import find_merge_field
 from secretariat.ui import indicator_painting, theme
 from secretariat.ui.widgets.basic_controls import column, label, row
 from secretariat.ui.widgets.layout_containers import Panel

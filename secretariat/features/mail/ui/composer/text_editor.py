@@ -13,8 +13,8 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.association.service import TemplateConflictError
-from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.mail.text.template_parser import parse_template
+from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT

@@ -11,18 +11,17 @@ from PySide6.QtGui import QCloseEvent, QGuiApplication, QKeyEvent, QKeySequence,
 from PySide6.QtWidgets import QApplication, QFrame, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.mail.text.template_engine import BOX, BOX_END, TemplateType, find_merge_field
+from secretariat.features.mail.text.template_conditions import describe_condition_results, evaluate_condition
 from secretariat.features.mail.text.template_parser import (
     Paragraph,
     TemplateBranch,
     TemplateConditionalNode,
     TemplateNode,
-    describe_condition_results,
-    evaluate_condition,
     parse_paragraphs,
     parse_template,
     unparse_template,
 )
+from secretariat.features.mail.text.template_types import BOX, BOX_END, TemplateType, find_merge_field
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList, MergeFieldMenu
 from secretariat.features.mail.ui.composer.paragraph_editor import (
     ParagraphEditor,
