@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.core.text_normalization import normalize
 from secretariat.core.total_row_detection import mentions_total
+from secretariat.features.member_import.activity_cells import split_activities
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
@@ -24,6 +24,7 @@ from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly, compute_share, is_label, is_person_name_cell
 
 NAME_KEYS = ("last_name", "first_name", *WHOLE_NAME_KEYS)
+# The fields whose columns may turn out to hold dues: none, extra information, and those that say so.
 _WEAK_KEYS = ("", KEPT_AS_EXTRA, *(field.key for field in FIELDS if field.may_hold_dues))
 _CLASS_TITLE = re.compile(r"(?:\d\w* )?(?:cours|activite|atelier|discipline)")
 _NO_CLASS_TITLE = re.compile(
@@ -32,37 +33,6 @@ _NO_CLASS_TITLE = re.compile(
 _DUES_NAME = re.compile(r"cotisation|adhesion", re.IGNORECASE)
 _MAX_NAMES = 40
 _MIN_EXPLAINED_SHARE = 0.7
-
-
-def split_activities(cell: str, is_known: Callable[[str], object]) -> list[str]:
-    """Split a cell into names of activities. A known name stays whole, even with a « + » or a comma."""
-    if is_known(cell):
-        return [collapse_spaces(cell)]
-
-    names = []
-    for part in map(collapse_spaces, re.split(r"[;\n]|,(?!\d)|\+(?! ?\d+ ans)", cell)):
-        pieces = [piece.strip() for piece in re.split(r"/|&| et | - ", part)]
-        if is_known(part):
-            names.append(part)
-        elif all(map(is_known, pieces)):
-            names += pieces
-        else:
-            names += part.split(" / ")
-    return [name for name in names if not is_blank(name)]
-
-
-def find_compound_names(cells: Iterable[str], is_known: Callable[[str], object]) -> set[str]:
-    """Return the cells, such as « Solfège + instrument », that are repeated and of which no part comes alone."""
-    counts = Counter(cells)
-    whole_keys = set(map(build_rate_key, counts))
-    names = set()
-    for cell, count in counts.items():
-        parts = split_activities(cell, is_known)
-        if "+" not in cell or count == 1:
-            continue
-        if not any(is_known(part) or build_rate_key(part) in whole_keys for part in parts):
-            names.add(cell)
-    return names
 
 
 def _build_column_item(position: int, price: Decimal | None = None) -> str:
@@ -89,10 +59,11 @@ class DuesColumnDetector:
         for row in table.rows[:SAMPLE_ROW_COUNT]:
             name = " ".join(cell for key, cell in zip(mapping.keys, row.cells, strict=True) if key in NAME_KEYS)
             is_summary = mentions_total(name) or is_summary_row(row.cells)
-            if name.strip() and not is_summary and sum(map(bool, row.cells)) > 1:
+            filled_count = sum(map(bool, row.cells))
+            if name.strip() and not is_summary and filled_count > 1:
                 self._lines.append(row.cells)
                 self._sections.append(section)
-            elif sum(map(bool, row.cells)) == 1:
+            elif filled_count == 1:
                 section = "".join(row.cells)
             else:
                 other_rows.append(row.cells)
@@ -102,7 +73,7 @@ class DuesColumnDetector:
     def detect(self) -> MemberColumnMapping:
         """Return the mapping with the roles that the cells show, and with the columns to ask about."""
         for position in self._list_free_positions():
-            self._recognise_names(position)
+            self._assign_by_known_names(position)
 
         discounts = [position for position, role in self._mapping.roles.items() if role is ColumnRole.DISCOUNT]
         positions = sorted((*self._list_free_positions(), *discounts))
@@ -111,7 +82,7 @@ class DuesColumnDetector:
             self._assign(position, money.roles.get(position))
         self._mapping = replace(self._mapping, asked=frozenset(money.asked), schedule=frozenset(money.schedule))
 
-        candidates = self._find_activity_candidates(money.price_position)
+        candidates = self._assign_likely_activities(money.price_position)
         for position in sorted(money.summed_positions & candidates.keys()):
             del candidates[position]  # the total proves that it is charged
             if self._is_common_fee(position):
@@ -145,7 +116,8 @@ class DuesColumnDetector:
         positions = []
         for position, key in enumerate(self._mapping.keys):
             cells = self._list_cells(position)
-            is_identifier = key in ("", "number") and len(set(cells)) * 3 > len(cells) * 2  # mostly distinct values
+            are_mostly_distinct = len(set(cells)) * 3 > len(cells) * 2
+            is_identifier = key in ("", "number") and are_mostly_distinct
             if is_money_title(self._headers[position]):  # the title « Pass'Sport » passes for that of a password
                 is_identifier = False
             is_taken = position in self._mapping.roles or position in self._exported or position in self._mapping.asked
@@ -159,13 +131,16 @@ class DuesColumnDetector:
     def _is_rate(self, name: str) -> bool:
         return build_rate_key(name) in self._rate_keys
 
+    def _has_class_title(self, position: int) -> bool:
+        return bool(_CLASS_TITLE.match(normalize(self._headers[position])))
+
     def _find_named_role(self, header: str) -> ColumnRole | None:
         if self._is_activity(header):
             return ColumnRole.ACTIVITY
         # « Cotisation » may be the name of the only rate, and still hold what was paid.
         return ColumnRole.FEE if self._is_rate(header) and not _DUES_NAME.fullmatch(header) else None
 
-    def _recognise_names(self, position: int) -> None:
+    def _assign_by_known_names(self, position: int) -> None:
         """Give its role to a column that names the club's rates or activities, in its cells or above ticks."""
         cells = self._list_cells(position)
         if are_mostly(self._is_rate, cells) and "category" not in self._mapping.keys:
@@ -179,8 +154,8 @@ class DuesColumnDetector:
         elif are_mostly(is_tick, cells) and (role := self._find_named_role(self._headers[position])):
             self._assign(position, role)
 
-    def _find_activity_candidates(self, price_position: int | None) -> dict[int, ColumnRole]:
-        """Return the columns that may hold new activities, and assign those for which there is evidence."""
+    def _assign_likely_activities(self, price_position: int | None) -> dict[int, ColumnRole]:
+        """Assign the columns that evidently hold new activities, and return all those that may, by position."""
         candidates = {}
         for position in self._list_free_positions():
             if self._mapping.keys[position] == KEPT_AS_EXTRA and (role := self._guess_role(position)):
@@ -188,14 +163,17 @@ class DuesColumnDetector:
 
         likely = self._find_priced_columns(candidates, price_position)
         for position, role in candidates.items():
-            header = self._headers[position]
-            is_titled = price_position is not None and _CLASS_TITLE.match(normalize(header))
-            _name, header_price = split_priced_name(header)
+            is_titled = price_position is not None and self._has_class_title(position)
+            _name, header_price = split_priced_name(self._headers[position])
             if position in likely or position in self._prices or is_titled or header_price:
                 self._assign(position, role)
 
+        # Beside a column that names the club's own activities, only the assigned candidates are offered.
         roles = self._mapping.roles
-        if any(role is ColumnRole.ACTIVITIES and position not in candidates for position, role in roles.items()):
+        has_known_column = any(
+            role is ColumnRole.ACTIVITIES and position not in candidates for position, role in roles.items()
+        )
+        if has_known_column:
             candidates = {position: role for position, role in candidates.items() if position in roles}
         for position, role in roles.items():
             if role is ColumnRole.ACTIVITY and not self._is_activity(self._headers[position]):
@@ -217,7 +195,7 @@ class DuesColumnDetector:
         names = [build_rate_key(name) for cell in cells for name in split_activities(cell, self._is_activity)]
         are_repeated = 1 < len(set(names)) <= min(len(names) * 2 / 3, _MAX_NAMES)
         are_labels = are_mostly(is_label, cells) and not are_mostly(is_person_name_cell, cells)
-        return ColumnRole.ACTIVITIES if are_labels and (are_repeated or _CLASS_TITLE.match(title)) else None
+        return ColumnRole.ACTIVITIES if are_labels and (are_repeated or self._has_class_title(position)) else None
 
     def _find_priced_columns(self, candidates: dict[int, ColumnRole], price_position: int | None) -> set[int]:
         """Return the candidates without which the amounts of the list cannot be explained."""
@@ -227,7 +205,7 @@ class DuesColumnDetector:
         # Drop each column that explains nothing, trying those titled like a class last.
         priced = dict(candidates)
         best = self._score_columns(priced, price_position)
-        for position in sorted(candidates, key=lambda other: bool(_CLASS_TITLE.match(normalize(self._headers[other])))):
+        for position in sorted(candidates, key=self._has_class_title):
             others = {other: role for other, role in priced.items() if other != position}
             score = self._score_columns(others, price_position)
             is_dropped_on_tie = score > 0 or candidates[position] is ColumnRole.ACTIVITIES

@@ -1,20 +1,16 @@
 """Read, preview and save the activities and the lasting discounts of an imported list."""
 
-import re
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from decimal import Decimal
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
-from secretariat.core.money import Currency
+from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.member_import.amount_cells import is_blank
+from secretariat.features.member_import.discount_cells import parse_discount
 from secretariat.features.member_import.hookspecs import OrderedChoice
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.member_refs import resolve_ref
@@ -23,45 +19,6 @@ from secretariat.features.members.mutations.dues_options import set_activities, 
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts, load_taken_activities
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.text import format_discount
-
-_DISCOUNT = re.compile(
-    r"(?P<before>\D*?)[-−–]?\s*(?P<number>\d[\d\s]*(?:[.,]\d+)?)\s*"
-    r"(?P<unit>%|€|euros?\b|eur\b|f ?cfp\b)?(?P<after>.*)",
-    re.IGNORECASE,
-)
-_ONLY_SEASON = re.compile(r"(?:, )?(?P<year>20\d\d)\S* (?:seulement|only)$")  # as the export of members writes it
-
-
-def parse_discount(cell: str, header: str, currency: Currency) -> Discount | None:
-    """Parse « 10 % », « −15 € » or « 50 % (arbitre) »; None for no discount. Raises ``UserError``.
-
-    A bare number is a sum, unless the header has « % » or it is a fraction, as spreadsheets store percentages.
-    """
-    if is_blank(cell):
-        return None
-
-    match = _DISCOUNT.fullmatch(cell)
-    reason = f"{match['before']} {match['after']}".strip(" ()-–:,·") if match else ""
-    if match is None or (reason and not match["unit"]):  # « 2e enfant » is not 2 €
-        raise UserError(N_("Write a percentage or a sum, for example 10 % or 15 €."))
-
-    number = Decimal("".join(match["number"].split()).replace(",", "."))
-    if not number:
-        return None
-
-    unit = match["unit"]
-    is_fraction = not unit and number <= 1
-    if is_fraction:
-        number *= 100
-    if is_fraction or "%" in (unit or header):
-        discount = Discount(percent=None if number % 1 else int(number), reason=reason)
-    else:
-        discount = Discount(amount=number, reason=reason)
-    discount.check(currency)
-
-    if season := _ONLY_SEASON.search(reason):
-        return replace(discount, reason=reason[: season.start()], year=int(season["year"]))
-    return discount
 
 
 class ListedOptions:
@@ -80,8 +37,8 @@ class ListedOptions:
         self.discounted_refs: set[int] = set()
         self.hashes: dict[int, list[str]] = defaultdict(list)
 
-    def remember(self, ref: int, *fact: object) -> bool:
-        """Note a value of a member's line for the next import, and return whether the last one did not have it."""
+    def record_value(self, ref: int, *fact: object) -> bool:
+        """Keep the hash of a line's value for the next import, and return whether the last one did not have it."""
         value_hash = hash_imported_value(*fact)
         self.hashes[ref].append(value_hash)
         return value_hash not in self._imported_hashes.get(ref, "")
@@ -92,7 +49,7 @@ class ListedOptions:
         not_offered = set() if offered is None else set(stored).difference(offered)
         names = sorted({*listed, *not_offered})
 
-        is_new_value = self.remember(ref, "activities", *sorted(listed))
+        is_new_value = self.record_value(ref, "activities", *sorted(listed))
         if is_new_value and names != sorted(stored):
             self.activities[ref] = tuple(names)
 
@@ -105,7 +62,7 @@ class ListedOptions:
 
         stored = set(self.activities.get(ref, self._stored_activities.get(ref, {}).values()))
         names = taken | (stored - declined)
-        is_new_value = self.remember(ref, "options", *sorted(taken))
+        is_new_value = self.record_value(ref, "options", *sorted(taken))
         if is_new_value and names != stored:
             self.activities[ref] = tuple(sorted(names))
 
@@ -118,7 +75,7 @@ class ListedOptions:
         self.discounted_refs.add(ref)
         stored = self._stored_discounts.get(ref)
         is_stored = stored is not None and replace(stored, reason=discount.reason) == discount
-        is_new_value = self.remember(ref, "discount", cell)
+        is_new_value = self.record_value(ref, "discount", cell)
         if is_new_value and not is_stored:
             self.discounts[ref] = discount
 

@@ -108,7 +108,7 @@ def _flag_shared_details(
         if not shared:
             continue
 
-        first_line_by_value: dict[Any, int] = {}
+        first_line_by_value: dict[str | None, int] = {}
         for index, value in zip(unmatched, values, strict=True):
             if value not in shared or index in matches.doubts:
                 continue
@@ -119,9 +119,11 @@ def _flag_shared_details(
                 candidate = build_member_candidate(row, LIKELY_DUPLICATE_SCORE)
                 name = row.name
             else:
-                first_index = first_line_by_value.setdefault(value, index)
-                first = drafts[first_index]
-                if first is draft or not _may_be_duplicate(key, draft, first.kind, first.folded_name, first.values):
+                if value not in first_line_by_value:
+                    first_line_by_value[value] = index
+                    continue
+                first = drafts[first_line_by_value[value]]
+                if not _may_be_duplicate(key, draft, first.kind, first.folded_name, first.values):
                     continue
                 candidate = build_line_candidate(first, LIKELY_DUPLICATE_SCORE)
                 name = first.name
@@ -165,7 +167,7 @@ def _is_other_person(draft: MemberImportDraft, name: str, values: Mapping[str, A
 
 def _has_other_details(draft: MemberImportDraft, name: str, values: Mapping[str, Any]) -> bool:
     """Return whether a line has another first name, and another birth date or else another e-mail and address."""
-    if draft.folded_name.partition(" ")[0] in name.split():
+    if _get_first_name(draft.folded_name) in name.split():
         return False
     if draft.values.get("born_on") and values.get("born_on"):
         return has_conflicting_values(draft.values, values, ("born_on",))
@@ -174,6 +176,10 @@ def _has_other_details(draft: MemberImportDraft, name: str, values: Mapping[str,
 
     streets = {name_key(record.get("street") or "") for record in (draft.values, values)} - {""}
     return len(streets) == 2 and has_conflicting_values(draft.values, values, ("email",))
+
+
+def _get_first_name(folded_name: str) -> str:
+    return folded_name.partition(" ")[0]
 
 
 def _are_relatives(name: str, other: str) -> bool:
@@ -376,13 +382,13 @@ def _flag_changed_family_names(
     """Flag lines with the first name and birth date of an unmatched member, who may have married."""
     taken = set(matches.party_ids.values())
     free = (row for row in existing if row.born_on and row.id not in taken)
-    by_birth: dict[object, MemberIdentity] = {(row.born_on, normalize(row.name).partition(" ")[0]): row for row in free}
+    by_birth: dict[object, MemberIdentity] = {(row.born_on, _get_first_name(normalize(row.name))): row for row in free}
     if not by_birth:
         return
 
     for index in matches.list_unmatched(drafts):
         draft = drafts[index]
-        if row := by_birth.get((draft.values.get("born_on"), draft.folded_name.partition(" ")[0])):
+        if row := by_birth.get((draft.values.get("born_on"), _get_first_name(draft.folded_name))):
             reason = _("Same first name and date of birth as “{name}”.", name=row.name)
             matches.doubts[index] = SuspectedDuplicate(
                 candidate=build_member_candidate(row, _MIN_SIMILARITY), reason=reason
@@ -413,11 +419,12 @@ def _normalize_town(name: str) -> str:
     return min(map(name_key, town_key(normalize(name)).split("\n")), key=len)  # « stetienne »
 
 
-def _are_word_prefixes(short: Sequence[str], whole: list[str]) -> bool:
-    """Return whether each word of ``short`` begins a different word of ``whole``, which is consumed."""
+def _are_word_prefixes(short: Sequence[str], whole: Sequence[str]) -> bool:
+    """Return whether each word of ``short`` begins a different word of ``whole``."""
+    unused = list(whole)
     for word in sorted(short, key=len, reverse=True):
-        started = next((full_word for full_word in whole if full_word.startswith(word)), None)
+        started = next((full_word for full_word in unused if full_word.startswith(word)), None)
         if started is None:
             return False
-        whole.remove(started)
+        unused.remove(started)
     return True

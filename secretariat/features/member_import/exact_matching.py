@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from itertools import islice, product
 from typing import Any, NamedTuple
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
+from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEditsByParty
 from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS, MOBILE_PREFIXES
@@ -26,7 +25,7 @@ from secretariat.features.member_import.repeated_lines import (
     strip_leading_zeros,
 )
 from secretariat.features.member_import.rows import ImportDuplicateCandidate
-from secretariat.features.members.models import ImportMapping, Membership, Party
+from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.queries.members import load_former_numbers, select_current_memberships
@@ -42,12 +41,6 @@ _NUMBER_CONFLICT_SCORE = 90
 
 _MatchKey = tuple[Any, ...]
 """``(type, value, name)`` for a detail together with the name, or ``(type, value)`` for a value alone."""
-
-MERGED_LINES_KEY = "merged"
-"""Key under which a saved layout stores the lines that the user matched to members; see :func:`hash_draft`."""
-
-UNDECIDED_LINES_KEY = "undecided"
-"""Key under which a saved layout stores, by file digest, the keys of the possible duplicates left undecided."""
 
 
 class MemberIdentity(NamedTuple):
@@ -102,26 +95,6 @@ def redirect_merged_numbers(session: Session, drafts: Sequence[MemberImportDraft
             draft.values["number"] = numbers.get(strip_leading_zeros(number), number)
 
 
-def load_previous_matches(session: Session) -> dict[str, int]:
-    """Load the party id that the user chose for lines of earlier imports, by line hash; 0 means skipped."""
-    layouts = session.scalars(select(ImportMapping.fields).order_by(ImportMapping.id))
-    return {mark: party_id for fields in layouts for mark, party_id in fields.get(MERGED_LINES_KEY, {}).items()}
-
-
-def load_undecided_lines(session: Session, digest: str) -> set[int]:
-    """Load the keys of the possible duplicates that the last import of a file left undecided."""
-    layouts = session.scalars(select(ImportMapping.fields))
-    return {key for fields in layouts for key in fields.get(UNDECIDED_LINES_KEY, {}).get(digest, ())}
-
-
-def hash_draft(draft: MemberImportDraft) -> str:
-    """Return a hash of name, postcode and birth date that finds the line in later lists without storing them."""
-    parts = (draft.match_key, *(str(draft.values.get(key, "")) for key in ("postcode", "born_on")))
-    if draft.is_second:
-        parts += ("second",)
-    return hashlib.sha256("\n".join(parts).encode()).hexdigest()[:20]
-
-
 def match_existing_members(
     drafts: Sequence[MemberImportDraft],
     existing: Sequence[MemberIdentity],
@@ -147,7 +120,7 @@ def match_existing_members(
     if merged:
         free = {row.id for row in existing} - taken
         for index in list(match_keys):
-            party_id = merged.get(hash_draft(drafts[index]), 0)
+            party_id = merged.get(hash_draft(drafts[index]), SKIPPED_LINE)
             if party_id in free:
                 matches.party_ids[index] = party_id
                 matches.matched_by_user.add(index)
@@ -194,7 +167,7 @@ def _match_by_keys(
                 continue
             del match_keys[index]
 
-            key_type = key[0]
+            key_type, *_values = key
             namesakes = lookup.get(("name", draft.match_key), []) if key_type == "register" else []
             if namesakes and all(namesake.id != matched.id for namesake in namesakes):
                 matches.doubts[index] = _build_register_conflict(namesakes[0], matched)

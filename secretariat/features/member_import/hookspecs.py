@@ -146,10 +146,12 @@ class ListedPayments(Protocol):
     """Read the amounts due and the payments of an imported member list, and enrol its members."""
 
     @property
-    def notes(self) -> Collection[str]: ...
+    def notes(self) -> Collection[str]:
+        """Return the remarks about the list as a whole."""
 
     @property
-    def recorded(self) -> int: ...
+    def recorded(self) -> int:
+        """Return the number of payments that ``record`` saved."""
 
     @property
     def columns(self) -> frozenset[int]:

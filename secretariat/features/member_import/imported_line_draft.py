@@ -7,7 +7,11 @@ from typing import Any
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import compute_name_keys, name_key_from_normalized, normalize
+from secretariat.core.text_normalization import (
+    compute_name_keys,
+    name_key_from_normalized,
+    normalize,
+)
 from secretariat.features.member_import.couples import CoupleLine
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
@@ -158,3 +162,8 @@ def assign_name_keys(drafts: Sequence[MemberImportDraft]) -> None:
     named = [draft for draft in drafts if draft.name not in NO_NAMES]
     for draft, keys in zip(named, compute_name_keys([draft.name for draft in named]), strict=True):
         draft.folded_name, draft.match_key = keys
+
+
+def format_person_name(draft: MemberImportDraft) -> str:
+    """Return an imported person's name, with the civility if the first name is unknown: « Mme DUVAL »."""
+    return draft.name if draft.values.get("first_name") else f"{draft.values.get('civility', '')} {draft.name}".strip()

@@ -26,6 +26,7 @@ from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
+from secretariat.features.member_import.activity_cells import find_compound_names, split_activities
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
 from secretariat.features.member_import.apply_import import apply_member_change, insert_imported_members
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, PRICE_ROLES, ColumnRole
@@ -33,15 +34,12 @@ from secretariat.features.member_import.column_detection import detect_other_par
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
 from secretariat.features.member_import.deciding_columns import DecidingColumns
-from secretariat.features.member_import.dues_columns import find_compound_names, split_activities
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.duplicate_detection import match_drafts
+from secretariat.features.member_import.earlier_choices import hash_draft, load_previous_matches, load_undecided_lines
 from secretariat.features.member_import.exact_matching import (
     MemberIdentity,
-    hash_draft,
     load_member_identities,
-    load_previous_matches,
-    load_undecided_lines,
     redirect_merged_numbers,
 )
 from secretariat.features.member_import.exported_columns import is_record_export
@@ -576,10 +574,10 @@ class MemberImporter:
         for index, _position, cell in self._take_cells(ColumnRole.HOUSEHOLD):
             if self._drafts[index].kind is PartyKind.PERSON and not is_blank(cell):
                 households[normalize(cell)].append(self._refs[index])
-                links.read_housemates(self._refs[index], cell)
+                links.plan_housemates(self._refs[index], cell)
 
         for name, refs in households.items():
-            are_new = [self._options.remember(ref, "household", name) for ref in refs]
+            are_new = [self._options.record_value(ref, "household", name) for ref in refs]
             if any(are_new) and not all(map(self._keeps_family, refs)):
                 yield refs
 
@@ -749,7 +747,7 @@ class MemberImporter:
                 if self._keeps_family(ref) or (ref in self._exported_refs and ColumnRole.GUARDIAN not in by_role):
                     is_used = True
                 elif filled and ref in person_refs:
-                    is_used = links.read_guardian(ref, by_role)
+                    is_used = links.plan_listed_guardian(ref, by_role)
 
             for position, cell in filled.items():
                 self._pop_extra(draft, position)
@@ -766,7 +764,7 @@ class MemberImporter:
                 draft.add_note(get_column_title(self._source.table, position), cell)
                 continue
 
-            is_new_value = self._options.remember(ref, "head", normalize(cell))
+            is_new_value = self._options.record_value(ref, "head", normalize(cell))
             if is_new_value:
                 links.attach(ref, head_ref)
 
@@ -781,7 +779,7 @@ class MemberImporter:
             cells = self._get_cells(indexes[ref])
             by_role = {role: cells[position] for position, role in roles.items() if cells[position]}
             if ColumnRole.GUARDIAN in by_role:
-                links.read_guardian(ref, by_role)
+                links.plan_listed_guardian(ref, by_role)
 
     def _get_couple(self, index: int) -> tuple[int, int] | None:
         """Return the references of the two people of a split line if both are imported, else None."""

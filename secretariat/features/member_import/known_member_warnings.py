@@ -10,7 +10,8 @@ from sqlalchemy.orm import Session, aliased
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
-from secretariat.features.member_import.exact_matching import MemberIdentity, hash_draft, load_previous_matches
+from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft, load_previous_matches
+from secretariat.features.member_import.exact_matching import MemberIdentity
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.repeated_lines import (
     MemberImportMatches,
@@ -33,7 +34,7 @@ def flag_deleted_members(
     If the same file ``was_imported`` before, all its unmatched lines are flagged.
     """
     deleted = _load_deleted_name_keys(session)
-    left_out = {mark for mark, party_id in load_previous_matches(session).items() if not party_id}
+    left_out = {mark for mark, party_id in load_previous_matches(session).items() if party_id == SKIPPED_LINE}
     if not (was_imported or deleted or left_out):
         return
 

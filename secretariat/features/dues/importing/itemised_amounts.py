@@ -30,7 +30,7 @@ from secretariat.features.member_import.amount_cells import (
     sum_cell,
 )
 from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES, PRICE_ROLES, ColumnRole
-from secretariat.features.member_import.dues_options import parse_discount
+from secretariat.features.member_import.discount_cells import parse_discount
 from secretariat.features.member_import.hookspecs import ListedDuesSource
 from secretariat.features.member_import.money_columns import is_voucher_title
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA

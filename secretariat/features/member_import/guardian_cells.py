@@ -1,0 +1,73 @@
+"""Parse the cells of a list that name a child's guardian."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.identifier_validation import check_email, check_phone
+from secretariat.core.text_normalization import normalize, split_words
+from secretariat.features.association.queries import load_territory
+from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.couples import split_couple_line
+from secretariat.features.member_import.household_detection import (
+    Resident,
+)
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, NameOrder, split_full_name
+
+_EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
+
+_PHONE = re.compile(r"\+?\d[\d .-]{7,}\d")
+
+_RELATION = re.compile(r"\(.*?\)|\b(?:(?:sa|son|ses|la|le|les) )?(?:m[eè]re|p[eè]re|maman|papa|parents?)\b", re.I)
+
+_NO_NAME = frozenset(("", "non", "oui", "x", "majeur", "majeure", "adulte", "aucun", "neant", "lui meme", "elle meme"))
+
+
+def parse_guardian(
+    session: Session, cells: Mapping[ColumnRole, str], child: Resident
+) -> tuple[NewContact | None, bool]:
+    """Return the person in cells such as « Marc LOUVEL (père) 06 12… », and whether nothing else is in them."""
+    text = cells.get(ColumnRole.GUARDIAN, "")
+    email = cells.get(ColumnRole.GUARDIAN_EMAIL) or _find_first(_EMAIL, text)
+    phone = cells.get(ColumnRole.GUARDIAN_PHONE) or _find_first(_PHONE, text)
+    name = " ".join(_RELATION.sub(" ", _PHONE.sub(" ", _EMAIL.sub(" ", text))).split()).strip(" -–,;:/?")
+    if normalize(name).replace("-", " ") in _NO_NAME:
+        return None, False
+
+    couple = split_couple_line(("full_name",), (name,), {})
+    parts = couple.names[0] if couple else split_full_name(name, _detect_relative_order(name, child))
+    if first_name := cells.get(ColumnRole.GUARDIAN_FIRST_NAME):
+        parts = parts._replace(first_name=first_name, last_name=name)
+
+    details: dict[str, Any] = {}
+    with suppress(UserError):
+        details["email"] = check_email(email) if email else ""
+    with suppress(UserError):
+        details["mobile"] = check_phone(phone, load_territory(session).value, child.postcode) if phone else ""
+
+    guardian = NewContact(civility=parts.civility, first_name=parts.first_name, last_name=parts.last_name, **details)
+    are_details_valid = "email" in details and "mobile" in details
+    return guardian, couple is None and are_details_valid
+
+
+def _find_first(pattern: re.Pattern[str], text: str) -> str:
+    match = pattern.search(text)
+    return match.group() if match else ""
+
+
+def _detect_relative_order(name: str, child: Resident) -> NameOrder:
+    """Return the order of a parent's name, from the place of the child's family name in it."""
+    words = split_words(name)
+    family = split_words(child.last_name)
+    if words[-len(family) :] == family:
+        return NameOrder(family_first=False)
+    if words[: len(family)] == family:
+        return NameOrder(family_first=True)
+    return UNKNOWN_ORDER
