@@ -54,7 +54,7 @@ class Resident:
     phone: str = ""
     born_on: date | None = None
     household_rate: str = ""
-    """Name of the person's rate if it is owed once by a household."""
+    """Key of the person's rate if it is owed once by a household."""
 
 
 class PersonGroups:
@@ -103,7 +103,7 @@ def _split_neighbours(neighbours: list[Resident]) -> list[list[Resident]]:
     groups = _group_by(neighbours, _get_family_key)
     with_relatives = {person.ref for group in groups for person in group}
     others = [person for person in neighbours if is_one_home or person.ref not in with_relatives]
-    max_names = _MAX_NAMES_IN_FAMILY if is_one_home else 2
+    max_names = _MAX_NAMES_IN_FAMILY if is_one_home else _MAX_NAMES_AT_ADDRESS
     for sharers in _group_by(others, lambda person: person.household_rate):
         if _count_names(sharers) <= max_names and len(_group_by(sharers, _get_family_key)) < 2:
             groups.append(sharers)

@@ -56,21 +56,21 @@ class StoredImageConsents:
 
     def describe(self, party_id: int | None, answer: ImageAnswer | None) -> list[Difference]:
         """List the change that an answer makes, if it makes one."""
-        if answer is None or (party_id is not None and not self._is_applied(party_id, answer)):
+        if answer is None or (party_id is not None and not self._changes_record(party_id, answer)):
             return []
         before = format_image_answer(not answer.accepts) if party_id in self._accepts else ""
         return [Difference(label=_("Image rights"), before=before, after=format_image_answer(answer.accepts))]
 
     def list_warnings(self, party_id: int, answer: ImageAnswer | None) -> list[str]:
         """List a warning if the record says the opposite of the list and is kept."""
-        if answer is None or self._accepts.get(party_id) == answer.accepts or self._is_applied(party_id, answer):
+        if answer is None or self._accepts.get(party_id) == answer.accepts or self._changes_record(party_id, answer):
             return []
         kept = format_image_answer(not answer.accepts)
         return [_("The record keeps “{answer}”, although the list says the opposite. Edit it if needed.", answer=kept)]
 
     def record(self, unit: WriteUnit, party_id: int, answer: ImageAnswer | None, file_name: str, today: date) -> None:
         """Record an answer that changes something, with the list's name and question as its proof."""
-        if answer is None or not self._is_applied(party_id, answer):
+        if answer is None or not self._changes_record(party_id, answer):
             return
 
         wording = _("{field}: {value}", field=_("From the list “{file}”", file=file_name), value=answer.question)
@@ -90,7 +90,7 @@ class StoredImageConsents:
         else:
             withdraw_party_consent(unit, party_id, Purpose.IMAGE, today, wording)
 
-    def _is_applied(self, party_id: int, answer: ImageAnswer) -> bool:
+    def _changes_record(self, party_id: int, answer: ImageAnswer) -> bool:
         if self._accepts.get(party_id) == answer.accepts:
             return False
 

@@ -67,7 +67,11 @@ class MemberImportDraft:
         self.warnings: tuple[str, ...] = ()
         self.reasons: tuple[str, ...] = ()
         self.note_lines: tuple[str, ...] = ()
-        self.handling = self.section = self.name = self.folded_name = self.match_key = ""
+        self.handling = ""
+        self.section = ""
+        self.name = ""
+        self.folded_name = ""
+        self.match_key = ""
 
         self.is_state_inferred = False
         """Whether the state was inferred, e.g. from a past leaving date; it then applies to new members only."""
@@ -82,6 +86,7 @@ class MemberImportDraft:
         self.couple: CoupleLine | None = None
         """The two people that the line names, whether or not it was split."""
         self.is_second = False
+        """Whether this draft is the second person of a line that was split."""
 
     @property
     def key(self) -> int:
@@ -128,15 +133,16 @@ class MemberImportDraft:
         """Turn the contact of a line without an organisation into an individual member."""
         contacts = self.values.pop("contacts", ())
         if contacts:
-            person_values = {name: value for name in PERSON_FACTS if (value := getattr(contacts[0], name))}
+            contact = contacts[0]
+            person_values = {name: value for name in PERSON_FACTS if (value := getattr(contact, name))}
             self.values |= {"first_name": "", **person_values}
             self.values.pop("name", None)
-            if contacts[0].function:
-                self.values.setdefault("extra", {})[BY_KEY["function"].label] = contacts[0].function
+            if contact.function:
+                self.values.setdefault("extra", {})[BY_KEY["function"].label] = contact.function
             self.kind = PartyKind.PERSON
             self.reasons = ()
             self.may_be_member = False
-            self.set_name(contacts[0].name)
+            self.set_name(contact.name)
 
     def set_inferred_state(self, state: State | None) -> str:
         """Set a state that applies only if the member is new, and return its label.
