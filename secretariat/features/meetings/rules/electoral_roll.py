@@ -1,5 +1,19 @@
 """Define the entries of the electoral roll, and decide who may vote."""
 
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+from typing import Any
+
+from secretariat.core.date_parsing import add_months
+from secretariat.core.i18n import N_, Reason
+from secretariat.features.association.rules import (
+    Statutes,
+    VotingRightsCutoff,
+)
+
 # The reasons for having no vote.
 _CONSULTATIVE = N_("category “{category}” without a vote")
 _TOO_RECENT = N_("member only since {date}")
@@ -33,20 +47,6 @@ _GUARDIAN_NOTES = {
     (False, False): N_("represented by their legal guardian"),
     (True, False): N_("represented by her legal guardian"),
 }
-
-from __future__ import annotations
-
-from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
-from typing import Any
-
-from secretariat.core.date_parsing import add_months
-from secretariat.core.i18n import Reason
-from secretariat.features.association.rules import (
-    Statutes,
-    VotingRightsCutoff,
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
