@@ -52,7 +52,7 @@ from secretariat.features.meetings.queries.advance_voters import load_imported_b
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, VoteChannel, VoteProcedure
-from secretariat.features.meetings.service.roll import ensure_frozen_roll
+from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries

@@ -14,7 +14,7 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError
 from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState
-from secretariat.features.meetings.service.meetings import MeetingStateError
+from secretariat.features.meetings.service.lifecycle import MeetingStateError
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meeting_newcomers import join
 from tests.helpers.services.meetings_sample import prepare

@@ -15,7 +15,8 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.rules.states import DocumentState, MeetingState
-from secretariat.features.meetings.service.meetings import MeetingInUseError, MeetingStateError
+from secretariat.features.meetings.service.lifecycle import MeetingStateError
+from secretariat.features.meetings.service.meetings import MeetingInUseError
 from secretariat.features.meetings.service_base import MeetingEndedError
 from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.meetings_sample import build_assembly, prepare

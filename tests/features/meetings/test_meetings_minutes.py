@@ -15,7 +15,7 @@ from secretariat.features.meetings.commands import RecordPresence, SaveMinutes
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
 from secretariat.features.meetings.pdf.minutes import write_minutes
 from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesState
-from secretariat.features.meetings.service.meetings import MeetingStateError
+from secretariat.features.meetings.service.lifecycle import MeetingStateError
 from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from tests.helpers.meetings import read_minutes_draft

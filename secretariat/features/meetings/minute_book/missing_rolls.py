@@ -26,7 +26,7 @@ def freeze_missing_rolls(store: Store) -> None:
             return
 
     # Imported here so that an ordinary start does not load the services of meetings.
-    from secretariat.features.meetings.service.roll import restore_roll
+    from secretariat.features.meetings.service.frozen_roll import restore_roll
 
     with store.write_upkeep("") as unit:
         unit.is_undoable = False

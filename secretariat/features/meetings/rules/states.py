@@ -62,6 +62,7 @@ SECOND_CONVOCATION = 2
 
 ATTENDING_STATUSES = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
 ATTENDING_OR_REPRESENTED = (*ATTENDING_STATUSES, AttendanceStatus.REPRESENTED)
+ABSENT_OR_EXCUSED = (AttendanceStatus.ABSENT, AttendanceStatus.EXCUSED)
 LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
 SERIES = {
     MeetingKind.ORDINARY: "AGO",

@@ -14,7 +14,7 @@ from secretariat.features.meetings.queries.attendance_totals import (
 )
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, find_totals_errors
-from secretariat.features.meetings.service.roll import ensure_frozen_roll
+from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 

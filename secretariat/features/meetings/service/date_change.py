@@ -10,13 +10,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date
 from secretariat.db.column_types import UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Declaration
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.mutations import take_decision_reference
@@ -75,16 +74,17 @@ def _move_timestamps(unit: WriteUnit, meeting: Meeting, former_on: date) -> None
     zone = ZoneInfo(meeting.time_zone)
     records: list[Record] = load_records_by(session, Resolution.meeting_id, meeting.id)
 
+    recorded_on = former_on
     sitting = find_record_by(session, LiveMeeting.meeting_id, meeting.id)
     if sitting is not None and sitting.opened_at is not None:
         # These times come from the computer's clock, which may have been right all along.
-        former_on = sitting.opened_at.astimezone(zone).date()
+        recorded_on = sitting.opened_at.astimezone(zone).date()
         if sitting.closed_at is None:
             return
         records += [sitting, *_load_live_records(session, meeting.id)]
 
     for record in records:
-        _shift_record(record, meeting.held_on - former_on, zone)
+        _shift_record(record, meeting.held_on - recorded_on, zone)
 
 
 def _load_live_records(session: Session, meeting_id: int) -> list[Record]:
@@ -133,10 +133,3 @@ def _move_end_of_term(election: Election, held_on: date, former_on: date) -> Non
     elif ends_on <= held_on:
         message = N_("The mandates end on {date}. Correct the election first.")
         raise ValidationError({"held_on": UserError(message, date=format_date(ends_on))})
-
-
-@document_language()
-def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
-    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
-    label = _(kind.label)
-    return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

@@ -36,13 +36,10 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.presence import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.service.date_change import (
-    format_default_meeting_title,
-    propagate_date_change,
-    update_reference,
-)
+from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
+from secretariat.features.meetings.service.frozen_roll import offer_roll_update
 from secretariat.features.meetings.service.postponement import record_postponement_if_announced
-from secretariat.features.meetings.service.roll import offer_roll_update
+from secretariat.features.meetings.text.meeting_phrases import format_default_meeting_title
 from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
@@ -155,6 +152,7 @@ def _clear_attendance(unit: WriteUnit, meeting: Meeting, former_on: date) -> Non
 
 
 def _get_deadlines(meeting: Meeting) -> dict[str, date | None]:
+    """Return the dates that are set relative to the day of the meeting, by attribute name."""
     columns = (Meeting.proxies_due_on, Meeting.candidacies_due_on, Meeting.roll_on)
     return {column.key: getattr(meeting, column.key) for column in columns}
 
@@ -183,6 +181,7 @@ def _keep_proxies_timely(unit: WriteUnit, meeting: Meeting, proxies: list[Proxy]
 
 
 def _update_majorities(unit: WriteUnit, meeting: Meeting, former_rules: dict[Resolution, MajorityRule]) -> None:
+    """Give the new statutory majority to the votes that followed the former one. Any other is kept."""
     for resolution, rule in _load_statutory_majorities(unit, meeting).items():
         if get_resolution_rule(resolution) == former_rules[resolution]:
             set_majority_rule(resolution, rule)
@@ -202,7 +201,7 @@ def _update_statutes(unit: WriteUnit, meeting: Meeting, former_on: date) -> None
     if meeting.statutes is None or not has_ticked_attendance(unit, meeting):
         return
     if load_statutes_on(session, meeting.kind, former_on) != load_statutes_on(session, meeting.kind, meeting.held_on):
-        meeting.statutes = None
+        meeting.statutes = None  # Otherwise the new snapshot would be a copy of the stored one.
         meeting.statutes = build_statutes_snapshot(session, meeting)
 
 

@@ -17,20 +17,14 @@ from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.committees.mutations import get_or_create_committee
-from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNSENT_STATES
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.mail.rules.message_states import QUEUED_STATES
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
-from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.proxies.mutations import changing_attendance, has_ticked_attendance
 from secretariat.features.meetings.queries.absences import load_absence_rows, load_absence_warnings
-from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
-from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import can_replace_roll
 from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
 from secretariat.features.meetings.queries.meeting_list import load_meeting_rows
@@ -48,33 +42,45 @@ from secretariat.features.meetings.queries.voters import load_children, load_joi
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import (
-    ENDED_MEETING_STATES,
-    SERIES,
     MeetingState,
     MinutesState,
     awaits_closing,
-    format_meeting_reference,
 )
 from secretariat.features.meetings.rules.takeover_warnings import find_takeover_warnings
 from secretariat.features.meetings.service.agenda import AgendaActions
+from secretariat.features.meetings.service.attendance_ticks import ask_whether_video_counts
 from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
 from secretariat.features.meetings.service.convocation_sending import mark_convened, withdraw_convocations
 from secretariat.features.meetings.service.convocations import ConvocationActions
-from secretariat.features.meetings.service.date_change import format_default_meeting_title
-from secretariat.features.meetings.service.roll import (
-    RollActions,
-    ask_whether_video_counts,
-    delete_frozen_roll,
-    offer_roll_update,
+from secretariat.features.meetings.service.frozen_roll import delete_frozen_roll, offer_roll_update
+from secretariat.features.meetings.service.lifecycle import (
+    MeetingStateError,
+    add_meeting,
+    ensure_committee_id,
+    mark_meeting_ended,
 )
+from secretariat.features.meetings.service.roll import RollActions
 from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
     check_meeting_editable,
-    check_meeting_not_ended,
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
+from secretariat.features.meetings.text.meeting_phrases import format_default_meeting_title, format_quorum_count
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
+
+_ENDING_LABELS = {
+    MeetingState.CLOSED: N_("{title} held"),
+    MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
+    MeetingState.CANCELLED: N_("{title} cancelled"),
+}
+
+
+class MeetingInUseError(UserError):
+    """The meeting has dependent records, so it can be cancelled but not deleted."""
+
+
+class NoAssemblyError(NotFoundError):
+    """Raised when no general assembly is left to convene."""
 
 
 class DraftMinutesActions(MeetingsServiceBase):
@@ -111,31 +117,6 @@ class DraftMinutesActions(MeetingsServiceBase):
             if meeting.minutes_state is MinutesState.NONE:
                 meeting.minutes_state = MinutesState.DRAFT
             return unit.add(minutes).version
-
-
-_COMMITTEE_KINDS = {
-    MeetingKind.BOARD: CommitteeKind.BOARD,
-    MeetingKind.BUREAU: CommitteeKind.BUREAU,
-    MeetingKind.COMMISSION: CommitteeKind.COMMISSION,
-}
-
-_ENDING_LABELS = {
-    MeetingState.CLOSED: N_("{title} held"),
-    MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
-    MeetingState.CANCELLED: N_("{title} cancelled"),
-}
-
-
-class MeetingInUseError(UserError):
-    """The meeting has dependent records, so it can be cancelled but not deleted."""
-
-
-class NoAssemblyError(NotFoundError):
-    """Raised when no general assembly is left to convene."""
-
-
-class MeetingStateError(UserError):
-    """The meeting cannot move from its current state to the requested one."""
 
 
 class MeetingsService(AgendaActions, ConvocationActions, RollActions, AttendanceTotalsActions, DraftMinutesActions):
@@ -377,51 +358,3 @@ def _ask_whether_held(quorum: QuorumCount) -> bool:
             highlights_alternative=quorum.is_reached,
         )
     )
-
-
-def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:
-    """Return the id of the committee that holds this kind of meeting, creating it if needed."""
-    body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
-    return get_or_create_committee(unit, body_kind).id
-
-
-def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
-    """Create a meeting without an agenda, under the next reference of its kind and calendar year."""
-    assert command.held_on is not None
-    rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
-    year = command.held_on.year
-    number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
-    zone = association_queries.load_time_zone(unit.session)
-
-    # The minutes print who convened, so no default may stand for it.
-    convener = load_convener_label(unit.session, rules, command.held_on) if rules.specifies("convening_organ") else ""
-    return unit.save(
-        Meeting,
-        None,
-        command,
-        title=title,
-        body_id=body_id,
-        reference=format_meeting_reference(command.kind, year, number),
-        time_zone=zone,
-        blank_proxies=find_usual_blank_policy(unit.session, body_id),
-        convened_by=collapse_spaces(command.convened_by) or convener,
-    )
-
-
-def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
-    """Mark a meeting as held, without a quorum, or cancelled.
-
-    Raises ``MeetingEndedError`` if it has already ended, and ``MeetingStateError`` for another state, or to mark a
-    coming meeting as held.
-    """
-    if state not in ENDED_MEETING_STATES:
-        raise MeetingStateError(N_("Specify whether the meeting was held, did not reach its quorum, or was cancelled."))
-    check_meeting_not_ended(meeting)
-    if state is not MeetingState.CANCELLED and meeting.held_on > today:
-        raise MeetingStateError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
-
-    if meeting.statutes is None and state is not MeetingState.CANCELLED:
-        meeting.statutes = build_statutes_snapshot(unit.session, meeting)
-    meeting.state = state
-    if state is MeetingState.CANCELLED:
-        withdraw_convocations(unit, meeting, UNSENT_STATES)

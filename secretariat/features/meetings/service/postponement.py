@@ -138,17 +138,17 @@ def replace_postponements(
     if tuple(rows) == load_postponement_rows(unit.session, meeting):
         return
 
-    former = load_postponement_records(unit.session, meeting.id)
+    unmatched_records = load_postponement_records(unit.session, meeting.id)
     for row in rows:
         record = Postponement(meeting_id=meeting.id, planned_on=row.planned_on, convened_on=row.convened_on)
-        if same := next((other for other in former if other.planned_on == row.planned_on), None):
-            record.convened_way = same.convened_way
-            record.last_mailing_id = same.last_mailing_id
-            former.remove(same)
-            unit.delete(same)
+        if known := next((other for other in unmatched_records if other.planned_on == row.planned_on), None):
+            record.convened_way = known.convened_way
+            record.last_mailing_id = known.last_mailing_id
+            unmatched_records.remove(known)
+            unit.delete(known)
         unit.add(record)
 
-    for record in former:
+    for record in unmatched_records:
         if record.last_mailing_id is not None:
             raise UserError(
                 N_("Convocations were sent for {date}. Keep this date among the former dates."),

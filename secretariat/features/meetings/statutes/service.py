@@ -28,7 +28,7 @@ from secretariat.features.meetings.queries.applicable_statutes import build_stat
 from secretariat.features.meetings.queries.electoral_roll import draw_up_roll
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions, load_roll_record
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.service.roll import offer_roll_update
+from secretariat.features.meetings.service.frozen_roll import offer_roll_update
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview

@@ -499,3 +499,10 @@ def format_quorum_count(quorum: QuorumCount) -> str:
     if quorum.is_reached:
         return _("The quorum is reached: {counted} of {base} ({needed} required).", **values)
     return _("The quorum is not reached: {counted} of {base} ({needed} required).", **values)
+
+
+@document_language()
+def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
+    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
+    label = _(kind.label)
+    return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

@@ -33,7 +33,8 @@ from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.electoral_roll import RollChange, find_guardian_note
 from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
 from secretariat.features.meetings.rules.proxies import ProxyStatus
-from secretariat.features.meetings.service.roll import offer_children, save_roll_lines
+from secretariat.features.meetings.service.attendance_ticks import offer_children
+from secretariat.features.meetings.service.frozen_roll import save_roll_lines
 from secretariat.features.meetings.service_base import check_meeting_editable
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Guardianship, Party

@@ -20,7 +20,8 @@ from secretariat.features.meetings.queries.applicable_statutes import build_stat
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.service.roll import ask_whether_video_counts, ensure_frozen_roll
+from secretariat.features.meetings.service.attendance_ticks import ask_whether_video_counts
+from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll
 from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 

@@ -73,8 +73,8 @@ from secretariat.features.meetings.rules.states import (
     MinutesState,
     awaits_closing,
 )
-from secretariat.features.meetings.service.meetings import mark_meeting_ended
-from secretariat.features.meetings.service.roll import freeze_final_roll
+from secretariat.features.meetings.service.frozen_roll import freeze_final_roll
+from secretariat.features.meetings.service.lifecycle import mark_meeting_ended
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.printed_list import write_listing
 

@@ -37,8 +37,8 @@ from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition, build_entry_key
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.convocation_sending import mark_convened
+from secretariat.features.meetings.service.frozen_roll import offer_roll_update
 from secretariat.features.meetings.service.postponement import replace_postponements
-from secretariat.features.meetings.service.roll import offer_roll_update
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 # Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.

@@ -39,8 +39,8 @@ from secretariat.features.meetings.queries import live_meeting as live_meeting_q
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.presence import Elector, MovementKind, ParticipationMode
-from secretariat.features.meetings.service.date_change import format_default_meeting_title
 from secretariat.features.meetings.service.date_correction import changing_date
+from secretariat.features.meetings.text.meeting_phrases import format_default_meeting_title
 from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
 
 

@@ -1,0 +1,170 @@
+"""Freeze, update and delete the stored roll of a meeting, inside a unit of work."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import date
+
+from secretariat.core.i18n import _
+from secretariat.core.questions import chooses_alternative
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.models.meetings import Meeting, Roll, RollLine
+from secretariat.features.meetings.proxies.mutations import (
+    changing_attendance,
+)
+from secretariat.features.meetings.queries.electoral_roll import (
+    can_replace_roll,
+    load_college_weights,
+    load_roll_detail,
+    serialize_reasons,
+)
+from secretariat.features.meetings.queries.meetings import (
+    load_attendance_records,
+    load_meeting_statutes,
+    load_roll_record,
+)
+from secretariat.features.meetings.queries.roll_update import load_updated_roll
+from secretariat.features.meetings.rows import RollDetail
+from secretariat.features.meetings.rules.electoral_roll import (
+    RollEntry,
+    compare_rolls,
+    find_guardian_note,
+)
+from secretariat.features.meetings.text.roll_update import build_update_question
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
+
+
+def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Freeze the roll on which minutes are being finished, unless it is frozen already."""
+    detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+    # Without an attendance list nothing was counted, and a roll would make every member of a committee absent.
+    if detail.frozen_at is None and (meeting.totals or load_attendance_records(unit.session, meeting.id)):
+        save_frozen_roll(unit, meeting, detail)
+
+
+def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Freeze a roll for minutes finished without one. Those listed with a vote keep it, whatever changed since."""
+    detail = load_updated_roll(unit.session, meeting, today)
+    entries = {entry.party_id: entry for entry in detail.entries}
+
+    for row in load_attendance_records(unit.session, meeting.id):
+        if row.party_id is None or not row.votes:
+            continue
+        if entry := entries.get(row.party_id):
+            note = find_guardian_note(entry.reasons)
+            entries[row.party_id] = replace(entry, votes=row.votes, may_vote=True, reasons=(note,) if note else ())
+        else:
+            entries[row.party_id] = RollEntry(
+                membership_id=None,
+                party_id=row.party_id,
+                number="",
+                name=row.name,
+                sort_key=build_name_sort_key(row.name),
+                representative=row.organisation,
+                college="",
+                votes=row.votes,
+                may_vote=True,
+            )
+
+    save_frozen_roll(unit, meeting, replace(detail, entries=tuple(entries.values())))
+
+
+def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Freeze the roll of a meeting as of its reference date, unless it is frozen already."""
+    if load_roll_record(unit.session, meeting.id) is not None:
+        return
+
+    detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+    save_frozen_roll(unit, meeting, detail)
+    if meeting.kind in ASSEMBLIES:
+        # Replies noted in advance carry the votes of an earlier forecast.
+        copy_votes_to_attendance(unit, meeting, detail.entries)
+
+
+def offer_roll_update(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Draw up a frozen roll again, unless something final rests on it. Asks first if a count would change.
+
+    The roll of a meeting that is still to come becomes a forecast again.
+    """
+    unit.session.flush()
+    if load_roll_record(unit.session, meeting.id) is None or not can_replace_roll(unit.session, meeting):
+        return
+
+    if meeting.held_on > today:
+        delete_frozen_roll(unit, meeting)
+        return
+
+    frozen = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+    updated = load_updated_roll(unit.session, meeting, today)
+    affects_counts = any(difference.affects_counts for difference in compare_rolls(frozen.entries, updated.entries))
+    if affects_counts and chooses_alternative(build_update_question(frozen, updated)):
+        return
+    replace_roll(unit, meeting, updated, today)
+
+
+def replace_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, today: date) -> None:
+    """Freeze ``detail`` in place of a meeting's roll, and bring its attendance list in line."""
+    with changing_attendance(unit, meeting, today):
+        delete_frozen_roll(unit, meeting)
+        save_frozen_roll(unit, meeting, detail, _("Electoral roll updated"))
+        copy_votes_to_attendance(unit, meeting, detail.entries)
+
+
+def copy_votes_to_attendance(unit: WriteUnit, meeting: Meeting, entries: Iterable[RollEntry]) -> None:
+    """Give each party on the attendance list her votes on the roll, or none if she is not on it."""
+    votes = {entry.party_id: entry.votes for entry in entries}
+    for row in load_attendance_records(unit.session, meeting.id):
+        if row.party_id is not None:
+            row.votes = votes.get(row.party_id, 0)
+
+
+def delete_frozen_roll(unit: WriteUnit, meeting: Meeting) -> None:
+    """Delete the frozen roll of a meeting, if it has one."""
+    if (roll := load_roll_record(unit.session, meeting.id)) is not None:
+        for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
+            unit.delete(line)
+        unit.delete(roll)
+
+
+def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, correction: str = "") -> None:
+    """Store the electoral roll of an assembly, or the member list of a committee, as frozen."""
+    roll = unit.add(
+        Roll(
+            meeting_id=meeting.id,
+            reference_on=detail.reference_on,
+            frozen_at=unit.now,
+            college_weights=load_college_weights(unit.session),
+        )
+    )
+    save_roll_lines(unit, roll.id, detail.entries, correction)
+
+
+def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry], correction: str = "") -> None:
+    """Add entries to a stored roll; ``correction`` explains an addition made after freezing."""
+    unit.insert_rows(
+        RollLine,
+        [
+            {
+                "roll_id": roll_id,
+                "party_id": entry.party_id,
+                "number": collapse_spaces(entry.number),
+                "name": collapse_spaces(entry.name),
+                "sort_key": collapse_spaces(entry.sort_key),
+                "representative": collapse_spaces(entry.representative),
+                "college": collapse_spaces(entry.college),
+                "votes": entry.votes,
+                "may_vote": entry.may_vote,
+                "weight": entry.weight,
+                "is_admitted": entry.is_admitted,
+                "correction": correction,
+                "history": [change.to_json() for change in entry.changes] or None,
+                "membership_id": entry.membership_id,
+                "reasons": serialize_reasons(entry.reasons),
+            }
+            for entry in entries
+        ],
+    )
