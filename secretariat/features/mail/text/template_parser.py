@@ -93,6 +93,11 @@ class Paragraph:
         return _END not in unparse_template(self.nodes)
 
 
+def switch_off(source: str) -> str:
+    """Wrap a paragraph's source in the comment that keeps it from being printed."""
+    return f"{_OFF}{source}{_END}"
+
+
 def unparse_template(parts: Sequence[TemplateNode]) -> str:
     """Convert parsed nodes back to their template text."""
     return "".join(map(_unparse_node, parts))

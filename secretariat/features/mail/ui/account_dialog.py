@@ -2,30 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, QUrl, Signal
-from PySide6.QtGui import QGuiApplication, QKeyEvent
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from shiboken6 import delete
 
-from secretariat.core.errors import SecretariatError, UserError
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.progress import Progress
-from secretariat.core.user_dirs import documents_folder
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.account_advice import (
-    AccountAdvice,
     build_google_advice,
     build_registration_advice,
     build_relay_advice,
-    describe_microsoft_bounces,
-    describe_personal_microsoft_mailbox,
     describe_unreadable_mailbox,
 )
 from secretariat.features.mail.account_discovery import detect_mail_provider
@@ -55,22 +50,20 @@ from secretariat.features.mail.rules.smtp import (
     MailProvider,
     find_provider_by_smtp_server,
 )
+from secretariat.features.mail.ui.account_test_panel import BY_MICROSOFT, AccountTestPanel
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
+from secretariat.features.mail.ui.drafts_folder_form import DraftsFolderForm
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.icons import set_icon
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.widgets.basic_controls import (
-    Pill,
-    ThemedIcon,
     add_page,
     button,
-    clear_layout,
     column,
     divider_line,
     label,
@@ -82,277 +75,20 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
 from secretariat.ui.widgets.value_edits import CountEdit
 
-_TOP = Qt.AlignmentFlag.AlignTop
 _SIZE = QSize(888, 680)  # the most that a 1366 × 768 screen allows
 _LEFT_WIDTH = 466
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _SERVER_FIELDS = ("server", "port", "encryption", "username", "incoming")
-# The methods of sending; the others are the keys of ``RELAYS``.
+_SEND_DIRECTLY = "here"
+_PREPARE_DRAFTS = "drafts"
+_MODES = (_SEND_DIRECTLY, _PREPARE_DRAFTS)  # in the order of their pages
 _BY_PASSWORD = "password"
-_BY_MICROSOFT = "microsoft"
-_ACCOUNT_HALTS = (
-    SendingHaltReason.PASSWORD,
-    SendingHaltReason.UNTYPED,
-    SendingHaltReason.SIGN_IN,
-    SendingHaltReason.SERVER,
-)
-"""Reasons for which sending stops until the user checks the account."""
-
-
-class AccountTestPanel(Panel):
-    """Show the progress of the account test, or one page of advice."""
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__("window", margins=(24, 18, 24, 18), spacing=14, parent=parent)
-        self.title = label("", "sub")
-        self._lines = column(spacing=14)
-        self.progress_label = label(_("Testing…"), "muted")
-        self.add(self.title, self._lines, self.progress_label, None)
-        self.show_intro()
-
-    def _set_page(self, title: str, *parts: QWidget) -> None:
-        self.title.setText(title)
-        self._shows_browser_prompt = False
-        self.progress_label.hide()
-        clear_layout(self._lines)
-        self._add(*parts)
-
-    def _add(self, *parts: QWidget) -> None:
-        for part in parts:
-            self._lines.addWidget(part)
-
-    def show_intro(self) -> None:
-        """Explain the account test before it has run."""
-        self._set_page(
-            _("Check"),
-            label(
-                _("Secrétariat checks your password, then sends you a test e-mail."),
-                "muted",
-                wrap=True,
-            ),
-        )
-
-    def start_progress(self) -> None:
-        """Clear the panel and show that the test is running."""
-        self._set_page(_("Check"))
-        self.progress_label.show()
-
-    def add_success(self, step: str, detail: str = "") -> None:
-        """Add a line for a test step that succeeded."""
-        labels = [label(step, "medium")]
-        if detail:
-            labels.append(label(detail, "small", wrap=True))
-        self._add(
-            wrap_layout(row((ThemedIcon("checkcircle", "ok_fill"), _TOP), (column(*labels, spacing=1), 1), spacing=10))
-        )
-
-    def add_warning(self, text: str) -> None:
-        """Add a line for a problem that does not prevent sending."""
-        self._add(wrap_layout(row((ThemedIcon("alert", "warn_fill"), _TOP), (label(text, wrap=True), 1), spacing=10)))
-
-    def add_failure(self, reason: str) -> None:
-        """End the progress display with the reason why the test failed."""
-        if self._shows_browser_prompt:
-            self.start_progress()
-        self.progress_label.hide()
-        self._add(_build_failure(reason))
-
-    def show_failure_with_steps(self, reason: str, advice: AccountAdvice) -> None:
-        """Show why the test failed in place of the advice's introduction, and keep its steps."""
-        self.show_advice(replace(advice, introduction=""))
-        self._lines.insertWidget(0, _build_failure(reason))
-
-    def show_inbox_prompt(self) -> None:
-        """Ask the user to check that the test e-mail arrived."""
-        self.progress_label.hide()
-        card = CardPanel(margins=(16, 12, 16, 12), spacing=2)
-        card.add(
-            label(_("Check your inbox"), "strong"),
-            label(_("Look for the message “Secrétariat test”. Check your spam folder too."), wrap=True),
-        )
-        self._add(card)
-
-    def show_advice(self, advice: AccountAdvice, *footer: QWidget) -> None:
-        """Show numbered steps, with a button that opens the page of the first one."""
-        first, *others = advice.steps
-        page = button(_("Open"), icon="globe", on=partial(self._open_page, advice.url), compact=True)
-
-        parts: list[QWidget] = []
-        if advice.introduction:
-            parts.append(label(advice.introduction, wrap=True))
-        parts.append(_build_numbered_step(1, first, page))
-        parts.extend(_build_numbered_step(number, step) for number, step in enumerate(others, 2))
-        if advice.note:
-            parts.append(label(advice.note, "muted", wrap=True))
-        self._set_page(advice.title, *parts, *footer)
-
-    def _open_page(self, url: str) -> None:
-        open_external_url(QUrl(url), lambda: self._add(label(url, wrap=True)))
-
-    def show_registration_help(self, choose_method: Callable[[str], object]) -> None:
-        """Explain how to obtain a client id, and offer the relays to those who cannot."""
-        offer = label(_("Otherwise, a free service can send for you:"), wrap=True)
-        self.show_advice(build_registration_advice(), offer, _build_relay_buttons(choose_method))
-
-    def show_personal_mailbox_help(self, choose_method: Callable[[str], object]) -> None:
-        """Advise a relay for a personal Microsoft mailbox that has no client id."""
-        steps = button(
-            _("Get an application ID anyway"), "link", on=partial(self.show_registration_help, choose_method)
-        )
-        self._set_page(
-            _("Microsoft no longer accepts passwords"),
-            label(describe_personal_microsoft_mailbox(), wrap=True),
-            label(_("It is simpler to let a free service send for you. Replies still come to you."), wrap=True),
-            _build_relay_buttons(choose_method),
-            wrap_layout(row(steps, None)),
-        )
-
-    def show_relay_for_personal_mailbox(self, relay: MailProvider, choose_method: Callable[[str], object]) -> None:
-        """Explain why a Hotmail address goes through a relay, and how."""
-        introduction = _(
-            "Hotmail and Outlook.com no longer accept your password here. {name}, a free service, can send your "
-            "e-mails for you. Replies still come to you.",
-            name=relay.name,
-        )
-        sign_in = button(_("I have a Microsoft application ID"), "link", on=partial(choose_method, _BY_MICROSOFT))
-        self.show_advice(replace(build_relay_advice(relay), introduction=introduction), wrap_layout(row(sign_in, None)))
-
-    def explain_sign_in(self, choose_method: Callable[[str], object]) -> None:
-        """Explain the sign-in with Microsoft before it starts."""
-        steps = button(
-            _("How to get the application ID"), "link", on=partial(self.show_registration_help, choose_method)
-        )
-        self._set_page(
-            _("How it works"),
-            label(
-                _("You sign in on Microsoft’s page, in your browser. Secrétariat never sees your password."), wrap=True
-            ),
-            label(describe_microsoft_bounces(), "muted", wrap=True),
-            wrap_layout(row(steps, None)),
-        )
-
-    def show_browser_prompt(self, url: str, cancel: Callable[[], object]) -> None:
-        """Ask the user to finish signing in, with a link to copy in case no browser opened."""
-        copy = button(_("Copy the link"), on=lambda: QGuiApplication.clipboard().setText(url), compact=True)
-        self._set_page(
-            _("Sign in in your browser"),
-            label(_("If no page has opened, copy the link and paste it into your browser."), wrap=True),
-            wrap_layout(row(copy, button(_("Stop signing in"), on=cancel, compact=True), None, spacing=8)),
-        )
-        self._shows_browser_prompt = True
-
-    def show_not_received_help(
-        self, *, again: Callable[[], object], settings: Callable[[], object], drafts: Callable[[], object]
-    ) -> None:
-        """List the remedies for a test e-mail that did not arrive, the most likely first."""
-        self._set_page(
-            _("Nothing received?"),
-            _build_numbered_step(1, _("Wait two minutes, then check your spam folder.")),
-            _build_numbered_step(2, _("Send the test e-mail again."), button(_("Send again"), on=again, compact=True)),
-            _build_numbered_step(
-                3, _("Check the settings with your mail provider."), button(_("Settings"), on=settings, compact=True)
-            ),
-            _build_numbered_step(
-                4, _("Or send with your own mail program."), button(_("Drafts"), on=drafts, compact=True)
-            ),
-        )
-
-    def explain_drafts(self) -> None:
-        """Explain how to send draft files with a mail client."""
-        self._set_page(
-            _("How it works"),
-            _build_numbered_step(1, _("Secrétariat prepares one draft per recipient, with its attachments.")),
-            _build_numbered_step(2, _("Double-click each draft to open it, then send it.")),
-            _build_numbered_step(3, _("In the Mail tab, click “Mark all as sent”.")),
-            ResultStrip("warn", _("Remember to confirm sending"), _("Until you do, the messages remain unsent.")),
-        )
-
-
-def _build_failure(reason: str) -> QWidget:
-    return wrap_layout(row((ThemedIcon("errorc", "bad"), _TOP), (label(reason, wrap=True), 1), spacing=10))
-
-
-def _build_relay_buttons(choose_method: Callable[[str], object]) -> QWidget:
-    buttons = [
-        button(_("Use {name}", name=relay.name), on=partial(choose_method, key), compact=True)
-        for key, relay in RELAYS.items()
-    ]
-    return wrap_layout(row(*buttons, None, spacing=8))
-
-
-def _build_numbered_step(number: int, text: str, *buttons: QPushButton) -> QWidget:
-    aligned: Sequence[tuple[QWidget, Qt.AlignmentFlag]] = [(widget, _TOP) for widget in buttons]
-    return wrap_layout(
-        row((Pill(str(number), "accent", small=True), _TOP), (label(text, wrap=True), 1), *aligned, spacing=10)
-    )
-
-
-class DraftsFolderForm(FormWidget):
-    """Let the user choose the drafts folder, by default inside the documents folder."""
-
-    def __init__(self, senders: SenderSettings) -> None:
-        super().__init__()
-        self._senders = senders
-        self._path = QLineEdit(readOnly=True)
-        field = self.add(
-            "folder", _("Folder"), self._path, help=_("This folder will contain one .eml file per recipient.")
-        )
-        self.choose = button(_("Choose…"), "link", on=self._choose, compact=True)
-        field.add_link(self.choose)
-        self.finish()
-        self._set_folder(senders.folder or documents_folder() / "Secrétariat" / _("Drafts"))
-
-    def _set_folder(self, folder: Path) -> None:
-        self._folder = folder
-        self._path.setText(" › ".join(folder.parts[-3:]))
-        self._path.setToolTip(str(folder))
-
-    def _choose(self) -> None:
-        if (folder := ask_folder(self, _("Folder for the drafts"))) is not None:
-            self._set_folder(folder)
-
-    def save_folder(self) -> bool:
-        """Create the drafts folder and save it for this workstation; on failure show why and return false."""
-        try:
-            self._senders.set_folder(self._folder)
-        except SecretariatError as error:
-            self.set_error("folder", str(error))
-            return False
-        return True
-
-
-class MailAccountButton(QPushButton):
-    """Show the sender address, with a green dot while it can send."""
-
-    def __init__(self, context: UiContext) -> None:
-        super().__init__()
-        self._context = context
-        self.setProperty("kind", "quiet")
-        context.shared(BackgroundMailSender).changed.connect(self.refresh)
-        self.refresh()
-
-    def refresh(self) -> None:
-        """Show the currently saved sender address and its status."""
-        if self._context.app is None:
-            return
-
-        accounts = self._context.opened.accounts()
-        mail_sender = self._context.shared(BackgroundMailSender)
-        address = accounts[0].address if accounts else _("Choose an address to send from")
-        problem = mail_sender.bounce_watcher.errors.get(address, "")
-        is_blocked = bool(accounts) and mail_sender.halt in _ACCOUNT_HALTS
-        if not accounts and (waiting := self._context.opened.mail_accounts.list_all()):
-            address = waiting[0].address
-            is_blocked = True
-
-        self.setText(_("{address}: to check", address=address) if is_blocked else address)
-        self.setToolTip(problem or _("The address that e-mails are sent from"))
-        set_icon(self, "dot", "ok_fill" if accounts and not problem and not is_blocked else "warn_fill")
+"""Method of sending with the mailbox's password. The others are ``BY_MICROSOFT`` and the keys of ``RELAYS``."""
+_BY_BREVO = "brevo"
 
 
 class MailAccountDialog(ModalDialog):
@@ -381,7 +117,7 @@ class MailAccountDialog(ModalDialog):
         self._is_relay_proposed = False  # by the dialog, so that another address may change the method
 
         self.checks = AccountTestPanel()
-        modes = [("here", _("Send directly")), ("drafts", _("Prepare drafts"))]
+        modes = [(_SEND_DIRECTLY, _("Send directly")), (_PREPARE_DRAFTS, _("Prepare drafts"))]
         self.mode = SegmentedControl(modes, name=_("Sending mode"), stretch=True)
         self.read_bounces = QCheckBox(_("Detect undelivered e-mails"))
         self.read_bounces.setChecked(account is None or bool(account.incoming))
@@ -399,7 +135,7 @@ class MailAccountDialog(ModalDialog):
 
     def _has_usable_password(self, account: MailAccount | None) -> bool:
         """Return whether an account's password is stored, and sending is not halted by a refused password."""
-        if account is None or account.client_id or not account.has_credentials:
+        if account is None or account.uses_microsoft or not account.has_credentials:
             return False
         return self._context.shared(BackgroundMailSender).halt is not SendingHaltReason.PASSWORD
 
@@ -421,7 +157,7 @@ class MailAccountDialog(ModalDialog):
         form.add_text("address", _("E-mail address"), missing=missing, check=self._check_address)
         methods = [
             (_BY_PASSWORD, _("The password of this mailbox")),
-            (_BY_MICROSOFT, _("Microsoft sign-in")),
+            (BY_MICROSOFT, _("Microsoft sign-in")),
             *((key, _("{name}, which sends for you", name=relay.name)) for key, relay in RELAYS.items()),
         ]
         form.add("method", _("Send with"), ComboField(methods))
@@ -551,15 +287,15 @@ class MailAccountDialog(ModalDialog):
         self._lookup_address = account.address
         self._provider = OUTLOOK_COM if account.is_personal else None
 
-        if account.client_id:
+        if account.uses_microsoft:
             self.form.set_values({"client_id": account.client_id})
-            self.choose_method(_BY_MICROSOFT)
+            self.choose_method(BY_MICROSOFT)
             self.test.setFocus()
             return
 
         if account.server == BREVO.server:
             self.form.set_values({"login": account.username})
-            self.choose_method("brevo")
+            self.choose_method(_BY_BREVO)
             self._detect_provider(account.address)  # the server fields must describe the mailbox, not the relay
         self._show_fields()
         self._show_method_advice()
@@ -572,6 +308,10 @@ class MailAccountDialog(ModalDialog):
             self.form.focus("password" if association.email else "address")
 
     # The method of sending
+
+    @property
+    def _sends_directly(self) -> bool:
+        return self.mode.current() == _SEND_DIRECTLY
 
     @property
     def _method(self) -> str:
@@ -592,7 +332,7 @@ class MailAccountDialog(ModalDialog):
     def _propose_method_for_microsoft(self) -> None:
         """Propose signing in, or a relay for a personal mailbox, whose owner can hardly get a client id."""
         needs_relay = self._is_personal_mailbox and not self.form.value("client_id")
-        self.choose_method("brevo" if needs_relay else _BY_MICROSOFT)
+        self.choose_method(_BY_BREVO if needs_relay else BY_MICROSOFT)
         self._is_relay_proposed = needs_relay
 
     def choose_method(self, method: str) -> None:
@@ -606,7 +346,7 @@ class MailAccountDialog(ModalDialog):
 
         if method in RELAYS and not self.form.fields["method"].control.hasFocus():
             self.form.focus("login")
-        elif had_focus and method == _BY_MICROSOFT:
+        elif had_focus and method == BY_MICROSOFT:
             self.test.setFocus()
         scroll_into_view(self._line_edit("address"))
 
@@ -629,7 +369,7 @@ class MailAccountDialog(ModalDialog):
         provider = self._find_typed_provider()
         if provider is not None and provider.wants_sign_in and not self._is_method_chosen:
             self._provider = provider
-            self.choose_method(_BY_MICROSOFT)
+            self.choose_method(BY_MICROSOFT)
             self.form.focus("client_id")
         else:
             self._show_fields()
@@ -640,7 +380,7 @@ class MailAccountDialog(ModalDialog):
         method = self._method
         fields = self.form.fields
         by_password = method == _BY_PASSWORD
-        by_microsoft = method == _BY_MICROSOFT
+        by_microsoft = method == BY_MICROSOFT
 
         self._shows_methods = self._shows_methods or not by_password
         is_expanded = self._shows_methods or self._shows_server
@@ -667,7 +407,7 @@ class MailAccountDialog(ModalDialog):
 
     def _set_credential_titles(self) -> None:
         """Name the login and the password as the provider does, and check the login accordingly."""
-        is_brevo = RELAYS.get(self._method) is BREVO
+        is_brevo = self._method == _BY_BREVO
         password_title = _("App password") if self._wants_app_password else _("Password of this mailbox")
         for key, title in (
             ("login", _("Brevo login") if is_brevo else _("Infomaniak address")),
@@ -678,7 +418,7 @@ class MailAccountDialog(ModalDialog):
         self.form.set_check("login", make_field_validator(str if is_brevo else check_email))
 
     def _show_method_advice(self) -> None:
-        if self.mode.current() != "here":
+        if not self._sends_directly:
             self.checks.explain_drafts()
         elif self._method in RELAYS and self._is_personal_mailbox:
             self.checks.show_relay_for_personal_mailbox(RELAYS[self._method], self.choose_method)
@@ -796,7 +536,7 @@ class MailAccountDialog(ModalDialog):
         self._start_test(signs_in=True)
 
     def _start_test(self, *, signs_in: bool) -> None:
-        if self.test.isHidden() or self._test_job is not None:
+        if self.test.isHidden() or self._test_job is not None:  # the button is hidden for drafts, and after a success
             return
 
         shown = [key for key, field in self.form.fields.items() if not field.isHidden()]
@@ -817,7 +557,7 @@ class MailAccountDialog(ModalDialog):
         account = self._build_account()
 
         password = self.password.text() or None  # None means the stored password
-        if account.client_id:
+        if account.uses_microsoft:
             if not account.has_credentials:
                 self._new_sign_ins.add(account)
         elif password is None and not account.has_credentials:
@@ -841,7 +581,7 @@ class MailAccountDialog(ModalDialog):
                 if not progress.is_cancelled:  # the dialog may be gone
                     self.step_completed.emit(step.value, detail)
 
-            if account.client_id:
+            if account.uses_microsoft:
                 open_browser = self.browser_requested.emit if signs_in else None
                 return verify_microsoft_account(account, open_browser, report_step, progress)
             return verify_mail_account(account, password, report_step, bounces=bounces)
@@ -870,7 +610,7 @@ class MailAccountDialog(ModalDialog):
     def _build_account(self) -> MailAccount:
         values = self.form.values()
         common = {key: values[key] for key in ("name", "reply_to")}
-        if self._method == _BY_MICROSOFT:
+        if self._method == BY_MICROSOFT:
             return build_microsoft_account(values["address"], self._provider, client_id=values["client_id"], **common)
         if self._method in RELAYS:
             return build_relay_account(values["address"], RELAYS[self._method], login=values["login"], **common)
@@ -935,11 +675,12 @@ class MailAccountDialog(ModalDialog):
             self.form.set_error("method", str(error))
             return
 
-        field = error.field
+        field: str | None = error.field
         is_preset = self._find_typed_provider() is not None or not self._line_edit("server").isModified()
         if error.is_unreachable and field == "server" and is_preset:
-            field = ""  # no setting is to blame
-        self._show_field_error(field, str(error))
+            field = None  # no setting is to blame
+        if field is not None:
+            self._show_field_error(field, str(error))
 
         if error.wants_app_password:
             self.checks.show_advice(build_google_advice())
@@ -956,10 +697,10 @@ class MailAccountDialog(ModalDialog):
             self.form.set_error(field, reason)
             self.form.focus(field)
 
-    def _show_failure_advice(self, field: str, reason: str) -> None:
+    def _show_failure_advice(self, field: str | None, reason: str) -> None:
         if self._method in RELAYS:
             self.checks.show_failure_with_steps(reason, build_relay_advice(RELAYS[self._method]))
-        elif self._method == _BY_MICROSOFT and field != "address":
+        elif self._method == BY_MICROSOFT and field != "address":
             self.checks.show_failure_with_steps(reason, build_registration_advice())
         elif self._wants_app_password:
             self.checks.show_failure_with_steps(reason, build_google_advice())
@@ -971,13 +712,13 @@ class MailAccountDialog(ModalDialog):
         self.checks.show_not_received_help(
             again=partial(self._start_test, signs_in=False),
             settings=self.expand_server_settings,
-            drafts=lambda: self.mode.choose("drafts"),
+            drafts=lambda: self.mode.choose(_PREPARE_DRAFTS),
         )
 
     # Saving the choice
 
     def _show_buttons(self, *, is_tested: bool = False) -> None:
-        sends_directly = self.mode.current() == "here"
+        sends_directly = self._sends_directly
         for widget, is_shown in (
             (self.not_received_button, is_tested),
             (self.use_button, is_tested),
@@ -989,7 +730,7 @@ class MailAccountDialog(ModalDialog):
             set_shown(widget, is_shown)
 
     def _on_mode_chosen(self, key: str) -> None:
-        self._mode_pages.setCurrentIndex(0 if key == "here" else 1)
+        self._mode_pages.setCurrentIndex(_MODES.index(key))
         self._show_buttons()
         self._stop_test()
 
@@ -998,7 +739,7 @@ class MailAccountDialog(ModalDialog):
         account = self._tested_account
         password = self.password.text()
         assert account is not None
-        if account.client_id:
+        if account.uses_microsoft:
             password = ""  # one may have been typed for another method
             self._new_sign_ins.discard(account)
 

@@ -56,7 +56,7 @@ class AccountSection(SettingsSection):
         is_confirmed = self.app.mail_accounts.is_confirmed(account)
         if not is_confirmed:
             status = _("To use it on this computer, click “Change…” and type its password.")
-        if account.client_id and not (is_confirmed and account.has_credentials):
+        if account.uses_microsoft and not (is_confirmed and account.has_credentials):
             is_confirmed = False
             status = _("To use it on this computer, click “Change…” and sign in with Microsoft.")
 

@@ -107,6 +107,7 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
     app = context.opened
 
     def read(_progress: Progress) -> MessageRow | str:
+        """Return the bounced message, or the notice of an opt-out; an empty string for any other e-mail."""
         if file.suffix.casefold() != ".eml":
             raise UserError(
                 N_(

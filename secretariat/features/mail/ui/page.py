@@ -15,8 +15,9 @@ from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute, FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES, MessageState
-from secretariat.features.mail.ui.account_dialog import MailAccountButton, open_saved_account_dialog
-from secretariat.features.mail.ui.composer.drafts import LetterDraftsMenu
+from secretariat.features.mail.ui.account_button import MailAccountButton
+from secretariat.features.mail.ui.account_dialog import open_saved_account_dialog
+from secretariat.features.mail.ui.composer.drafts_menu import LetterDraftsMenu
 from secretariat.features.mail.ui.mailing_detail_panel import WIDTH, MailingPanel
 from secretariat.features.mail.ui.outbox_actions import MailingActions, open_mark_sent_dialog
 from secretariat.features.mail.ui.sending_progress_card import SendingProgressCard

@@ -25,12 +25,12 @@ from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.member_templates import (
     CERTIFICATE,
-    CUSTOM_TEMPLATE_PREFIX,
     DATA_ANSWER,
     LETTER,
     MISSING_PAPERS,
     PAPERS_TABLE,
     TEMPLATES,
+    is_custom_template,
     list_custom_templates,
 )
 from secretariat.features.mail.text.template_types import (
@@ -288,7 +288,7 @@ class MemberLettersService(LetterServiceBase):
             )
 
             # A saved text that opens with « Bonjour Prénom » was written as a quick message.
-            if kind == LETTER.name or (kind.startswith(CUSTOM_TEMPLATE_PREFIX) and "{{ greeting }}" in letters.body):
+            if kind == LETTER.name or (is_custom_template(kind) and "{{ greeting }}" in letters.body):
                 letters = replace(letters, officers=_load_officers(session, letters.stationery)).with_sole_signer("")
             return letters.with_body(letters.body)
 

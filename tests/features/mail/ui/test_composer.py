@@ -19,7 +19,7 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
-from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker
+from secretariat.features.mail.ui import drafts_folder_form
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.preview import EmailPreview, MailAttachmentTile
@@ -417,7 +417,7 @@ def test_a_ticked_recipient_missing_from_the_correspondence_blocks_sending(
 def test_the_first_sending_opens_the_account_dialog_and_then_continues(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(eml_drafts_folder_picker, "documents_folder", lambda: tmp_path)
+    monkeypatch.setattr(drafts_folder_form, "documents_folder", lambda: tmp_path)
     composer = write_to(demo_window, user, 2)
     demo_window.settings.ui.pop("sender")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)

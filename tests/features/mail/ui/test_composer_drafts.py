@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from secretariat.features.mail.routes import ComposerRoute, MailRoute, WriteToMembersRoute
-from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker
+from secretariat.features.mail.ui import drafts_folder_form
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
@@ -171,7 +171,7 @@ def test_choosing_drafts_in_the_account_dialog_needs_a_folder_and_changes_the_se
     dialog.mode.choose("drafts")
     (driver.folder / "pris").touch()
     chosen = iter((driver.folder / "pris", driver.folder))
-    monkeypatch.setattr(eml_drafts_folder_picker, "ask_folder", lambda *_args: next(chosen))
+    monkeypatch.setattr(drafts_folder_form, "ask_folder", lambda *_args: next(chosen))
 
     driver.user.click(dialog.drafts.choose)
     driver.user.click(dialog.drafts_button)

@@ -15,7 +15,8 @@ from secretariat.features.association.default_letter_texts import load_stock_par
 from secretariat.features.mail.text.merge_fields import MEMBER_FACT_FIELDS, ORGANISATION_FIELDS
 from secretariat.features.mail.text.template_parser import TemplateFieldNode
 from secretariat.features.mail.text.template_types import TemplateType, find_custom_merge_fields
-from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor, describe_tile, draw_tile, tile_width
+from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.tiles import describe_tile, draw_tile, tile_width
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import label
@@ -108,13 +109,13 @@ class MergeFieldList(TextList):
     def apply_filter(self, words: str) -> None:
         """Show only the items whose label has all the words, and select the first."""
         terms = normalize(words).split()
-        first = -1
+        matching_rows = []
         for number, row in enumerate(self.rows):
             matches = not row.is_heading and all(word in normalize(row.text) for word in terms)
             self.setRowHidden(number, bool(terms) and not matches)
-            if matches and first < 0:
-                first = number
-        self.setCurrentRow(first)
+            if matches:
+                matching_rows.append(number)
+        self.setCurrentRow(matching_rows[0] if matching_rows else -1)  # -1 clears the selection
 
     def _choose(self, index: QModelIndex) -> None:
         row = self.rows[index.row()]
@@ -162,7 +163,8 @@ class MergeFieldMenu(MergeFieldList):
             return
 
         rows = sum(not self.isRowHidden(index) for index in range(self.count()))
-        self.setFixedHeight(min(rows, _MAX_ROWS) * self.sizeHintForRow(1) + _HEIGHT + 2 * _PADDING + 2)
+        row_height = self.sizeHintForRow(1)  # that of the first item, below its heading
+        self.setFixedHeight(min(rows, _MAX_ROWS) * row_height + _HEIGHT + 2 * _PADDING + 2)
         self._keys_hint.setGeometry(
             3 * _PADDING, self.height() - _HEIGHT - _PADDING, self.width() - 6 * _PADDING, _HEIGHT
         )

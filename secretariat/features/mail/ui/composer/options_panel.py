@@ -281,7 +281,9 @@ class ComposerOptionsPanel(QFrame):
         else:
             self.test_check.set_status("wait", _("No test sent yet"), _("Send yourself a test to check the message."))
 
-    def show_letter_warnings(self, bounced: Sequence[str], letters: int, pages: int, longer: Sequence[str]) -> None:
+    def show_letter_warnings(
+        self, bounced: Sequence[str], letter_count: int, page_count: int, longer: Sequence[str]
+    ) -> None:
         """Warn about recipients moved to paper after a bounce, and about letters with extra pages.
 
         ``bounced`` and ``longer`` are lists of names.
@@ -296,7 +298,8 @@ class ComposerOptionsPanel(QFrame):
 
         detail = format_shortened_names(longer, _MAX_NAMES) or _("Check the preview before filling the envelopes.")
         self.pages_check.set_status("warn", _("Some letters are longer"), detail)
-        set_shown(self.pages_check, bool(letters and pages % letters))
+        have_unequal_lengths = letter_count > 0 and page_count % letter_count != 0
+        set_shown(self.pages_check, have_unequal_lengths)
 
     def set_read_only(self, is_read_only: bool) -> None:
         """Disable or enable the controls that change the options."""
@@ -310,9 +313,13 @@ class ComposerOptionsPanel(QFrame):
 
 def _lacks_street(lines: Sequence[str]) -> bool:
     """Return whether no street or locality, which are in capitals on an envelope, precedes the postcode."""
-    # The first line is the name.
-    city_line = max((index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)), default=0)
-    return city_line == 1 or (city_line > 1 and lines[city_line - 1] != lines[city_line - 1].upper())
+    postcode_indexes = [index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)]
+    if not postcode_indexes or postcode_indexes[-1] == 0:
+        return False
+
+    previous_index = postcode_indexes[-1] - 1
+    follows_name = previous_index == 0
+    return follows_name or lines[previous_index] != lines[previous_index].upper()
 
 
 def _describe_sharing(

@@ -3,183 +3,53 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import reduce
 from math import ceil
-from typing import Any, NamedTuple
+from typing import Any
 
-from PySide6.QtCore import QMimeData, QPointF, QRect, QRectF, QSizeF, Qt, Signal
+from PySide6.QtCore import QMimeData, QPointF, Qt, Signal
 from PySide6.QtGui import (
     QFocusEvent,
-    QFont,
-    QFontMetricsF,
     QKeyEvent,
     QMouseEvent,
-    QPainter,
-    QPaintEvent,
-    QPyTextObject,
     QResizeEvent,
     QTextBlockFormat,
     QTextCharFormat,
     QTextCursor,
-    QTextDocument,
-    QTextFormat,
 )
-from PySide6.QtWidgets import QCheckBox, QFrame, QLayout, QSizePolicy, QTextEdit, QWidget
+from PySide6.QtWidgets import QFrame, QSizePolicy, QTextEdit, QWidget
 
-from secretariat.core.i18n import _
-from secretariat.core.text_normalization import capitalise_first
-from secretariat.core.tones import OptionalTone, Tone
-from secretariat.features.mail.text.template_conditions import describe_condition, evaluate_condition
+from secretariat.features.mail.text.template_conditions import evaluate_condition
 from secretariat.features.mail.text.template_parser import (
-    Paragraph,
-    TemplateBranch,
     TemplateConditionalNode,
     TemplateFieldNode,
     TemplateNode,
-    TemplateRawNode,
     TemplateTextNode,
     parse_template,
     unparse_template,
 )
-from secretariat.features.mail.text.template_types import find_merge_field
-from secretariat.ui import indicator_painting, theme
-from secretariat.ui.widgets.basic_controls import column, label, row
-from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.features.mail.ui.composer.char_formats import (
+    IS_STRONG,
+    OBJECT_CHAR,
+    PASSAGE_PATH,
+    ROOT_PATH,
+    TILE,
+    TILE_LABEL,
+    PassageStep,
+    build_tile_format,
+    extend_passage_path,
+    get_passage_path,
+    get_tile_source,
+    is_strong_format,
+)
+from secretariat.features.mail.ui.composer.paragraph_serializer import ParagraphSerializer
+from secretariat.features.mail.ui.composer.tiles import MergeFieldTileRenderer, describe_tile
+from secretariat.ui import theme
 
-OBJECT_CHAR = "\ufffc"
-TILE = int(QTextFormat.ObjectTypes.UserObject.value) + 1
-_PROPERTY = int(QTextFormat.Property.UserProperty.value)
-# Properties of a character: the path of its passage and its boldness; for a tile also its template source, the index
-# of the empty conditional passage that it stands for, its label and its tone.
-PASSAGE_PATH, STRONG, RAW, CHOICE, NAME, TONE = range(_PROPERTY + 1, _PROPERTY + 7)
-_PADDING = 5
-_ROOT = "0"
 _LINE_HEIGHT = 130  # per cent
 _SPLIT_MARK = "\x1e"
 _TEMPLATE_MIME_TYPE = "application/x-secretariat-letter"
 # Template syntax cannot be typed: the second character of these pairs is ignored.
 _SYNTAX_TOKENS = ("{{", "{%", "{#", "**")
-_MARGIN = 28
-
-
-class PassageStep(NamedTuple):
-    """Locate one case of a conditional passage among the nodes of its parent."""
-
-    node_index: int
-    case_index: int
-
-
-def parse_passage_path(path: str) -> list[PassageStep]:
-    """Return the steps from the paragraph down to a passage. Paths are text so that a Qt format can hold them."""
-    _root, *steps = path.split("/")
-    return [PassageStep(*map(int, step.split("."))) for step in steps]
-
-
-def format_passage_path(steps: Sequence[PassageStep]) -> str:
-    """Return the path that ``parse_passage_path`` reads back as these steps."""
-    return reduce(_extend_path, steps, _ROOT)
-
-
-def _extend_path(path: str, step: PassageStep) -> str:
-    return f"{path}/{step.node_index}.{step.case_index}"
-
-
-def _get_path(char_format: QTextCharFormat) -> str:
-    return str(char_format.property(PASSAGE_PATH) or _ROOT)
-
-
-def _is_strong(char_format: QTextFormat) -> bool:
-    return bool(char_format.property(STRONG))
-
-
-def _get_source(char_format: QTextCharFormat) -> str:
-    """Return the template source of a tile; empty for ordinary text."""
-    return str(char_format.property(RAW) or "")
-
-
-def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str, Any]) -> tuple[str, Tone]:
-    """Return the (label, tone) of a merge field's tile; a field common to all recipients shows its value."""
-    field = find_merge_field(part.name) if isinstance(part, TemplateFieldNode) else None
-    if not isinstance(part, TemplateFieldNode) or field is None or not field.label:
-        return _("Read-only passage"), "warn"
-    if field.is_personal:
-        return field.sign or _(field.label), "accent"
-
-    value = str(values.get(part.name, "")) or _(field.label)
-    if "|lower" in part.raw:
-        return value.lower(), "neutral"
-    if "|capitalize" in part.raw:
-        return value[:1].upper() + value[1:], "neutral"
-    return value, "neutral"
-
-
-def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: Tone, *, strong: bool = False) -> None:
-    """Draw a merge field as one line of text in a rounded box."""
-    look = theme.current()
-    painter.save()
-    painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-    painter.setPen(Qt.PenStyle.NoPen)
-    painter.setBrush(look.color(f"{tone}_soft"))
-    painter.drawRoundedRect(rect, 4, 4)
-
-    font = tile_font(tone, strong=strong)
-    metrics = QFontMetricsF(font)
-    painter.setFont(font)
-    painter.setPen(look.color(indicator_painting.get_tone_text_token(tone)))
-    top = rect.top() + (rect.height() - metrics.height()) / 2
-    painter.drawText(QPointF(rect.left() + _PADDING, top + metrics.ascent()), text)
-    painter.restore()
-
-
-def tile_font(tone: Tone, *, strong: bool = False) -> QFont:
-    """Return the font of a tile's text."""
-    if strong:
-        return theme.current().font("bodyb")
-    return theme.current().font("bodym" if tone == "accent" else "body")
-
-
-def tile_width(text: str, tone: Tone, *, strong: bool = False) -> float:
-    return QFontMetricsF(tile_font(tone, strong=strong)).horizontalAdvance(text) + 2 * _PADDING
-
-
-class MergeFieldTileRenderer(QPyTextObject):
-    """Draw tiles in a text document; a tile without a name is a currently empty conditional passage."""
-
-    def intrinsicSize(self, _document: QTextDocument, _position: int, text_format: QTextFormat) -> QSizeF:
-        name = str(text_format.property(NAME) or "")
-        if not name:
-            return QSizeF(0, 1)
-        tone = text_format.property(TONE)
-        strong = _is_strong(text_format)
-        height = QFontMetricsF(tile_font(tone, strong=strong)).height()
-        return QSizeF(tile_width(name, tone, strong=strong), height)
-
-    def drawObject(
-        self,
-        painter: QPainter,
-        rect: QRectF | QRect,
-        _document: QTextDocument,
-        _position: int,
-        text_format: QTextFormat,
-    ) -> None:
-        name = str(text_format.property(NAME) or "")
-        if name:
-            draw_tile(painter, QRectF(rect), name, text_format.property(TONE), strong=_is_strong(text_format))
-
-
-def build_tile_format(
-    plain: QTextCharFormat, raw: str, name: str, tone: OptionalTone, node_index: int = -1
-) -> QTextCharFormat:
-    """Build the character format of a merge field's tile.
-
-    ``raw`` is its template source; ``node_index`` locates the conditional passage, currently empty, that it stands for.
-    """
-    char_format = QTextCharFormat(plain)
-    char_format.setObjectType(TILE)
-    char_format.setVerticalAlignment(QTextCharFormat.VerticalAlignment.AlignBottom)
-    for key, value in ((RAW, raw), (NAME, name), (TONE, tone), (CHOICE, node_index)):
-        char_format.setProperty(key, value)
-    return char_format
 
 
 class ParagraphEditor(QTextEdit):
@@ -246,7 +116,7 @@ class ParagraphEditor(QTextEdit):
         block = QTextBlockFormat()
         block.setLineHeight(_LINE_HEIGHT, int(QTextBlockFormat.LineHeightTypes.ProportionalHeight.value))
         cursor.setBlockFormat(block)
-        self._insert_nodes(cursor, self._nodes, _ROOT, strong=False)
+        self._insert_nodes(cursor, self._nodes, ROOT_PATH, strong=False)
         self.setTextCursor(QTextCursor(self.document()))
         self.blockSignals(False)
 
@@ -262,17 +132,17 @@ class ParagraphEditor(QTextEdit):
         """Return the paragraph's template source, which is exactly the original if nothing was edited."""
         if self._compute_signature() == self._initial_signature:
             return unparse_template(self._nodes)
-        return _SourceSerializer(list(self._iter_chars()), self._trailing_spaces).serialize(_ROOT, self._nodes)
+        return ParagraphSerializer(list(self._iter_chars()), self._trailing_spaces).serialize(ROOT_PATH, self._nodes)
 
     def path_at(self, position: int) -> str:
         """Return the path of the conditional passage at a position, such as ``0/2.1``; ``0`` is the root."""
         cursor = QTextCursor(self.document())
         cursor.setPosition(min(position + 1, self.document().characterCount() - 1))
-        return _get_path(cursor.charFormat())
+        return get_passage_path(cursor.charFormat())
 
     def is_conditional_at(self, position: int) -> bool:
         """Return whether the character after a position is in a conditional passage."""
-        return self.path_at(position) != _ROOT
+        return self.path_at(position) != ROOT_PATH
 
     def field_name_at(self, position: int) -> str:
         """Return the name of the merge field after a position, or an empty string."""
@@ -280,7 +150,7 @@ class ParagraphEditor(QTextEdit):
         if not 0 <= position < len(chars):
             return ""
         _char, char_format = chars[position]
-        raw = _get_source(char_format)
+        raw = get_tile_source(char_format)
         return TemplateFieldNode(raw).name if raw.startswith("{{") else ""
 
     def insert_field(self, name: str) -> None:
@@ -293,7 +163,7 @@ class ParagraphEditor(QTextEdit):
         self.setTextCursor(cursor)
 
     def _compute_signature(self) -> str:
-        return "\x00".join(f"{char}{int(_is_strong(char_format))}" for char, char_format in self._iter_chars())
+        return "\x00".join(f"{char}{int(is_strong_format(char_format))}" for char, char_format in self._iter_chars())
 
     def _iter_chars(self) -> Iterator[tuple[str, QTextCharFormat]]:
         iterator = self.document().begin().begin()
@@ -310,15 +180,15 @@ class ParagraphEditor(QTextEdit):
         char_format.setFont(look.font("bodyb" if strong else "body"))
         char_format.setForeground(look.color("text3" if self._is_faint else "text"))
         char_format.setProperty(PASSAGE_PATH, path)
-        char_format.setProperty(STRONG, strong)
-        if path != _ROOT:  # conditional passages are underlined, and a click opens their cases
+        char_format.setProperty(IS_STRONG, strong)
+        if path != ROOT_PATH:  # conditional passages are underlined, and a click opens their cases
             char_format.setUnderlineStyle(QTextCharFormat.UnderlineStyle.DotLine)
             char_format.setUnderlineColor(look.color("border_strong"))
         return char_format
 
     def _rebuild_format(self, char_format: QTextCharFormat) -> QTextCharFormat:
         """Build the format of ordinary text in the same passage as ``char_format``, and as bold."""
-        return self._build_format(_get_path(char_format), strong=_is_strong(char_format))
+        return self._build_format(get_passage_path(char_format), strong=is_strong_format(char_format))
 
     def _restyle(self) -> None:
         """Apply the colours and fonts of the current theme to the text."""
@@ -372,7 +242,7 @@ class ParagraphEditor(QTextEdit):
             if evaluate_condition(case.condition, self._values):
                 if not case.body:
                     break
-                inner_path = _extend_path(path, PassageStep(rank, index))
+                inner_path = extend_passage_path(path, PassageStep(rank, index))
                 return self._insert_nodes(cursor, case.body, inner_path, strong=strong)
 
         # An invisible tile keeps the place of a passage that shows nothing.
@@ -414,8 +284,8 @@ class ParagraphEditor(QTextEdit):
         plain_text = ""
         for char, char_format in list(self._iter_chars())[cursor.selectionStart() : cursor.selectionEnd()]:
             is_tile = char == OBJECT_CHAR
-            source += _get_source(char_format) if is_tile else char
-            plain_text += str(char_format.property(NAME) or "") if is_tile else char
+            source += get_tile_source(char_format) if is_tile else char
+            plain_text += str(char_format.property(TILE_LABEL) or "") if is_tile else char
 
         data = QMimeData()
         data.setText(plain_text)
@@ -481,13 +351,13 @@ class ParagraphEditor(QTextEdit):
 
         cursor = self.textCursor()
         cursor.removeSelectedText()
-        path = _get_path(cursor.charFormat())
-        if path != _ROOT and not cursor.atEnd() and not cursor.atStart():
+        path = get_passage_path(cursor.charFormat())
+        if path != ROOT_PATH and not cursor.atEnd() and not cursor.atStart():
             return
 
         # A temporary mark shows where the cursor falls in the template source.
         self.blockSignals(True)
-        cursor.insertText(_SPLIT_MARK, self._build_format(_ROOT, strong=False))
+        cursor.insertText(_SPLIT_MARK, self._build_format(ROOT_PATH, strong=False))
         marked_source = self.source()
         cursor.deletePreviousChar()
         self.blockSignals(False)
@@ -498,10 +368,10 @@ class ParagraphEditor(QTextEdit):
     def toggle_bold(self) -> None:
         """Toggle bold for the selection, or for the text typed next."""
         cursor = self.textCursor()
-        strong = not _is_strong(cursor.charFormat())
+        strong = not is_strong_format(cursor.charFormat())
         change = QTextCharFormat()
         change.setFont(theme.current().font("bodyb" if strong else "body"))
-        change.setProperty(STRONG, strong)
+        change.setProperty(IS_STRONG, strong)
         self.mergeCurrentCharFormat(change)
 
     def _on_text_changed(self) -> None:
@@ -528,185 +398,3 @@ def _sanitize(text: str) -> str:
         while token in cleaned:
             cleaned = cleaned.replace(token, token[0])
     return cleaned.replace("\n", " ")
-
-
-class _SourceSerializer:
-    """Convert edited characters to template source, putting conditional text into the displayed case."""
-
-    def __init__(self, chars: list[tuple[str, QTextCharFormat]], trailing_spaces: Mapping[str, str]) -> None:
-        self._chars = chars
-        self._trailing_spaces = trailing_spaces
-        self._position = 0
-        self._is_bold = False
-
-    def serialize(self, path: str, nodes: Sequence[TemplateNode]) -> str:
-        """Consume the characters of the passage at ``path``, whose original content is ``nodes``; return its source."""
-        source = ""
-        while self._position < len(self._chars):
-            char, char_format = self._chars[self._position]
-            char_path = _get_path(char_format)
-            if char_path == path:
-                source += self._serialize_char(char, char_format, nodes)
-                self._position += 1
-            elif char_path.startswith(path + "/"):
-                source += self._close_bold_if_ended()
-                depth = len(parse_passage_path(path))
-                source += self._serialize_conditional(path, nodes, parse_passage_path(char_path)[depth])
-            else:
-                break
-
-        return source + self._close_bold_if_ended() + self._trailing_spaces.get(path, "")
-
-    def _serialize_char(self, char: str, char_format: QTextCharFormat, nodes: Sequence[TemplateNode]) -> str:
-        empty_passage_index = char_format.property(CHOICE) if char == OBJECT_CHAR else None
-        if empty_passage_index is not None and empty_passage_index >= 0:
-            return self._close_bold_if_ended() + unparse_template((nodes[empty_passage_index],))
-
-        bold_mark = "**" if _is_strong(char_format) != self._is_bold else ""
-        self._is_bold = _is_strong(char_format)
-        return bold_mark + (_get_source(char_format) if char == OBJECT_CHAR else _normalize_newline(char))
-
-    def _serialize_conditional(self, path: str, nodes: Sequence[TemplateNode], step: PassageStep) -> str:
-        """Return a conditional passage with its displayed case as edited, and its other cases as they were."""
-        passage = nodes[step.node_index]
-        assert isinstance(passage, TemplateConditionalNode)
-
-        source = ""
-        for index, case in enumerate(passage.cases):
-            if index == step.case_index:
-                source += case.opening + self.serialize(_extend_path(path, step), case.body)
-            else:
-                source += case.opening + unparse_template(case.body)
-        return source + passage.closing
-
-    def _close_bold_if_ended(self) -> str:
-        """Return the mark that ends bold if it is on and the next character is not bold, else an empty string."""
-        if not self._is_bold:
-            return ""
-        if self._position < len(self._chars):
-            _char, char_format = self._chars[self._position]
-            if _is_strong(char_format):
-                return ""
-        self._is_bold = False
-        return "**"
-
-
-def _normalize_newline(char: str) -> str:
-    return "\n" if char in "\u2028\u2029" else char
-
-
-class BoxedTextBar(QWidget):
-    """Draw the bar to the left of paragraphs that are printed in a box."""
-
-    def __init__(self, *, is_shown: bool) -> None:
-        super().__init__()
-        self.setFixedWidth(3 if is_shown else 0)
-
-    def paintEvent(self, _event: QPaintEvent) -> None:
-        painter = QPainter(self)
-        painter.fillRect(self.rect(), theme.current().color("accent"))
-        painter.end()
-
-
-class ParagraphRow(QFrame):
-    """Show a paragraph with its condition and checkbox, or a placeholder. The checkbox emits ``switched``."""
-
-    switched = Signal()
-
-    def __init__(
-        self,
-        paragraph: Paragraph,
-        values: Mapping[str, Any],
-        people: Sequence[Mapping[str, Any]],
-        hints: Sequence[str],
-        *,
-        is_boxed: bool,
-        is_small: bool = False,
-    ) -> None:
-        """Build the row; ``is_small`` leaves no margin for the checkbox."""
-        super().__init__()
-        self.paragraph = paragraph
-        self.text: ParagraphEditor | None = None
-        self.box: QCheckBox | None = None
-
-        margin = 0 if is_small else _MARGIN
-        layout = column(spacing=2, margins=() if is_small else (0, 2, 0, 2))
-        self.setLayout(layout)
-
-        if (placeholder := paragraph.placeholder) is not None:
-            if not placeholder.label:  # the start and end of a box are shown only by the bar
-                self.setFixedHeight(0)
-                return
-            card = Panel("card", margins=(12, 8, 12, 8), spacing=0)
-            card.add(row(label(_(placeholder.label), "strong"), label(_(placeholder.origin), "muted"), None))
-            layout.addLayout(row(card, margins=(margin, 0, 0, 0)))
-            return
-
-        body = column(spacing=2)
-        if paragraph.condition or paragraph.is_off:
-            body.addLayout(self._build_header(people))
-        applies = not paragraph.is_off and evaluate_condition(paragraph.condition, values)
-        self.text = ParagraphEditor()
-        self.text.setAccessibleName(_("Paragraph of the letter"))
-        is_hint = unparse_template(paragraph.nodes).rstrip(". \n") in hints
-        self.text.show_nodes(self.nodes(), values, faint=not applies, is_hint=is_hint)
-        self.text.setReadOnly(paragraph.is_off)
-        body.addWidget(self.text)
-
-        edge = BoxedTextBar(is_shown=is_boxed)
-        side = QWidget()
-        side.setFixedWidth(margin)
-        if self.box is not None:
-            side.setLayout(column(self.box, None, spacing=0))
-        layout.addLayout(row(side, edge, 9 if is_boxed else 0, body, spacing=0))
-
-    def _build_header(self, people: Sequence[Mapping[str, Any]]) -> QLayout:
-        condition = describe_condition(self.paragraph.condition)
-        when = _("When {condition}", condition=condition) if condition else _("In some cases")
-        if not self.paragraph.condition:
-            when = _("Left out")
-
-        self.box = QCheckBox()
-        self.box.setChecked(not self.paragraph.is_off)
-        self.box.setAccessibleName(when)
-        self.box.setEnabled(self.paragraph.may_be_off)
-        self.box.toggled.connect(self.switched)
-
-        count = sum(evaluate_condition(self.paragraph.condition, values) for values in people)
-        if not people:
-            share = ""
-        elif count == len(people):
-            share = _("all")
-        elif count == 0:
-            share = _("no recipient concerned")
-        else:
-            share = _("{count} of {total}", count=count, total=len(people))
-        return row((label(capitalise_first(when), "muted", wrap=True), 1), label(share, "muted"), spacing=12)
-
-    def nodes(self) -> tuple[TemplateNode, ...]:
-        """Return the paragraph's editable nodes, without the enclosing condition."""
-        nodes = self.paragraph.nodes
-        if self.paragraph.condition:
-            (conditional,) = nodes
-            assert isinstance(conditional, TemplateConditionalNode)
-            return conditional.cases[0].body
-        return nodes
-
-    def body_source(self) -> str:
-        """Return the paragraph's current template source, without its condition."""
-        return self.text.source() if self.text is not None else unparse_template(self.paragraph.nodes)
-
-    def wrap_in_condition(self, inner: str) -> str:
-        """Wrap template source in the paragraph's condition, if it has one."""
-        if not self.paragraph.condition:
-            return inner
-        (conditional,) = self.paragraph.nodes
-        assert isinstance(conditional, TemplateConditionalNode)
-        case: TemplateBranch = conditional.cases[0]
-        return case.opening + inner + conditional.closing
-
-    def source(self) -> str:
-        """Return the paragraph's template source as stored, with the blank lines that follow it."""
-        text = self.wrap_in_condition(self.body_source())
-        is_off = self.box is not None and not self.box.isChecked()
-        return (f"{{#éteint {text}#}}" if is_off else text) + self.paragraph.gap

@@ -266,6 +266,11 @@ class ComposerTextEditor(QFrame):
         """Return the current (subject, body) as template source."""
         return self.subject.source(), self.body_editor.template()
 
+    @property
+    def has_error(self) -> bool:
+        """Return whether ``show_error`` is showing a message."""
+        return not self.fault.isHidden()
+
     def show_error(self, text: str) -> None:
         """Show an error above the editor; an empty text hides it."""
         self.fault.set_result("bad", text)

@@ -22,14 +22,10 @@ from secretariat.features.mail.text.template_parser import (
     unparse_template,
 )
 from secretariat.features.mail.text.template_types import BOX, BOX_END, TemplateType, find_merge_field
+from secretariat.features.mail.ui.composer.char_formats import PassageStep, format_passage_path, parse_passage_path
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList, MergeFieldMenu
-from secretariat.features.mail.ui.composer.paragraph_editor import (
-    ParagraphEditor,
-    ParagraphRow,
-    PassageStep,
-    format_passage_path,
-    parse_passage_path,
-)
+from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.paragraph_row import ParagraphRow
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 
