@@ -17,7 +17,7 @@ import secretariat.features.members_tab.ui.contact_death_dialog
 import secretariat.features.members_tab.ui.employer_change_dialog
 import secretariat.ui
 from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.routes import CommitteesRoute, DuesRoute
+from secretariat.core.routes import CommitteesRoute, DuesRoute, Route
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
     FinanceCategoriesRoute,
@@ -53,11 +53,12 @@ from secretariat.features.dues.ui.side_forms import (
     build_debtor_note_form,
     build_instalments_form,
 )
-from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
+from secretariat.features.events.ui.editor import EventForm, _DuplicateForm
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.ticket_types_form import open_ticket_types_form
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.answer_forms import open_grant_answers_form
-from secretariat.features.grants.ui.expense_forms import open_action_budget_form, open_expense_shares_form
+from secretariat.features.grants.ui.expense_forms import _build_shares_form, open_action_budget_form
 from secretariat.features.grants.ui.forms import open_grant_form, open_grant_step_form
 from secretariat.features.invoices.ui import build_invoice_form
 from secretariat.features.ledger.routes import NewTransactionRoute
@@ -99,6 +100,7 @@ from secretariat.features.members_tab.ui.state_dialogs import open_departure_dia
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
+from secretariat.features.press.routes import PressRoute
 from secretariat.features.press.ui import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
@@ -119,19 +121,26 @@ from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
+from tests.helpers.ui.controls import (
+    choose_duplicate,
+    choose_edit,
+    choose_entry,
+    choose_in_button_menu,
+    choose_new,
+    click_button,
+)
 from tests.helpers.ui.forms import (
     FormBuilder,
     WindowAction,
-    call_on_last_agenda_item,
     call_on_page,
+    choose_for_voted_item,
     get_meetings_page,
     get_members_page,
     open_charters_page,
-    open_press_page,
+    show_meeting,
 )
 from tests.helpers.ui.grants import grants, pick_expense
 from tests.helpers.ui.mail_page import SENDER, write_to
-from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.rare_forms import RARE
 from tests.helpers.ui.signing_steps import header_of
 from tests.helpers.ui.trainings import find_training, open_first_half_day
@@ -141,7 +150,8 @@ from tests.helpers.ui.windows import find_settings, settle
 def the_limits(window: MainWindow) -> None:
     window.go_to(RelatedVotersRoute())
     settle(window)
-    next(widget for widget in window.findChildren(RelatedVotersDialog) if widget.isVisible()).edit_limits()
+    dialog = next(widget for widget in window.findChildren(RelatedVotersDialog) if widget.isVisible())
+    click_button(dialog.limits)
 
 
 def open_a_departure(window: MainWindow) -> None:
@@ -165,6 +175,26 @@ def company(window: MainWindow) -> MemberRow:
     return row  # type: ignore[no-any-return]
 
 
+def in_company_menu(text: Callable[[], str]) -> WindowAction:
+    """Build an action that triggers an entry of a company's menu; ``text`` is read in the language of the test."""
+
+    def opener(window: MainWindow) -> None:
+        menu = get_members_page(window).actions_.build_menu((company(window),))
+        choose_entry(menu, text())
+
+    return opener
+
+
+def new_on_page(route: Route) -> WindowAction:
+    """Build an action that goes to a page and triggers « Nouveau »."""
+    return lambda window: call_on_page(window, route, lambda _page: choose_new(window))
+
+
+def click_on_page(route: Route, get_button: Callable[[Any], QPushButton]) -> WindowAction:
+    """Build an action that goes to a page and clicks one of its buttons."""
+    return lambda window: call_on_page(window, route, lambda page: click_button(get_button(page)))
+
+
 def in_settings(section: str, button: str) -> WindowAction:
     def opener(window: MainWindow) -> None:
         dialog = window.show_settings(section)
@@ -182,7 +212,7 @@ def in_settings(section: str, button: str) -> WindowAction:
 def in_decisions(window: MainWindow) -> None:
     window.show_page("decisions")
     settle(window)
-    window.new_record()
+    choose_new(window)
 
 
 def in_scales(window: MainWindow) -> None:
@@ -190,7 +220,7 @@ def in_scales(window: MainWindow) -> None:
     assert isinstance(page, DuesPage)
     page.show_subtab("scale")
     settle(window)
-    page.scale.new_record()
+    choose_new(window)
 
 
 def in_headcounts(window: MainWindow) -> None:
@@ -204,13 +234,10 @@ def in_headcounts(window: MainWindow) -> None:
         entry.begin_entry(next(replace(row, declared=None) for row in rows if 12 < row.known < 60))
 
 
-def in_campaign(step: Callable[[Any], object]) -> WindowAction:
-    def opener(window: MainWindow) -> None:
-        window.go_to(DuesRoute())
-        settle(window)
-        step(window.current_page())
-
-    return opener
+def edit_a_due(window: MainWindow) -> None:
+    window.go_to(DuesRoute())
+    settle(window)
+    choose_edit(window)
 
 
 def instalments(window: MainWindow) -> None:
@@ -219,14 +246,14 @@ def instalments(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.debts.build_row_menu(page.debts.list.table.current_row())
-    next(action for action in list_entries(menu) if action.text() == _("Pay in instalments…")).trigger()
+    choose_entry(menu, _("Pay in instalments…"))
 
 
 def duplicate_a_training(window: MainWindow) -> None:
     page, detail = find_training(window)
     page.show_record(detail.row.id)
     settle(window)
-    page.repeat_record()
+    choose_duplicate(window)
 
 
 def a_note(window: MainWindow) -> None:
@@ -242,7 +269,8 @@ def an_exchange(window: MainWindow) -> None:
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    page.debts.inspector.note_requested.emit()
+    buttons = page.debts.inspector.findChildren(QPushButton)
+    click_button(next(button for button in buttons if button.text() == _("Note an exchange")))
 
 
 def an_invoice(window: MainWindow) -> None:
@@ -251,11 +279,7 @@ def an_invoice(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.season.build_row_menu((page.season.list.table.current_row(),))
-    next(
-        action
-        for action in list_entries(menu)
-        if action.text() == ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", 1)
-    ).trigger()
+    choose_entry(menu, ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", 1))
 
 
 def unlocking(window: MainWindow) -> None:
@@ -304,7 +328,7 @@ def a_list(window: MainWindow) -> None:
 
 
 def an_election(window: MainWindow) -> None:
-    call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
+    choose_for_voted_item(window, _("Election and candidates…"))
 
 
 def minutes(reference: str, step: Callable[[MinutesWorkflow], Any]) -> WindowAction:
@@ -353,7 +377,7 @@ def a_second_call(window: MainWindow) -> None:
     settle(window)
     page.show_record(meeting_id)
     settle(window)
-    page.record_actions.call_second_meeting()
+    choose_in_button_menu(page.view.more, _("Call a second meeting…"))
 
 
 def a_refused_address(window: MainWindow) -> None:
@@ -428,7 +452,6 @@ def in_personal_data(step: Callable[[Any], object], make_route: Callable[[MainWi
     return opener
 
 
-# By tab: what builds each form, and how to open it.
 def rename_an_objective(window: MainWindow) -> None:
     """Change the title unless a draft already did: saving an unchanged form records nothing."""
     objective = window.context.opened.notes.objectives()[0]
@@ -437,17 +460,12 @@ def rename_an_objective(window: MainWindow) -> None:
         title.setText("Déménager")
 
 
+# By tab: what builds each form, and how to open it.
 OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "members": [
-        (MemberForm, lambda window: window.new_record()),
-        (
-            open_contact_dialog,
-            lambda window: open_contact_dialog(get_members_page(window), company(window).id, "", None),
-        ),
-        (
-            open_headcount_dialog,
-            lambda window: open_headcount_dialog(get_members_page(window), company(window)),
-        ),
+        (MemberForm, choose_new),
+        (open_contact_dialog, in_company_menu(lambda: _("Add a contact…"))),
+        (open_headcount_dialog, in_company_menu(lambda: _("Record a headcount…"))),
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
     ],
@@ -469,12 +487,12 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "members, death": [(secretariat.features.members_tab.ui.contact_death_dialog._show_death_dialog, a_death)],
     "dues, campaign": [
-        (build_adjust_due_form, in_campaign(lambda page: page.edit_record())),
+        (build_adjust_due_form, edit_a_due),
     ],
     "dues, subsidies": [
-        (open_grant_form, lambda window: grants(window).new_record()),
-        (open_grant_step_form, lambda window: grants(window, 5).open_sent_date_form()),
-        (open_expense_shares_form, pick_expense),
+        (open_grant_form, new_on_page(GrantsRoute())),
+        (open_grant_step_form, lambda window: click_button(grants(window, 5).dossier_card.sent_button)),
+        (_build_shares_form, pick_expense),
         (open_action_budget_form, lambda window: grants(window, 5).edit_budget()),
         (open_grant_answers_form, lambda window: grants(window, 5).dossier_card.entries.lines()[0].click()),
     ],
@@ -495,18 +513,15 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (ReceivableForm, lambda window: window.go_to(NewReceivableRoute())),
     ],
     "accounts, lists": [
-        (AccountsList.edit, lambda window: call_on_page(window, AccountListRoute(), lambda page: page.new_record())),
-        (
-            FinanceCategoriesList.edit,
-            lambda window: call_on_page(window, FinanceCategoriesRoute(), lambda page: page.new_record()),
-        ),
+        (AccountsList.edit, new_on_page(AccountListRoute())),
+        (FinanceCategoriesList.edit, new_on_page(FinanceCategoriesRoute())),
         (
             ask_new_category,
             lambda window: ask_new_category(window.current_page(), CategoryKind.INCOME, lambda *_new: None),
         ),
     ],
-    "events": [(EventForm, lambda window: window.new_record())],
-    "events, copy": [(open_duplicate_dialog, duplicate_a_training)],
+    "events": [(EventForm, choose_new)],
+    "events, copy": [(_DuplicateForm, duplicate_a_training)],
     "events, half-day": [(open_half_day_form, open_first_half_day)],
     "events, places": [
         (
@@ -516,32 +531,16 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_ticket_types_form, registration_forms.open_ticket_options),
     ],
     "meetings": [
-        (MeetingForm, lambda window: window.new_record()),
-        (
-            AgendaItemEditor,
-            lambda window: call_on_last_agenda_item(window, lambda page, _item: page.editing.edit_item(None)),
-        ),
-        (
-            DocumentTitleEditor,
-            lambda window: call_on_last_agenda_item(window, lambda page, _item: page.editing.edit_document(None)),
-        ),
-        (
-            ResolutionEditor,
-            lambda window: call_on_last_agenda_item(
-                window, lambda page, item: page.record_actions.edit_resolution(item)
-            ),
-        ),
+        (MeetingForm, choose_new),
+        (AgendaItemEditor, lambda window: click_button(show_meeting(window).agenda.heading.link)),
+        (DocumentTitleEditor, lambda window: click_button(show_meeting(window).documents.announce)),
+        (ResolutionEditor, lambda window: choose_for_voted_item(window, _("Resolution and voting rule…"))),
         (DecisionsPage._open_editor, in_decisions),
-        (
-            CommitteeEditor,
-            lambda window: call_on_page(window, CommitteesRoute(), lambda view: view._open_committee(None)),
-        ),
-        (MandateEditor, lambda window: call_on_page(window, CommitteesRoute(), lambda view: view.new_mandate())),
-        (HoursEditor, lambda window: call_on_page(window, VolunteerHoursRoute(), lambda view: view._open_hours(None))),
+        (CommitteeEditor, click_on_page(CommitteesRoute(), lambda page: page.new_committee_button)),
+        (MandateEditor, click_on_page(CommitteesRoute(), lambda page: page.add)),
+        (HoursEditor, click_on_page(VolunteerHoursRoute(), lambda page: page.hours.add)),
     ],
-    "meetings, rate": [
-        (RateEditor, lambda window: call_on_page(window, VolunteerHoursRoute(), lambda view: view._open_rate()))
-    ],
+    "meetings, rate": [(RateEditor, click_on_page(VolunteerHoursRoute(), lambda page: page.hours.rate))],
     "meetings, ties": [(RelatedVotersDialog.edit_limits, the_limits)],
     "projects": list(projects.FORMS.items()),
     "meetings, election": [(ElectionSetupDialog, an_election)],
@@ -558,11 +557,11 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, fact": [(FactDialog, a_fact)],
     "meetings, totals": [(FactDialog, open_attendance_totals)],
     "meetings, second": [(SecondMeetingDialog, a_second_call)],
-    "meetings, sitting": [(NewResolutionEditor, lambda window: a_sitting(window).meeting_actions.begin_resolution())],
+    "meetings, sitting": [(NewResolutionEditor, lambda window: click_button(a_sitting(window).agenda.add_button))],
     "home, personal data": [
         (
             open_data_request_dialog,
-            in_personal_data(lambda part: part.new_request(), lambda _window: DataRequestsRoute()),
+            in_personal_data(lambda part: click_button(part.add), lambda _window: DataRequestsRoute()),
         ),
         (
             open_consent_dialog,
@@ -574,17 +573,17 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "mail": [(FailedDeliveryRow._open_form, a_refused_address)],
     "pledges": [
-        (open_charter_dialog, lambda window: open_charters_page(window).create_charter()),
+        (open_charter_dialog, lambda window: click_button(open_charters_page(window).add_charter_button)),
         (
             build_signature_form,
             lambda window: (page := open_charters_page(window)).open_signature_form(page.detail.to_ask[0]),
         ),
-        (build_approach_form, lambda window: open_charters_page(window, 2).open_approach_form()),
+        (build_approach_form, lambda window: click_button(open_charters_page(window, 2).card.approaches)),
     ],
     "mail, press": [
-        (PressReleaseList.open_release_dialog, lambda window: open_press_page(window, "releases").new_record()),
-        (PressContactList.edit, lambda window: open_press_page(window, "contacts").new_record()),
-        (PressCoverageList.edit, lambda window: open_press_page(window, "coverage").new_record()),
+        (PressReleaseList.open_release_dialog, new_on_page(PressRoute("releases"))),
+        (PressContactList.edit, new_on_page(PressRoute("contacts"))),
+        (PressCoverageList.edit, new_on_page(PressRoute("coverage"))),
     ],
     "mail, letter": [(TenderForm, a_tender)],
     "home": [

@@ -10,12 +10,18 @@ from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 from secretariat.core.routes import Route
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.ui.page import ChartersPage
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.rules.states import (
+    Ballot,
+)
+from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.press.ui import PressPage
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from tests.helpers.ui.controls import choose_entry
 from tests.helpers.ui.windows import settle
 
 WindowAction = Callable[[MainWindow], Any]
@@ -58,6 +64,31 @@ def call_on_last_agenda_item(window: MainWindow, call: Callable[[MeetingsPage, A
     page.show_meeting()
     assert page.view.detail is not None
     call(page, page.view.detail.agenda[-1])
+
+
+def show_meeting(window: MainWindow) -> MeetingView:
+    """Show the overview of the current meeting."""
+    page = get_meetings_page(window)
+    page.show_meeting()
+    return page.view
+
+
+def choose_for_voted_item(window: MainWindow, text: str) -> int:
+    """Trigger a menu entry of an agenda item that is put to a vote, and return the id of that item.
+
+    Only such an item offers a resolution and an election, so one is added if the meeting has none.
+    """
+    view = show_meeting(window)
+    assert view.detail is not None
+    items = view.agenda.items
+    if all(row.ballot is Ballot.NONE for row in items.rows):
+        command = SaveAgendaItem(meeting_id=view.detail.id, title="Achat d’un stand", ballot=Ballot.OPEN)
+        window.context.opened.meetings.save_agenda_item(command)
+        settle(window)
+
+    item = next(row for row in items.rows if row.ballot is not Ballot.NONE)
+    choose_entry(items.build_item_menu(item), text)
+    return item.id
 
 
 def call_on_page(window: MainWindow, route: Route, call: Callable[[Any], Any]) -> None:

@@ -241,7 +241,7 @@ def open_grant_story(window: MainWindow) -> None:
 
 
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
-    "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
+    "dues, paid": [(MarkPaidDialog._build_form, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
     "dues, enrolment": [
         (EnrolmentDialog, _with_values(_make_due_opener("Modifier l’inscription"), amount=Decimal(5))),
     ],

@@ -194,6 +194,20 @@ def test_half_day_attendance_is_ticked_with_the_arrow_keys_and_space(
     user.press("Esc")
 
 
+def test_a_click_in_the_half_day_grid_ticks_that_person_only(screen: Screen, user: SimulatedUser) -> None:
+    user.click(screen.page.panel.half_days)
+    screen.settle()
+    grid = screen.page.window().findChild(HalfDaysDialog).grid
+    first_person_morning = grid.currentIndex().siblingAtRow(1)  # the grid opens on the « everybody » row
+
+    user.click(grid.viewport(), grid.visualRect(first_person_morning).center())
+    screen.settle()
+
+    detail = grid.presences.detail
+    assert {row.name: len(detail.attended[row.id]) for row in detail.people} == {"Zoé Aubert": 1, "Paul Martin": 0}
+    user.press("Esc")
+
+
 def test_the_firewall_is_explained_when_no_phone_has_connected_after_a_minute(
     screen: Screen, user: SimulatedUser, clock: FixedClock
 ) -> None:

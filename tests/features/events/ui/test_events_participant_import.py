@@ -273,6 +273,20 @@ def test_doubtful_column_of_pasted_cells_is_checked_first(screen: Screen, user: 
     user.press("Esc")
 
 
+def test_missing_name_column_error_disappears_when_a_field_is_chosen(screen: Screen, user: SimulatedUser) -> None:
+    text = "Nom\tPrésence au repas\tPrésence à la réunion\nNadia Nasri\tNon\tOui\nPaul Martin\tOui\tOui"
+    dialog = ParticipantImportDialog(screen.page, screen.context, 1, text).begin()
+    user.wait()
+    dialog.column_mapping.set_keys(("", "question", "attends"))
+    user.press("Ctrl+Return")
+    assert dialog.problem.isVisible()
+
+    dialog.column_mapping.choosers[0].setFocus()
+    user.press("Down")
+    assert not dialog.problem.isVisible()
+    user.press("Esc")
+
+
 def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, user: SimulatedUser, tmp_path: Path) -> None:
     routes: list[object] = []
     screen.context.go_to = routes.append

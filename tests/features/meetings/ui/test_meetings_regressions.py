@@ -21,8 +21,9 @@ from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.models import Category
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
 from tests.helpers.services.meetings_sample import HONORARY, MeetingSample, add_company, convoke, mark_convocations_sent
+from tests.helpers.ui.controls import click_button
 from tests.helpers.ui.meetings import Settle, app, clock, context, notice_texts, page, sample, settle  # noqa: F401
 
 
@@ -131,7 +132,7 @@ def test_added_file_fills_the_expected_document_of_the_same_name_or_creates_one(
     for name in ("rapport_d'activite.pdf", "Budget.pdf"):
         (tmp_path / name).write_bytes(b"%PDF " + name.encode())
         page.context.ask_open = lambda *_args, name=name: tmp_path / name
-        page.view.documents.add_requested.emit()
+        click_button(page.view.documents.findChild(SectionTitle).link)
         settle()
 
     documents = app.meetings.detail(sample.meeting_id).documents

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import timedelta
+from email.message import EmailMessage
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.core.locale_formatting import format_phone
 from secretariat.core.routes import HomeRoute, LogCallRoute, MemberJournalRoute, MembersRoute, NewTaskRoute
-from secretariat.features.members.commands import AddMember, EditMember
+from secretariat.features.members.commands import AddContact, AddMember, EditMember, NewContact
 from secretariat.features.members_tab.rows import MemberTimelineEntry
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.features.members_tab.ui.timeline import PAGE_SIZE, MemberTimelineView
@@ -22,6 +23,7 @@ from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.inspector_items import FactButton
 from tests.helpers.services.duplicates_sample import merge
+from tests.helpers.ui.controls import click_button
 from tests.helpers.ui.forms import get_members_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -229,6 +231,29 @@ def test_a_file_dropped_on_a_record_is_attached_to_it(page: MembersPage, user: S
     user.wait()
     assert not page.note_actions.drop_overlay.isVisible()
     assert "liste.csv" in [line.text() for line in page.inspector.history.lines()]
+
+
+def test_number_suggested_from_an_email_is_saved_on_the_contact_by_its_button(
+    page: MembersPage, user: SimulatedUser, tmp_path: Path
+) -> None:
+    member_id = page.view.current_row().id
+    contact = NewContact(first_name="Julien", last_name="Marchand", email="julien@caillou.example")
+    page.app.members.add_contact(AddContact(organisation_id=member_id, contact=contact))
+    message = EmailMessage()
+    message["From"] = contact.email
+    message["Subject"] = "Stand"
+    message.set_content("Voilà.\n-- \n06 39 98 12 34")
+    file = tmp_path / "stand.eml"
+    file.write_bytes(message.as_bytes())
+    page.app.notes.attach_files(member_id, [file])
+    user.wait(300)
+
+    click_button(page.inspector.phone.add_button)
+    user.wait(300)
+
+    mobiles = {row.email: row.mobile for row in page.app.members.member(member_id).contacts}
+    assert mobiles[contact.email] == "+33639981234"
+    assert not page.inspector.phone.isVisible()
 
 
 def test_a_note_being_typed_survives_a_reload_of_the_list_and_the_editor(

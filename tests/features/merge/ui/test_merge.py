@@ -4,20 +4,24 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
 
 from secretariat.core.locale_formatting import format_money
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
+from secretariat.features.members_tab.ui.contact_handover import ContactHandoverCard
 from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
 from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.members_tab.ui.page import MembersPage
+from tests.helpers.services.events import draft
 from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -198,6 +202,29 @@ def test_with_several_matching_firms_return_keeps_the_list_open_until_one_is_cho
 
     user.press("Down", "Return")
     assert (firm_field.state, form.fields["since"].y()) == ("ok", top)
+    wait_for_dialog(user).reject()
+
+
+def test_employer_change_stops_asking_about_an_event_held_before_the_typed_date(
+    page: MembersPage, user: SimulatedUser
+) -> None:
+    firm = list_up_to_date_firms(page)[0]
+    contact = page.app.members.member(firm.id).contacts[0]
+    event_id = page.app.events.create_event(draft(on=page.app.today + timedelta(days=7)))
+    page.app.events.register(
+        RegisterParticipant(event_id=event_id, person_id=contact.person_id, organisation_id=firm.id)
+    )
+    (registration,) = page.app.events.detail(event_id).registrations
+    open_employer_change_dialog(page, contact.id)
+    form = wait_for_dialog(user).form
+    handover = form.findChild(ContactHandoverCard)
+    assert registration.id in handover.registrations
+
+    form.focus("since")
+    user.press("Ctrl+A")
+    user.type(f"{page.app.today + timedelta(days=14):%d/%m/%Y}")
+    user.press("Tab")
+    assert registration.id not in handover.registrations
     wait_for_dialog(user).reject()
 
 
