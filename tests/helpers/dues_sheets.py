@@ -4,7 +4,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from secretariat.application.facade import Application
-from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer, RateQuestion
 from tests.helpers.club import create_club

@@ -16,7 +16,7 @@ from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MembershipYearKind, Territory
-from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
 from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege

@@ -33,7 +33,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.dues.queries import load_payer_rows
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
 from secretariat.features.ledger.conversion_notes import load_conversion_notes

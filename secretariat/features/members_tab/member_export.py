@@ -18,8 +18,9 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_currency, load_member_kind
-from secretariat.features.dues.queries.rates import load_activities, load_period, load_rates
+from secretariat.features.dues.queries.rates import load_activities, load_rates
 from secretariat.features.dues.queries.season_list import load_season_list
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_import.exported_prices import format_exported_price
 from secretariat.features.member_import.vcard_to_table import (

@@ -11,7 +11,7 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries.merged_enrolments import load_carried_shares, load_enrolment_pairs
-from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.shares import sum_shares
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Activity, Category

@@ -11,7 +11,7 @@ from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.member_import.rate_matching import UnknownActivitiesError

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rows import ImportReport, RateAnswer
 from secretariat.features.members.models import Party

@@ -14,7 +14,7 @@ from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
 from secretariat.features.dues.queries.enrolments import is_not_enrolled
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignFigures, CampaignRow
 from secretariat.features.dues.rows.dues import DueRow, DuesTotal
 from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus

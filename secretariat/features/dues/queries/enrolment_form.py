@@ -11,8 +11,13 @@ from secretariat.features.association.queries import has_automatic_dues, has_rol
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
-from secretariat.features.dues.queries.rates import find_open_next_season, load_first_year, load_period, load_season
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
+from secretariat.features.dues.queries.season_periods import (
+    find_open_next_season,
+    load_first_year,
+    load_period,
+    load_season,
+)
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
 from secretariat.features.dues.rules.pricing import Enrollee

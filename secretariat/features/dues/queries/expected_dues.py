@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import has_rolling_seasons
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
-from secretariat.features.dues.queries.rates import find_open_next_season, load_period
+from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, PlannedDue
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason, find_labelled_year

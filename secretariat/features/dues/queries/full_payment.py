@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.expected_dues import price_without, propose_renewals
-from secretariat.features.dues.queries.payments import load_open_charges
-from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.open_charges import load_open_charges
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations

@@ -7,8 +7,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries import load_payer_rows
-from secretariat.features.dues.queries.payments import load_payment_destinations, load_payment_rows
-from secretariat.features.dues.queries.rates import load_period, load_season
+from secretariat.features.dues.queries.payment_destinations import load_payment_destinations
+from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Payment

@@ -9,8 +9,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import load_other_charges
-from secretariat.features.dues.queries.payments import load_open_charges
 from secretariat.features.dues.rows.payment_entry import get_payer_key
 from secretariat.features.dues.rows.payments import OpenDue, PaymentDraft
 from secretariat.features.dues.rules.settlement import Charge

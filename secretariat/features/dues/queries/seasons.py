@@ -10,14 +10,8 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.queries.rates import (
-    find_year_scale,
-    get_late_joining,
-    load_activities,
-    load_period,
-    load_priced_season,
-    load_rates,
-)
+from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_activities, load_rates
+from secretariat.features.dues.queries.season_periods import load_period, load_priced_season
 from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.members.models import MemberDiscount, Membership
 from secretariat.features.members.queries.members import count_active_members

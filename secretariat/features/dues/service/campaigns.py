@@ -20,8 +20,8 @@ from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.models import Campaign, Enrolment, Scale
-from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_list import refresh_season_list
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.season_change import is_ending

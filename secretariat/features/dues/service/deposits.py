@@ -26,7 +26,7 @@ from secretariat.features.association.queries import (
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.features.dues.queries import deposits, payment_batches
-from secretariat.features.dues.queries.payments import load_payer_accounts, load_payer_and_debtor_keys
+from secretariat.features.dues.queries.payer_accounts import load_payer_accounts, load_payer_and_debtor_keys
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, UndepositedCheques
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
 from secretariat.features.dues.rows.payments import PaymentRow

@@ -16,7 +16,7 @@ from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee

@@ -19,7 +19,8 @@ from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
-from secretariat.features.dues.queries.rates import find_open_next_season, load_activities, load_period
+from secretariat.features.dues.queries.rates import load_activities
+from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote

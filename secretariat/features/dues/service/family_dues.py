@@ -13,7 +13,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.payments import load_open_charges
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.ledger.models import Split

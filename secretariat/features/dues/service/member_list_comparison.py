@@ -10,7 +10,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.recorded_payments import compute_new_amounts
-from secretariat.features.dues.queries.payments import CalledDueTotals
+from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.service.member_list_claims import ListedAccount, ListedClaim
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_findings import ListFindings

@@ -17,15 +17,14 @@ from secretariat.features.dues.importing.amounts_due import find_amount_due_colu
 from secretariat.features.dues.importing.itemised_amounts import ItemisedAmounts
 from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.dues.importing.planned_dates import PlannedDates
-from secretariat.features.dues.queries.rates import (
+from secretariat.features.dues.queries.rates import find_year_scale, load_rates
+from secretariat.features.dues.queries.scales import load_scale_reductions
+from secretariat.features.dues.queries.season_periods import (
     find_open_next_season,
-    find_year_scale,
     load_first_year,
     load_period,
-    load_rates,
     load_season,
 )
-from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.dues.service.enrolling import check_can_enrol

@@ -17,7 +17,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.recorded_payments import RecordedPayment
 from secretariat.features.dues.models import LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.household_dues import select_covered
-from secretariat.features.dues.queries.payments import CalledDueTotals, load_called_dues
+from secretariat.features.dues.queries.open_charges import CalledDueTotals, load_called_dues
 from secretariat.features.ledger.models import (
     Payment,
     Split,

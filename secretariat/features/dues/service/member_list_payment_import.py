@@ -18,11 +18,9 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_today
 from secretariat.features.dues.importing.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
 from secretariat.features.dues.models import LIST_OPERATION_PREFIX
-from secretariat.features.dues.queries.rates import (
-    find_open_next_season,
-    load_activities,
-)
+from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
+from secretariat.features.dues.queries.season_periods import find_open_next_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.service.enrolling import enrol

@@ -13,7 +13,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
-from secretariat.features.dues.queries.payments import CalledDueTotals
+from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.service.collection import waive_due
 from secretariat.features.dues.service.member_list_claims import (
     ListedAccount,

@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.payment_columns import EARLY_RENEWAL
 from secretariat.features.dues.models import Enrolment, OrderItem
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.online_orders import OrderRecorder

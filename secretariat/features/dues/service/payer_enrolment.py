@@ -15,7 +15,7 @@ from secretariat.features.dues.queries.expected_dues import (
     load_expected_charges,
     load_payment_season,
 )
-from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol

@@ -28,7 +28,7 @@ from secretariat.features.dues.queries.payment_edits import (
     load_payment_edit_draft,
 )
 from secretariat.features.dues.queries.payments import load_payment_rows
-from secretariat.features.dues.queries.rates import load_period, load_season
+from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.service.advances import redo_allocations

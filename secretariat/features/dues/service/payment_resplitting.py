@@ -15,9 +15,9 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.payment_edits import load_paid_years
-from secretariat.features.dues.queries.payments import load_open_charges
-from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.allocations import has_own_payment

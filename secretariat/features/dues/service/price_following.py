@@ -14,7 +14,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign, Enrolment
 from secretariat.features.dues.queries.due_states import select_received
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.price_backdating import backdate_price_change

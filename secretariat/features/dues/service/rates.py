@@ -19,16 +19,15 @@ from secretariat.features.association.queries import has_automatic_dues, load_cu
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE, StartSeason
 from secretariat.features.dues.models import Campaign, Enrolment, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.queries.rates import (
+from secretariat.features.dues.queries.rates import find_year_scale, load_rates
+from secretariat.features.dues.queries.season_list import load_season_list, load_season_totals
+from secretariat.features.dues.queries.season_periods import (
     find_open_next_season,
-    find_year_scale,
     load_first_year,
     load_period,
     load_priced_season,
-    load_rates,
     load_season,
 )
-from secretariat.features.dues.queries.season_list import load_season_list, load_season_totals
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals

@@ -6,7 +6,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import Enrolment
-from secretariat.features.dues.queries.rates import find_open_next_season, load_period, load_season
+from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period, load_season
 
 
 def load_listed_day(session: Session, today: date, year: int | None) -> date:

@@ -18,7 +18,7 @@ from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.household_dues import select_covered
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import (

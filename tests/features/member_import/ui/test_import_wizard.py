@@ -20,7 +20,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CallDues, SaveScale
-from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.member_import.rows import LineStatus, MemberImportAction
