@@ -40,7 +40,7 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
+from secretariat.features.meetings.text.notice_periods import format_notice_warning
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

@@ -13,7 +13,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
+from secretariat.features.meetings.text.notice_periods import format_notice_warning
 from tests.helpers.assemblies.history import NOTICE_DAYS, TERM, Assembly, Mistake, draw_assemblies
 from tests.helpers.assemblies.papers import (
     build_date_pattern,

@@ -24,7 +24,7 @@ from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
-from secretariat.features.meetings.text.meeting_phrases import format_notice_period
+from secretariat.features.meetings.text.notice_periods import format_notice_period
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     UPCOMING_DATES,

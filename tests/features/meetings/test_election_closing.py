@@ -24,9 +24,9 @@ from secretariat.features.meetings.offices.commands import StatedCandidate, Type
 from secretariat.features.meetings.service_base import MeetingEndedError, MinutesLockedError
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
-from secretariat.features.meetings.voting.mandate_sync import SeatNotAllowedError
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.seat_checks import SeatNotAllowedError
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from secretariat.features.meetings.voting.text import format_round_explanation
 from tests.helpers.meetings import generate_minutes

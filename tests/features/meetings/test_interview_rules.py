@@ -32,7 +32,7 @@ from secretariat.features.meetings.statutes.rules.questions import (
     QUESTIONS_BY_KEY,
     list_other_rules,
 )
-from secretariat.features.meetings.text.meeting_phrases import explain_sending_deadline, format_sending_deadline
+from secretariat.features.meetings.text.notice_periods import explain_sending_deadline, format_sending_deadline
 from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityBaseTotals,

@@ -21,7 +21,7 @@ from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import PostponementRow
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
-from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
+from secretariat.features.meetings.text.notice_periods import format_notice_warning
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.convening import board

@@ -17,14 +17,13 @@ from secretariat.features.meetings.rules.electoral_roll import Voter, build_elec
 from secretariat.features.meetings.rules.presence import ParticipationMode, QuorumCount, count_quorum
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.rules.states import format_meeting_reference
-from secretariat.features.meetings.text.meeting_phrases import (
-    explain_quorum,
+from secretariat.features.meetings.text.meeting_phrases import format_no_vote
+from secretariat.features.meetings.text.notice_periods import (
     explain_sending_deadline,
-    format_no_vote,
-    format_quorum_summary,
     format_sending_deadline,
     format_sending_title,
 )
+from secretariat.features.meetings.text.quorum import explain_quorum, format_quorum_summary
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
 

@@ -32,7 +32,7 @@ from secretariat.features.meetings.service.agenda_items import ReservedSubjectEr
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.service import EffectiveDateConflictError
-from secretariat.features.meetings.text.meeting_phrases import format_sending_deadline, format_sending_title
+from secretariat.features.meetings.text.notice_periods import format_sending_deadline, format_sending_title
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.members.models import Category, Party

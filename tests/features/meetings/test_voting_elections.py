@@ -15,8 +15,8 @@ from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.commands import MarkVoted, SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.mandate_sync import CandidatePersonRequiredError, SeatNotAllowedError
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
+from secretariat.features.meetings.voting.seat_checks import CandidatePersonRequiredError, SeatNotAllowedError
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError, NoCandidatesError
 from secretariat.features.meetings.voting.service.election_setup import (
     CandidateListRequiredError,

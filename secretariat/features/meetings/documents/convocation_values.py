@@ -29,18 +29,17 @@ from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, DocumentState
+from secretariat.features.meetings.text.majorities import format_majorities
 from secretariat.features.meetings.text.meeting_phrases import (
     TO_MEETING,
     format_article_suffix,
-    format_day_count,
     format_deadline,
-    format_majorities,
     format_meeting_kind,
-    format_quorum_bounds,
     format_reasons,
-    format_second_meeting_delay,
     translate_small_number,
 )
+from secretariat.features.meetings.text.notice_periods import format_day_count, format_second_meeting_delay
+from secretariat.features.meetings.text.quorum import format_quorum_bounds
 from secretariat.features.members.rules.family_mail import FamilyMail
 
 DOTTED_LINE = "………………………………………"

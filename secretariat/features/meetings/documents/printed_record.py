@@ -16,13 +16,9 @@ from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, LOCKED_MINUTES, AttendanceStatus
-from secretariat.features.meetings.text.meeting_phrases import (
-    format_meeting_time,
-    format_of_meeting,
-    format_quorum_share,
-    join_clauses,
-)
+from secretariat.features.meetings.text.meeting_phrases import format_meeting_time, format_of_meeting, join_clauses
 from secretariat.features.meetings.text.postponement import format_postponement_history
+from secretariat.features.meetings.text.quorum import format_quorum_share
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
 

@@ -40,13 +40,9 @@ from secretariat.features.meetings.queries.meetings import load_agenda_records, 
 from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
-from secretariat.features.meetings.voting.mandate_sync import (
-    check_seats_allowed,
-    reapply_elections,
-    set_term,
-    take_back_seat,
-)
+from secretariat.features.meetings.voting.mandate_sync import reapply_elections, set_term, take_back_seat
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.eligibility import load_active_join_dates
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
@@ -66,6 +62,7 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import (
     sum_by_college,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
+from secretariat.features.meetings.voting.seat_checks import check_seats_allowed
 from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution
 from secretariat.features.meetings.voting.service.election_rounds import save_round_count
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
@@ -352,7 +349,7 @@ def _set_person(unit: WriteUnit, record: Candidate, person: Party, typed: Stated
     record.born_on = record.born_on or person.born_on
 
     held_on = unit.get(Meeting, unit.get(Election, record.election_id).meeting_id).held_on
-    record.joined_on = election_queries.load_active_join_dates(unit.session, [member_id], held_on).get(member_id)
+    record.joined_on = load_active_join_dates(unit.session, [member_id], held_on).get(member_id)
     record.organisation_id = typed.organisation_id
     record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
 

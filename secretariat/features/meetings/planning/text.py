@@ -11,11 +11,8 @@ from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline
-from secretariat.features.meetings.text.meeting_phrases import (
-    append_safety_day,
-    explain_sending_deadline,
-    format_article,
-)
+from secretariat.features.meetings.text.meeting_phrases import format_article
+from secretariat.features.meetings.text.notice_periods import append_safety_day, explain_sending_deadline
 
 _STATUS_LABELS = {
     DeadlineStatus.DONE: N_("completed"),

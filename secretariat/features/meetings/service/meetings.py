@@ -65,7 +65,8 @@ from secretariat.features.meetings.service_base import (
     check_meeting_editable,
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.text.meeting_phrases import format_default_meeting_title, format_quorum_count
+from secretariat.features.meetings.text.meeting_phrases import format_default_meeting_title
+from secretariat.features.meetings.text.quorum import format_quorum_count
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 
 _ENDING_LABELS = {

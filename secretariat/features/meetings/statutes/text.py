@@ -17,14 +17,10 @@ from secretariat.features.meetings.statutes.rows import StatuteEffect
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import BLANK_PROXY, CONVENER
 from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer, StatuteQuestion
 from secretariat.features.meetings.statutes.rules.question_blanks import SECRET_BALLOT_REQUESTERS
-from secretariat.features.meetings.text.meeting_phrases import (
-    append_safety_day,
-    format_majority,
-    format_notice_period,
-    format_quorum_bounds,
-    format_quorum_share,
-    join_clauses,
-)
+from secretariat.features.meetings.text.majorities import format_majority
+from secretariat.features.meetings.text.meeting_phrases import join_clauses
+from secretariat.features.meetings.text.notice_periods import append_safety_day, format_notice_period
+from secretariat.features.meetings.text.quorum import format_quorum_bounds, format_quorum_share
 
 # Any other effect has the key of its question.
 _QUESTION_BY_EFFECT = {"proxies": "cap", "extraordinary": "extraordinary_quorum", "board": "board_meeting"}

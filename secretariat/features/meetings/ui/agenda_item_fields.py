@@ -16,7 +16,7 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, g
 from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text, omit_standard_text
 from secretariat.features.meetings.rules.states import BALLOT_LABELS, AssemblyPart, Ballot
-from secretariat.features.meetings.text.meeting_phrases import format_majority_share
+from secretariat.features.meetings.text.majorities import format_majority_share
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

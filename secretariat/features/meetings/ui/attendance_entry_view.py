@@ -24,7 +24,7 @@ from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, TotalsFormData
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
-from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
+from secretariat.features.meetings.text.quorum import format_quorum_count
 from secretariat.features.meetings.ui.attendance_table import (
     PRESENCE_KEYS,
     AttendanceTable,

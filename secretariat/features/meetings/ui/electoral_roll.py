@@ -15,12 +15,8 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
-from secretariat.features.meetings.text.meeting_phrases import (
-    format_no_vote,
-    format_quorum_summary,
-    format_reasons,
-    format_representative,
-)
+from secretariat.features.meetings.text.meeting_phrases import format_no_vote, format_reasons, format_representative
+from secretariat.features.meetings.text.quorum import format_quorum_summary
 from secretariat.features.meetings.ui import meeting_labels
 from secretariat.ui import theme
 from secretariat.ui.actions import act

@@ -44,7 +44,8 @@ from secretariat.features.meetings.rules.states import (
     Ballot,
     MeetingState,
 )
-from secretariat.features.meetings.text.meeting_phrases import explain_quorum, format_quorum_summary, format_vote_count
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
+from secretariat.features.meetings.text.quorum import explain_quorum, format_quorum_summary
 from secretariat.features.meetings.ui import meeting_labels
 from secretariat.features.meetings.ui.deadlines_card import MeetingDeadlinesCard
 from secretariat.features.meetings.ui.documents_card import DocumentsCard

@@ -15,13 +15,12 @@ from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.standard_resolutions import lacks_amended_statutes
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState, MeetingState
-from secretariat.features.meetings.text.meeting_phrases import (
+from secretariat.features.meetings.text.meeting_phrases import format_reasons, format_voting_age_rule
+from secretariat.features.meetings.text.notice_periods import (
     explain_sending_deadline,
     format_notice_warning,
-    format_reasons,
     format_sending_deadline,
     format_sending_title,
-    format_voting_age_rule,
 )
 from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.meetings.ui.deadlines_card import SOON_DAYS

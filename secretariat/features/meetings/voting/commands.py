@@ -20,6 +20,8 @@ from secretariat.features.meetings.voting.rules.election_winners import RoundCou
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 
+_NO_CANDIDATE = 0  # no record has this id
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveResolution:
@@ -172,10 +174,10 @@ class RoundCountKind(enum.Enum):
 
 
 class RoundCountKey(NamedTuple):
-    """Identify one number of an election round. Only votes for and against have a ``candidate_id``."""
+    """Identify one number of an election round."""
 
     kind: RoundCountKind
-    candidate_id: int = 0
+    candidate_id: int = _NO_CANDIDATE  # only the votes for and against have one
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

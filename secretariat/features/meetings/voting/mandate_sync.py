@@ -15,8 +15,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association import queries as association_queries
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.new_mandates import build_mandate
@@ -32,20 +31,21 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
-from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.eligibility import is_outgoing
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.members.queries.members import resolve_merged_party_id
 
 _NEW_MANDATE = (Mandate.__tablename__, "insert")
-
-
-class CandidatePersonRequiredError(UserError):
-    """Raised when an elected candidate has no person to hold the seat."""
-
-
-class SeatNotAllowedError(UserError):
-    """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
+_EDITABLE_COLUMNS = (
+    Mandate.function,
+    Mandate.title,
+    Mandate.planned_end_on,
+    Mandate.ended_on,
+    Mandate.end_reason,
+    Mandate.signature,
+    Mandate.lot,
+)
 
 
 @contextmanager
@@ -69,14 +69,15 @@ def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
     query = query.where(Election.id.not_in(kept_ids))
 
     applied = [row for row in unit.session.scalars(query) if row.mandate_changes]
-    edits = {row.id: _reverse(unit, row) for row in sorted(applied, key=_get_applied_order, reverse=True)}
+    edits = {row.id: _reverse_election(unit, row) for row in sorted(applied, key=_get_applied_order, reverse=True)}
     yield
     for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
-        _apply(unit, meeting, election, edits.get(election.id, {}))
+        _apply_election(unit, meeting, election, edits.get(election.id, {}))
     unit.session.flush()
 
 
 def _get_applied_order(election: Election) -> tuple[str, bool, int]:
+    """Return the key that sorts elections in the order in which they were applied."""
     changes = election.mandate_changes or {}
     return changes["day"], changes.get("is_bureau", False), election.id
 
@@ -100,22 +101,13 @@ class _MandateValues(NamedTuple):
 
 
 _LaterEdits = dict[tuple[int, int], _MandateValues]  # by (committee id, person id)
-_EDITABLE_COLUMNS = (
-    Mandate.function,
-    Mandate.title,
-    Mandate.planned_end_on,
-    Mandate.ended_on,
-    Mandate.end_reason,
-    Mandate.signature,
-    Mandate.lot,
-)
 
 
 def _read_editable_values(mandate: Mandate) -> dict[str, Any]:
     return {column.key: getattr(mandate, column.key) for column in _EDITABLE_COLUMNS}
 
 
-def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
+def _reverse_election(unit: WriteUnit, election: Election) -> _LaterEdits:
     """Take back the offices of an election, and return what was entered on their mandates since."""
     changes = election.mandate_changes or {}
     meeting = unit.get(Meeting, election.meeting_id)
@@ -138,7 +130,8 @@ def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
     return edits
 
 
-def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterEdits) -> None:
+def _apply_election(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterEdits) -> None:
+    """Give the winners of an election their seats and offices, and note the changes so that they can be reversed."""
     body = unit.get(Committee, election.body_id)
     resolve = partial(resolve_merged_party_id, unit.session)
     candidates = election_queries.load_candidates(unit.session, election.id)
@@ -181,7 +174,7 @@ def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners:
     waiting = {person_id: candidate for person_id, candidate in winners.items() if candidate.mandate_id is None}
     mandates = load_committee_mandates(unit.session, body.id)
     for mandate in mandates:
-        if mandate.person_id in waiting and election_queries.is_outgoing(mandate, meeting.held_on, mandates):
+        if mandate.person_id in waiting and is_outgoing(mandate, meeting.held_on, mandates):
             mandate.ended_on = meeting.held_on
 
     for person_id, candidate in waiting.items():
@@ -195,54 +188,6 @@ def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners:
         )
         candidate.mandate_id = unit.add(mandate).id
         end_at_successor(unit, mandate, meeting.held_on)
-
-
-def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
-    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit.
-
-    Raises ``CandidatePersonRequiredError`` or ``SeatNotAllowedError``.
-    """
-    session = unit.session
-    body = unit.get(Committee, election.body_id)
-    winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
-    conflicts = election_queries.find_conflicting_mandates(session, meeting, election)
-    if body.kind is CommitteeKind.BUREAU and election.stated is not None:
-        conflicts = {}  # An office typed up late ends where the next one starts.
-
-    limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
-    waiting = [row for row in winners if row.mandate_id is None]
-    freed_ids = {*(election.leaving_ids or ()), *(row.person_id for row in waiting)}
-    organisation_ids = election_queries.load_seated_organisation_ids(session, body.id, meeting.held_on, freed_ids)
-
-    for candidate in waiting:
-        if candidate.person_id is None:
-            raise CandidatePersonRequiredError(
-                N_(
-                    "{name} is elected, but a seat must be held by a person. Name that person, or withdraw the "
-                    "candidacy."
-                ),
-                name=candidate.name,
-            )
-        if reason := conflicts.get(candidate.person_id):
-            raise SeatNotAllowedError(
-                N_("In “{body}”, {person} {reason}."),
-                body=body.name,
-                person=candidate.name,
-                reason=format_reasons((reason,)),
-            )
-
-        is_at_limit = limit is not None and organisation_ids.count(candidate.organisation_id) >= limit
-        if candidate.organisation_id and is_at_limit:
-            raise SeatNotAllowedError(
-                N_(
-                    "{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of "
-                    "{person}."
-                ),
-                organisation=candidate.organisation or candidate.name,
-                limit=limit,
-                person=candidate.name,
-            )
-        organisation_ids.append(candidate.organisation_id)
 
 
 def take_back_seat(unit: WriteUnit, candidate: Candidate) -> None:

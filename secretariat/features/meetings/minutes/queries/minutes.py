@@ -88,9 +88,14 @@ from secretariat.features.meetings.rules.presence import ParticipationMode, Pres
 from secretariat.features.meetings.rules.proxies import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
-from secretariat.features.meetings.text.meeting_phrases import format_notice_warning, format_reasons
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, prefix_with_to
+from secretariat.features.meetings.text.notice_periods import format_notice_warning
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.eligibility import (
+    compute_candidate_warnings,
+    filter_personal_warnings,
+)
 from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules.members import Channel
@@ -609,10 +614,10 @@ def _load_ineligible_winners(
     if not elected:
         return ()
 
-    warnings = election_queries.compute_candidate_warnings(session, meeting, election, elected, today)
+    warnings = compute_candidate_warnings(session, meeting, election, elected, today)
     winners = []
     for candidate in elected:
-        if reasons := election_queries.filter_personal_warnings(warnings.get(candidate.id, ())):
+        if reasons := filter_personal_warnings(warnings.get(candidate.id, ())):
             member_id = candidate.organisation_id or _find_member_id(session, candidate.person_id)
             winners.append(completeness_checks.IneligibleWinner(member_id, candidate.name, format_reasons(reasons)))
     return tuple(winners)

@@ -24,12 +24,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-from secretariat.features.meetings.text.meeting_phrases import (
-    format_meeting_kind,
-    format_quorum_bounds,
-    format_vote_count,
-    join_clauses,
-)
+from secretariat.features.meetings.text.meeting_phrases import format_meeting_kind, format_vote_count, join_clauses
 from secretariat.features.meetings.text.name_formatting import (
     FormattedName,
     format_deciding_committee,
@@ -39,6 +34,7 @@ from secretariat.features.meetings.text.name_formatting import (
     prefix_with_to,
 )
 from secretariat.features.meetings.text.postponement import format_postponement_history
+from secretariat.features.meetings.text.quorum import format_quorum_bounds
 from secretariat.features.members.rules.members import Channel, Gender
 
 

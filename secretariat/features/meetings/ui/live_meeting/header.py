@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_time, join_details
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
+from secretariat.features.meetings.text.notice_periods import format_notice_warning
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.meeting_labels import format_short_title
 from secretariat.ui.widgets.basic_controls import (

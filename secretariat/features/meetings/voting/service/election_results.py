@@ -11,9 +11,10 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VoteProcedure
-from secretariat.features.meetings.voting.mandate_sync import check_seats_allowed, reapply_elections
+from secretariat.features.meetings.voting.mandate_sync import reapply_elections
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
+from secretariat.features.meetings.voting.seat_checks import check_seats_allowed
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,

@@ -22,6 +22,11 @@ from secretariat.features.meetings.rules.vote_enums import ElectionKind, Resolut
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.eligibility import (
+    compute_candidate_warnings,
+    filter_disqualifying_warnings,
+    load_active_join_dates,
+)
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rows import ElectionRow
@@ -190,10 +195,8 @@ class ElectionSetupActions(VotingServiceBase):
         """Raise ``IneligibleCandidateError`` if the statutes enforce conditions that the candidate fails."""
         if not load_meeting_statutes(unit.session, meeting).barred_candidates_refused:
             return
-        warnings = election_queries.compute_candidate_warnings(
-            unit.session, meeting, election, [candidate], self._today(unit)
-        )
-        reasons = election_queries.filter_disqualifying_warnings(warnings.get(candidate.id, ()))
+        warnings = compute_candidate_warnings(unit.session, meeting, election, [candidate], self._today(unit))
+        reasons = filter_disqualifying_warnings(warnings.get(candidate.id, ()))
         if reasons:
             raise IneligibleCandidateError(
                 N_("{name} is not eligible: {reasons}."), name=candidate.name, reasons=format_reasons(reasons)
@@ -249,4 +252,4 @@ def _load_join_date(unit: WriteUnit, command: SaveCandidate, held_on: date) -> d
     member_id = command.organisation_id or command.person_id
     if member_id is None:
         return None
-    return election_queries.load_active_join_dates(unit.session, (member_id,), held_on).get(member_id)
+    return load_active_join_dates(unit.session, (member_id,), held_on).get(member_id)

@@ -1,0 +1,76 @@
+"""Check that the winners of an election may take their seats."""
+
+from __future__ import annotations
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.eligibility import (
+    find_conflicting_mandates,
+    load_seated_organisation_ids,
+)
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+
+
+class CandidatePersonRequiredError(UserError):
+    """Raised when an elected candidate has no person to hold the seat."""
+
+
+class SeatNotAllowedError(UserError):
+    """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
+
+
+def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
+    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit.
+
+    Raises ``CandidatePersonRequiredError`` or ``SeatNotAllowedError``.
+    """
+    session = unit.session
+    body = unit.get(Committee, election.body_id)
+    winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
+    conflicts = find_conflicting_mandates(session, meeting, election)
+    if body.kind is CommitteeKind.BUREAU and election.stated is not None:
+        conflicts = {}  # An office typed up late ends where the next one starts.
+
+    limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
+    waiting = [row for row in winners if row.mandate_id is None]
+    freed_ids = {*(election.leaving_ids or ()), *(row.person_id for row in waiting)}
+    organisation_ids = load_seated_organisation_ids(session, body.id, meeting.held_on, freed_ids)
+
+    for candidate in waiting:
+        if candidate.person_id is None:
+            raise CandidatePersonRequiredError(
+                N_(
+                    "{name} is elected, but a seat must be held by a person. Name that person, or withdraw the "
+                    "candidacy."
+                ),
+                name=candidate.name,
+            )
+        if reason := conflicts.get(candidate.person_id):
+            raise SeatNotAllowedError(
+                N_("In “{body}”, {person} {reason}."),
+                body=body.name,
+                person=candidate.name,
+                reason=format_reasons((reason,)),
+            )
+
+        is_at_limit = limit is not None and organisation_ids.count(candidate.organisation_id) >= limit
+        if candidate.organisation_id and is_at_limit:
+            raise SeatNotAllowedError(
+                N_(
+                    "{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of "
+                    "{person}."
+                ),
+                organisation=candidate.organisation or candidate.name,
+                limit=limit,
+                person=candidate.name,
+            )
+        organisation_ids.append(candidate.organisation_id)
