@@ -176,14 +176,17 @@ class ListedSeason:
                 )
         return joiners
 
+    def _price_named_activities(self, names: Iterable[str]) -> dict[int, Decimal]:
+        """Return by id the prices of activities, without those that are unknown or not offered in the season."""
+        return self.prices.price_activities(self.activity_ids[name] for name in names if name in self.activity_ids)
+
     def _apply_line(self, member: Enrollee, line: ListedMember) -> Enrollee:
         if rate := line.values.get("category"):
             member = replace(member, category_id=self._find_or_assume_rate_id(rate))
         if "headcount" in line.values and member.party_id not in self.enrolled:
             member = replace(member, headcount=line.values["headcount"])
         if line.activities is not None:
-            activity_ids = [self.activity_ids[name] for name in line.activities if name in self.activity_ids]
-            prices = self.prices.price_activities(activity_ids)
+            prices = self._price_named_activities(line.activities)
             member = replace(member, activities={id_: member.activities.get(id_, prices[id_]) for id_ in prices})
         if line.discount is not None and line.discount.applies_to(self.terms.year):
             member = replace(member, discount=line.discount)

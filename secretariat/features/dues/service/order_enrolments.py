@@ -91,8 +91,8 @@ class OrderedSeason(ListedSeason):
         activities = {id_: price for id_, price in activities.items() if id_ not in declined_ids}
         for purchase in purchases:
             if purchase.kind is PurchaseKind.RATE and purchase.name:
-                member = replace(member, category_id=self._find_rate_id(purchase.name))
-            activities |= self.prices.price_activities(self.activity_ids.get(name, 0) for name in purchase.activities)
+                member = replace(member, category_id=self._find_or_assume_rate_id(purchase.name))
+            activities |= self._price_named_activities(purchase.activities)
         return replace(member, activities=activities)
 
 
@@ -110,7 +110,7 @@ class OrderedEnrolments(ListedEnrolments):
     def _plan(self, due: ListedDue) -> None:
         if self._can_price(due):
             self._set_aside_codes(due)
-            self._season.impose_amount(due, self._compute_amount(due))
+            self._season.impose_amount(due, self._price_orders(due))
         super()._plan(due)
 
     def _set_aside_codes(self, due: ListedDue) -> None:
@@ -144,7 +144,8 @@ class OrderedEnrolments(ListedEnrolments):
     def _price(self, due: ListedDue, members: Sequence[Enrollee]) -> Decimal:
         return compute_price(self._season.prices, next(iter(due.states), None), members)
 
-    def _compute_amount(self, due: ListedDue) -> Decimal:
+    def _price_orders(self, due: ListedDue) -> Decimal:
+        """Return what a due must come to. Its members' activities take the prices of their orders meanwhile."""
         new = self._purchases.list_new(due)
         known = self._purchases.list_known(due)
         counted = [purchase for purchase in new if purchase.kind is not PurchaseKind.REPEAT]
@@ -209,10 +210,10 @@ class OrderedEnrolments(ListedEnrolments):
     def _price_activity(self, due: ListedDue, index: int, purchase: Purchase) -> Decimal:
         """Give the activity of a due's member the price of its order, and return what that line makes owed."""
         member = due.members[index]
-        activity_id = self._season.activity_ids.get(purchase.name, 0)
+        activity_id = self._season.activity_ids.get(purchase.name)
         amount = purchase.total
 
-        if activity_id in member.activities:
+        if activity_id is not None and activity_id in member.activities:
             # The discount that an earlier order left is not one on this class.
             priced_member = replace(member, discount=None) if self._purchases.list_known(due) else member
             alone = replace(priced_member, activities={activity_id: member.activities[activity_id]})
@@ -227,7 +228,7 @@ class OrderedEnrolments(ListedEnrolments):
         return amount
 
     def _choose_amount(self, purchase: Purchase, ordered: Decimal, usual: Decimal) -> Decimal:
-        """Return the amount ordered, or the usual one if that was only a deposit."""
+        """Return the amount ordered, or the usual one if that was only a deposit; add the question to ``questions``."""
         key = build_rate_key(purchase.listed_rate)
         if ordered >= usual or key in self._purchases.full_price_keys:
             return ordered

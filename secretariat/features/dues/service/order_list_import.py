@@ -15,7 +15,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.dues_entries import NO_SEASON, ParsedDuesEntry
 from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
@@ -48,7 +48,7 @@ class OrderListImporter(DuesPaymentImporter):
     def __init__(self, session: Session, source: ListedDuesSource, columns: OrderColumns) -> None:
         self._late_seasons = _list_late_seasons(session, source, columns)
         answers = replace(source.answers, has_lasting_discounts=False)  # a promotion code holds for one season
-        if answers.year is None and self._late_seasons and self._late_seasons[0].ends_on < source.today:
+        if answers.year is None and self._is_likeliest_season_over(source.today):
             answers = replace(answers, year=self._late_seasons[0].year)
         super().__init__(session, replace(source, answers=answers))
 
@@ -85,6 +85,9 @@ class OrderListImporter(DuesPaymentImporter):
     @property
     def orders(self) -> ListedOrders:
         return self._reader
+
+    def _is_likeliest_season_over(self, today: date) -> bool:
+        return bool(self._late_seasons) and self._late_seasons[0].ends_on < today
 
     def _build_season(self, terms: SeasonTerms, lines: Mapping[int, ListedMember]) -> ListedSeason:
         if terms.year != self.context.year or not self.context.source.may_set_amounts:
@@ -160,7 +163,7 @@ class OrderListImporter(DuesPaymentImporter):
             return
 
         is_new_money = self._order_lines.is_new_money(member)
-        recorded = self._find_recorded(member, entry) if is_new_money else None
+        recorded = self._claim_recorded_payment(member, entry) if is_new_money else None
         if recorded:
             item = self._add_purchase(member, entry)
             item.year = recorded.year or entry.year
@@ -234,7 +237,7 @@ class OrderListImporter(DuesPaymentImporter):
         item.rate = purchase.listed_rate
         item.price = purchase.price
         item.is_activity = purchase.kind is PurchaseKind.ACTIVITY
-        item.has_enrolled = bool(entry.year) and self._is_enrolled_by_orders(member, entry.year)
+        item.has_enrolled = entry.year != NO_SEASON and self._is_enrolled_by_orders(member, entry.year)
 
         if self._ordered_enrolments:
             question = self._ordered_enrolments.questions.get(build_rate_key(purchase.listed_rate))
@@ -242,8 +245,11 @@ class OrderListImporter(DuesPaymentImporter):
                 item.is_full_price = question.is_full_price
         return item
 
-    def _find_recorded(self, member: ListedMember, entry: ParsedDuesEntry) -> UnlinkedPayment | None:
-        """Return the payment of a line if it was typed, or imported without its reference, and warn if it differs."""
+    def _claim_recorded_payment(self, member: ListedMember, entry: ParsedDuesEntry) -> UnlinkedPayment | None:
+        """Count a line against its payment if that was typed, or imported without its reference, and return it.
+
+        Warns if the two differ.
+        """
         for recorded in self._order_lines.unlinked.get(member.ref, ()):
             payment = recorded.payment
             if self._claimed[payment.id, member.ref] >= payment.amount or not is_same_money(recorded, entry):
@@ -297,7 +303,7 @@ class OrderListImporter(DuesPaymentImporter):
             self.notes.append(_("The gift of order {order} is not understood. Enter it.", order=reference))
         elif total > 0:
             entry = self._order_lines.read_entry(rows[0])
-            if entry and entry.year:
+            if entry and entry.year != NO_SEASON:
                 self._add_item(reference, replace(entry, amount=total), None)
 
     def _compare_refunds(self, reference: str, members: Sequence[ListedMember]) -> None:
@@ -368,7 +374,7 @@ class OrderListImporter(DuesPaymentImporter):
 
     def summarize_season(self) -> ListedSeasonSummary:
         summary = replace(super().summarize_season(), lowered_count=0)
-        if len(self._late_seasons) > 1 or (self._late_seasons and self._late_seasons[0].ends_on < self.context.today):
+        if len(self._late_seasons) > 1 or self._is_likeliest_season_over(self.context.today):
             choices = dict(sorted((season.year, season.label) for season in self._late_seasons))
             summary = replace(summary, choices=choices if len(choices) > 1 else {})
         if self._ordered_enrolments:
@@ -411,6 +417,7 @@ class OrderListImporter(DuesPaymentImporter):
 
 
 def _list_late_seasons(session: Session, source: ListedDuesSource, columns: OrderColumns) -> list[MembershipPeriod]:
+    """List the seasons that a club's orders may be for, likeliest first, if they all predate the running one."""
     if load_member_kind(session) is not MemberKind.PERSONS:
         return []
     parser = DuesColumns(source.table, source.keys, (), load_currency(session), source.today).cell_parser

@@ -16,7 +16,7 @@ from secretariat.features.dues.queries.online_orders import (
     load_unlinked_payments,
 )
 from secretariat.features.dues.service.member_list_context import ListImportContext
-from secretariat.features.dues.service.online_orders import is_imported_payment
+from secretariat.features.dues.service.order_money import is_imported_payment
 from secretariat.features.ledger.models import Refund
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.hookspecs import ListedMember

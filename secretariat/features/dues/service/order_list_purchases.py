@@ -23,6 +23,8 @@ from secretariat.features.member_import.rate_matching import RateMatcher
 from secretariat.features.members.models import Activity, Category, Erasure, Membership, Party
 from secretariat.features.members.rules.members import State
 
+_NOBODY_REF = 0  # for an item without a party; no line of a list has this reference
+
 
 class OrderPurchaseReader:
     """Implement ``ListedOrders``, and keep the purchases that :meth:`read_choices` finds.
@@ -79,6 +81,7 @@ class OrderPurchaseReader:
         return choices
 
     def find_earlier_joining(self, party_id: int) -> date | None:
+        """Return the date of a member's first new order if it may replace her later joining date; else None."""
         first_on = min((purchase.ordered_on for purchase in self.purchases.new.get(party_id, ())), default=date.max)
         return first_on if first_on < self._ordered_joining_dates.get(party_id, date.min) else None
 
@@ -91,8 +94,11 @@ class OrderPurchaseReader:
 
         party_ids = set()
         for party_id, enrolment in self._context.session.execute(query):
-            if enrolment is None or (enrolment.is_from_payment and enrolment.payment_id in self.purchases.payment_ids):
-                party_ids.add(party_id or 0)
+            may_be_reordering = enrolment is None or (
+                enrolment.is_from_payment and enrolment.payment_id in self.purchases.payment_ids
+            )
+            if party_id is not None and may_be_reordering:
+                party_ids.add(party_id)
         return party_ids
 
     @cached_property
@@ -134,7 +140,7 @@ class OrderPurchaseReader:
             purchases.later_refs.update(self._context.session.scalars(later))
 
         for item in self._lines.list_season_items():
-            ref = item.party_id or 0
+            ref = item.party_id or _NOBODY_REF
             purchase = Purchase(
                 listed_rate=item.rate,
                 name=rates.find_name(item.rate) or item.rate or self._enrolled_rates.get(ref, ""),

@@ -1,4 +1,4 @@
-"""Find the season of a list of orders that is imported late, and move orders that were given the wrong one."""
+"""Handle orders that are imported after their season: find that season, and correct what was recorded since."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -52,13 +52,14 @@ def pass_on_rates(unit: WriteUnit, party_ids: Collection[int], year: int) -> Non
     if not party_ids:
         return
     session = unit.session
-    items = session.scalars(select(OrderItem).where(OrderItem.year == year + 1)).all()
+    next_year = year + 1
+    items = session.scalars(select(OrderItem).where(OrderItem.year == next_year)).all()
     guessed_ids = {item.party_id for item in items if item.has_enrolled}
     guessed_ids -= {item.party_id for item in items if not item.is_activity}
 
     for party_id in sorted(id_ for id_ in party_ids if id_ in guessed_ids):
         by_year = {enrolment.year: enrolment for enrolment in load_records_by(session, Enrolment.party_id, party_id)}
-        repricing = Repricing(unit, year + 1, [party_id], is_mistake=True)
+        repricing = Repricing(unit, next_year, [party_id], is_mistake=True)
         if year not in by_year or party_id not in repricing.members:
             continue
         state = repricing.find_state(party_id)
@@ -80,7 +81,7 @@ def move_to_season(unit: WriteUnit, recorder: OrderRecorder, items: Sequence[Ord
     former_enrolments = {(item.party_id, item.year) for item in items if item.has_enrolled}
     for item in items:
         item.year = year
-    recorder.follow_season(dict.fromkeys(item.reference for item in items))
+    recorder.follow_season(list(dict.fromkeys(item.reference for item in items)))
 
     ending = []
     for party_id, former_year in former_enrolments:

@@ -37,6 +37,7 @@ from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolm
 from secretariat.features.dues.service.family_dues import ask_family_dues
 from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.payment_resplitting import (
+    NO_RECORD_ID,
     can_hand_over,
     hand_over,
     load_current_splits,
@@ -48,7 +49,7 @@ from secretariat.features.dues.service.payment_resplitting import (
 )
 from secretariat.features.dues.service.payments import PaymentCancelledError, lock_debts, validate_payment
 from secretariat.features.dues.service.slip_corrections import correct_slip
-from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
+from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.bank_matches import iter_released_line_notices, release_lines
 from secretariat.features.ledger.bank_models import BankMatch
 from secretariat.features.ledger.commands import SplitDraft
@@ -72,7 +73,12 @@ from secretariat.features.ledger.mutations import (
     set_booking_date,
 )
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
-from secretariat.features.ledger.queries.allocations import check_not_refunded, is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import (
+    UNKNOWN_PAYER_ID,
+    check_not_refunded,
+    is_of_payments,
+    load_allocations,
+)
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
 from secretariat.features.members.models import Party
@@ -128,7 +134,7 @@ class _PaymentEditor:
         self._command = command
         self._payment = payment
         self._open_on = load_first_unlocked_date(unit.session)
-        self._slip = unit.session.get(DepositSlip, payment.slip_id or 0)
+        self._slip = unit.session.get(DepositSlip, payment.slip_id or NO_RECORD_ID)
         self._line_on = find_bank_line_date(unit.session, payment.id)
         self._amount = command.amount or payment.amount
         self._paid_on = command.paid_on or payment.paid_on
@@ -142,7 +148,7 @@ class _PaymentEditor:
         former_on = self._payment.paid_on
         increase = self._amount - self._payment.amount
         former_basis = self._get_split_basis()
-        debt_ids = [split.receivable_id or 0 for split in load_current_splits(unit, self._payment)]
+        debt_ids = [split.receivable_id or NO_RECORD_ID for split in load_current_splits(unit, self._payment)]
 
         lock_debts(unit, self._party_id, ids=debt_ids)
         self._validate()
@@ -200,8 +206,9 @@ class _PaymentEditor:
         return load_account_id_for(self._unit.session, self._method)
 
     def _validate(self) -> None:
+        """Check the amount and the date. The new date of an unlocked payment is moved out of the locked period."""
         unit = self._unit
-        typed = RecordPayment(party_id=self._party_id or 0, paid_on=self._paid_on, amount=self._amount)
+        typed = RecordPayment(party_id=self._party_id or UNKNOWN_PAYER_ID, paid_on=self._paid_on, amount=self._amount)
         validate_payment(typed, load_currency(unit.session), load_today(unit))
         if self._paid_on == self._payment.paid_on:
             return
@@ -436,7 +443,7 @@ class _PaymentEditor:
 
         if self._party_id is None:
             raise _build_field_error("party_id", N_("Choose the member who paid."))
-        if self._party_id == self._payment.party_id and self._is_resplit_around_refund():
+        if self._party_id == self._payment.party_id and self._is_resplit_around_refund(self._party_id):
             return
 
         if year is None and can_hand_over(self._unit, self._payment, self._party_id):
@@ -444,13 +451,13 @@ class _PaymentEditor:
         else:
             move_payment(self._unit, self._payment, self._party_id, year)
 
-    def _is_resplit_around_refund(self) -> bool:
+    def _is_resplit_around_refund(self, party_id: int) -> bool:
         """Return whether the payment has a refund and ``resplit_payments`` can change its season."""
         session = self._unit.session
         payment = self._payment
         if session.scalar(select(Refund.id).filter_by(payment_id=payment.id, cancelled_on=None).limit(1)) is None:
             return False
-        return payment in load_payments_to_resplit(session, [payment.party_id or 0], payment.paid_on)
+        return payment in load_payments_to_resplit(session, [party_id], payment.paid_on)
 
     def _update_payer(self, former_party_id: int | None) -> None:
         payment = self._payment

@@ -27,10 +27,18 @@ from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
 from secretariat.features.ledger.mutations import allocate_anew, replace_splits, reserve_credit
-from secretariat.features.ledger.queries.allocations import check_not_refunded, is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import (
+    UNKNOWN_PAYER_ID,
+    check_not_refunded,
+    is_of_payments,
+    load_allocations,
+)
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Membership, Party
+
+NO_RECORD_ID = 0
+"""Stands in a query for the debt or the slip that a payment does not have, and matches nothing."""
 
 
 def load_current_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
@@ -41,12 +49,12 @@ def load_current_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
 
 def load_original_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
     """Load what a payment paid on its day, leaving out its credit."""
-    credit_id = unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment.id)) or 0
+    credit_id = unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment.id))
     splits = unit.session.scalars(select(Split).filter_by(transaction_id=payment.id).order_by(Split.id))
     return [
         SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
         for split in splits
-        if split.receivable_id != credit_id
+        if credit_id is None or split.receivable_id != credit_id
     ]
 
 
@@ -110,7 +118,7 @@ def can_hand_over(unit: WriteUnit, payment: Payment, party_id: int) -> bool:
     kept = _list_parts_of_others(unit, payment, party_id, load_current_splits(unit, payment))
     if any(split.receivable_id for split in kept):
         return False
-    return payment in load_payments_to_resplit(unit.session, [payment.party_id or 0], payment.paid_on)
+    return payment in load_payments_to_resplit(unit.session, [payment.party_id or UNKNOWN_PAYER_ID], payment.paid_on)
 
 
 def hand_over(unit: WriteUnit, payment: Payment, party_id: int) -> None:
@@ -140,15 +148,15 @@ def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | N
 
     splits: list[SplitDraft] = []
     for split in _list_parts_of_others(unit, payment, party_id, former):
-        debt = unit.session.get(Receivable, split.receivable_id or 0)
+        debt = unit.session.get(Receivable, split.receivable_id or NO_RECORD_ID)
         if year is not None and isinstance(debt, Due):
-            due_ids = _choose_dues(unit, enrolment, debt.party_id, split.amount, year)
+            due_ids = _find_or_create_dues(unit, enrolment, debt.party_id, split.amount, year)
             _pay_dues(unit, payment, splits, due_ids, split.amount)
         else:
             splits.append(split)
 
     available = payment.amount - sum((split.amount for split in splits), ZERO)
-    due_ids = _choose_dues(unit, enrolment, party_id, available, own_year)
+    due_ids = _find_or_create_dues(unit, enrolment, party_id, available, own_year)
     if year is None:
         due_ids += [due.id for due in load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())]
     rest = _pay_dues(unit, payment, splits, due_ids, available)
@@ -174,7 +182,8 @@ def _list_parts_of_others(
     """List the parts that are for the dues of neither member. A whole payment for others' dues goes to the new one."""
     paid_dues = select(Due.id).where(Due.id.in_([split.receivable_id for split in splits]))
     due_ids = set(unit.session.scalars(paid_dues))
-    own_ids = set(unit.session.scalars(paid_dues.where(is_due_of([party_id, payment.party_id or 0]))))
+    member_ids = [party_id, payment.party_id or UNKNOWN_PAYER_ID]
+    own_ids = set(unit.session.scalars(paid_dues.where(is_due_of(member_ids))))
     if payment.is_split_automatic and party_id != payment.party_id:
         own_ids.update(split.receivable_id for split in load_original_splits(unit, payment) if split.receivable_id)
     others = [split for split in splits if split.receivable_id not in own_ids]
@@ -183,10 +192,10 @@ def _list_parts_of_others(
     return [] if is_all_for_others and party_id != payment.party_id else others
 
 
-def _choose_dues(
+def _find_or_create_dues(
     unit: WriteUnit, enrolment: PayerEnrolment, party_id: int, amount: Decimal, year: int | None
 ) -> list[int]:
-    """Return the ids of a member's dues for a season, even if a later payment settles them."""
+    """Return the ids of a member's dues for a season, even if a later payment settles them; enrol her if need be."""
     of_season = select(Due.id).join(Campaign).where(is_due_of([party_id]), Campaign.year == year)
     if due_ids := list(unit.session.scalars(of_season.where(Due.cancelled_on.is_(None)))):
         return due_ids

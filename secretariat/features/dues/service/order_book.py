@@ -1,0 +1,356 @@
+"""Receive, allocate and refund the money of online orders in the ledger (decision 080)."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import name_key
+from secretariat.db.statement_cache import find_record_by, load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.dues.models import Enrolment, OrderItem
+from secretariat.features.dues.queries.online_orders import (
+    OnlineOrder,
+)
+from secretariat.features.dues.service.order_money import (
+    negate_splits,
+    sum_row_amounts,
+    take_parts,
+)
+from secretariat.features.ledger.bank_models import BankMatch
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Payment, Receivable, Refund, Reversal, Split, Transaction
+from secretariat.features.ledger.mutations import (
+    add_transaction,
+    delete_transaction,
+    move_amounts,
+    refund_credit,
+    reverse_payment,
+)
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations, select_splits
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
+from secretariat.features.ledger.rules.kinds import (
+    ZERO,
+    CategoryKey,
+    PaymentMethod,
+    PaymentReversal,
+    TransactionKind,
+)
+from secretariat.features.members.models import Erasure, Membership, Party
+from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.rules.members import PartyKind, State
+
+CORRECTION_PREFIX = "order-correction:"
+"""Start of the key of a refund that moved no real money: it takes back instalments that were counted too early."""
+
+
+class OrderBook:
+    """Write the transactions of online orders within one action. ``notes`` tell the user what she did not ask for."""
+
+    def __init__(self, unit: WriteUnit) -> None:
+        self._unit = unit
+        self._session = unit.session
+        self.today = load_today(unit)
+        self.open_on = load_first_unlocked_date(unit.session)
+        self.currency = load_currency(unit.session)
+        self.gifts_id = load_category_id(unit.session, CategoryKey.GIFTS)
+        self.notes: list[str] = []
+        self.advice: list[str] = []  # about the whole list, whereas each note is about one change
+        self.payment_count = 0
+
+    def add_item(self, item: OrderItem) -> OrderItem:
+        """Save an item of an order."""
+        # The order enrols the member, even while the first instalments pay only for her brother.
+        if enrolment := self._find_enrolment(item):
+            enrolment.is_from_payment = False
+        return self._unit.add(item)
+
+    def find_open_date(self, day: date) -> date:
+        """Return the nearest day that is neither locked nor in the future."""
+        return max(min(day, self.today), self.open_on)
+
+    def receive_dues(self, order: OnlineOrder, day: date, amount: Decimal, items: Sequence[OrderItem]) -> Payment:
+        """Record a payment of an order for the dues or the places of some items."""
+        member_ids = [item.party_id for item in items if item.party_id]
+        party_id = self._find_debtor_id(order) if order.place_ids else self._find_payer_id(order)
+        splits = self.split_among_dues(order, amount, items)
+        if member_ids and party_id not in member_ids:
+            # A credit belongs to the payment's party, so that must be a member: one of the order if credit is left now.
+            has_credit = any(split.receivable_id is None for split in splits)
+            if has_credit or not self._is_active_member(party_id):
+                party_id = member_ids[0]
+        return self._receive(order, day, party_id, splits)
+
+    def _find_debtor_id(self, order: OnlineOrder) -> int | None:
+        """Return who owes an order's first place or membership; None for a guest without a record."""
+        if order.place_ids:
+            return self._unit.get(Receivable, order.place_ids[0]).party_id
+        return order.items[0].party_id if order.items else None
+
+    def _is_active_member(self, party_id: int | None) -> bool:
+        memberships = load_records_by(self._session, Membership.party_id, party_id) if party_id else []
+        return any(membership.state is State.ACTIVE for membership in memberships)
+
+    def receive_gift(self, order: OnlineOrder, day: date, amount: Decimal) -> Payment:
+        """Record a gift apart from the dues, since its tax receipt is for the payer, who may not be a member."""
+        party_id = self._find_payer_id(order)
+        same = select(Payment).filter_by(paid_on=day, amount=amount, party_id=party_id, reference="")
+        for typed in self._session.scalars(same).all():
+            if self.sum_gifts(typed) == amount and (party_id or name_key(typed.payer) == name_key(order.payer)):
+                order.payments.append(typed)
+                return typed
+        return self._receive(order, day, party_id, [SplitDraft(amount, category_id=self.gifts_id)])
+
+    def _receive(self, order: OnlineOrder, day: date, party_id: int | None, splits: Sequence[SplitDraft]) -> Payment:
+        if day < self.open_on:
+            note = _("Payments dated in a locked period are recorded on {day}.", day=format_short_date(self.open_on))
+            if note not in self.notes:
+                self.notes.append(note)
+
+        # An organisation pays in its own name, whoever places its order.
+        is_for_person = party_id is not None and self._unit.get(Party, party_id).kind is PartyKind.PERSON
+        names_payer = is_for_person and not (order.place_ids or self._has_erased_member(order))
+        values = {
+            "party_id": party_id,
+            "payer_name": order.payer if names_payer else "",
+            "payer": "" if party_id else order.payer or "?",
+            "paid_on": self.find_open_date(day),
+            "amount": sum_row_amounts(splits),
+            "method": order.method,
+            "reference": order.reference,
+        }
+
+        # Unlike a typed payment's, these numbers are released if the import is undone.
+        (payment_id,) = receive_money_in_bulk(self._unit, [IncomingMoney(values, splits, order.is_online)])
+        self.payment_count += 1
+        order.payments.append(self._unit.get(Payment, payment_id))
+        return order.payments[-1]
+
+    def _has_erased_member(self, order: OnlineOrder) -> bool:
+        return any(item.party_id in self._erased_ids for item in order.items)
+
+    @cached_property
+    def _erased_ids(self) -> set[int]:
+        return {party_id for party_id in self._session.scalars(select(Erasure.party_id)) if party_id}
+
+    def split_among_dues(self, order: OnlineOrder, amount: Decimal, items: Sequence[OrderItem]) -> list[SplitDraft]:
+        """Pay the items' dues in turn, each up to what was ordered for it. The rest is kept as credit."""
+        ordered: dict[int, Decimal] = {}
+        for item in items:
+            if not item.is_refunded and (due_id := self.find_due_id(item)):
+                ordered[due_id] = ordered.get(due_id, ZERO) + item.amount
+        if order.place_ids:
+            return self._split_among_places(order, amount, ordered)
+
+        # An instalment goes on to the next member, even if the first has other debts.
+        if len(ordered) > 1 and len(items) == len(order.items):
+            for payment in order.payments:
+                for given in self.load_allocations(payment):
+                    if given.receivable_id in ordered:
+                        ordered[given.receivable_id] -= given.amount
+
+        splits = []
+        for due_id, limit in ordered.items():
+            owed, paid = load_amount_and_paid(self._session, due_id)
+            if (part := min(amount, limit, owed - paid)) > 0:
+                splits.append(SplitDraft(part, due_id))
+                amount -= part
+        if amount:
+            splits.append(SplitDraft(amount))
+            note = _("Order {order} pays {amount} more than is due. That is kept as a credit.")
+            self.notes.append(note.format(order=order.reference, amount=format_money(amount, self.currency)))
+        return splits
+
+    def _split_among_places(
+        self, order: OnlineOrder, amount: Decimal, ordered: Mapping[int, Decimal]
+    ) -> list[SplitDraft]:
+        """Give each place what was ordered for it, even if it is not owed. The rest is an income of the event."""
+        allocations = [
+            paid for payment in order.payments if payment.booked_on for paid in self.load_allocations(payment)
+        ]
+        splits = []
+        for place_id, limit in ordered.items():
+            received = sum(paid.amount for paid in allocations if paid.receivable_id == place_id)
+            if (part := min(amount, limit - received)) > 0:
+                splits.append(SplitDraft(part, place_id))
+                amount -= part
+
+        if amount:
+            place = self._unit.get(Receivable, order.place_ids[0])
+            splits.append(SplitDraft(amount, category_id=place.finance_category_id, event_id=place.event_id))
+            note = _("Order {order} pays {amount} more than its imported tickets. That counts as income of the event.")
+            self.notes.append(note.format(order=order.reference, amount=format_money(amount, self.currency)))
+        return splits
+
+    def reverse(self, order: OnlineOrder, payments: Sequence[Payment], day: date) -> None:
+        """Refund all that is left of some payments of an order, and note it."""
+        day = self.find_open_date(day)
+        if noted := self.load_place_refunds(order):
+            self._refund_rest(order, payments, noted, day)
+            return
+
+        total = ZERO
+        for payment in payments:
+            if payment.cancelled_on is not None:
+                continue
+            if rest := sum_row_amounts([payment, *self.load_repayments([payment])]):
+                reverse_payment(self._unit, payment, _("Refunded"), self.today, day, PaymentReversal.REFUNDED)
+                total += rest
+        self.note_refund(order, total, day)
+
+    def _refund_rest(self, order: OnlineOrder, payments: Sequence[Payment], noted: Sequence[Split], day: date) -> None:
+        """Refund what payments brought beyond the refunds that were noted on their places."""
+        refunded: dict[int | None, Decimal] = defaultdict(Decimal)
+        for split in noted:
+            refunded[split.receivable_id] -= split.amount
+
+        total = ZERO
+        for payment in payments:
+            parts = []
+            for paid in self.load_allocations(payment):
+                covered = min(paid.amount, refunded[paid.receivable_id])
+                refunded[paid.receivable_id] -= covered
+                parts += take_parts([paid], paid.amount - covered)
+            if parts:
+                total -= self.refund(payment, parts, day).amount
+        self.note_refund(order, total, day)
+
+    def refund(self, payment: Payment, parts: Sequence[SplitDraft], day: date) -> Refund:
+        """Turn parts of a payment into credit, and refund that."""
+        amount = sum_row_amounts(parts)
+        move_amounts(self._unit, payment.id, [*negate_splits(parts), SplitDraft(amount)], day)
+        account_id = payment.account_id if payment.method is PaymentMethod.CARD else None
+        return refund_credit(self._unit, payment.id, amount, day, payment.method, account_id)
+
+    def note_refund(self, order: OnlineOrder, amount: Decimal, day: date) -> None:
+        if not amount:
+            return
+
+        if order.place_ids or not order.items:
+            note = _("A refund of {amount} is recorded on {day} for order {order}. Check the list of participants.")
+        else:
+            note = _(
+                "A refund of {amount} is recorded on {day} for order {order}. If a member has left, record the "
+                "departure."
+            )
+        amount_text = format_money(amount, self.currency)
+        self.notes.append(note.format(amount=amount_text, day=format_short_date(day), order=order.reference))
+        self.note_refund_date()
+
+    def _find_enrolment(self, item: OrderItem) -> Enrolment | None:
+        enrolments = load_records_by(self._session, Enrolment.party_id, item.party_id)
+        return next((enrolment for enrolment in enrolments if enrolment.year == item.year), None)
+
+    def find_due_id(self, item: OrderItem) -> int | None:
+        """Return the due or the place that an item pays, if there is one."""
+        enrolment = self._find_enrolment(item)
+        return enrolment.due_id if enrolment else item.receivable_id
+
+    def _find_payer_id(self, order: OnlineOrder) -> int | None:
+        """Return the party who paid: the organisation that joins, or else the only one who has the payer's name."""
+        member_ids = [item.party_id for item in order.items if item.party_id]
+        if member_ids and (not order.payer or self._unit.get(Party, member_ids[0]).kind is PartyKind.ORGANISATION):
+            return member_ids[0]
+        namesakes = self._ids_by_name.get(name_key(order.payer), [])
+        namesakes = [party_id for party_id in namesakes if party_id in member_ids] or namesakes
+        return namesakes[0] if len(namesakes) == 1 else None
+
+    @cached_property
+    def _ids_by_name(self) -> dict[str, list[int]]:
+        ids: dict[str, list[int]] = {}
+        query = select(Party.id, Party.name).where(Party.id.not_in(select_absorbed_ids()))
+        for party_id, name in self._session.execute(query):
+            ids.setdefault(name_key(name), []).append(party_id)
+        return ids
+
+    def load_allocations(self, payment: Payment) -> list[Allocation]:
+        return load_allocations(self._session, is_of_payments([payment.id]))
+
+    def sum_gifts(self, payment: Payment) -> Decimal:
+        """Return the gift that a payment brought, even if it was refunded since; zero if it was a mistake."""
+        splits = load_records_by(self._session, Split.transaction_id, payment.id) if payment.booked_on else []
+        return sum_row_amounts(split for split in splits if split.category_id == self.gifts_id)
+
+    def has_gift(self, order: OnlineOrder) -> bool:
+        return any(self.sum_gifts(payment) for payment in order.payments)
+
+    def load_repayments(self, payments: Sequence[Payment]) -> list[Transaction]:
+        """Load the refunds and reversals of some payments."""
+        repayments: list[Transaction] = []
+        for payment in payments:
+            later = load_records_by(self._session, Transaction.payment_id, payment.id)
+            repayments += [transaction for transaction in later if isinstance(transaction, Refund | Reversal)]
+        return repayments
+
+    def load_corrections(self, payments: Sequence[Payment]) -> list[Transaction]:
+        """Load the refunds that only took back instalments that were counted too early."""
+        repayments = self.load_repayments(payments)
+        return [later for later in repayments if (later.operation or "").startswith(CORRECTION_PREFIX)]
+
+    def sum_received(self, payments: Sequence[Payment]) -> Decimal:
+        """Return what payments brought in, before any real refund."""
+        booked = [payment for payment in payments if payment.booked_on]
+        return sum_row_amounts([*booked, *self.load_corrections(booked)])
+
+    def load_place_refunds(self, order: OnlineOrder) -> Sequence[Split]:
+        """Load the card refunds noted on an order's places, which name no payment and which no line confirms."""
+        if not order.place_ids:
+            return []
+        query = select_splits(Split).where(
+            Split.receivable_id.in_(order.place_ids),
+            Split.amount < ZERO,
+            Transaction.kind == TransactionKind.OTHER,
+            Transaction.method == PaymentMethod.CARD,
+            Transaction.reference.in_(("", order.reference)),
+            ~Transaction.is_cleared,
+        )
+        return self._session.scalars(query).all()
+
+    def replace_other_income(self, order: OnlineOrder, match: BankMatch) -> None:
+        """Replace by a payment the anonymous income that the user recorded for a line, if she did."""
+        income = self._unit.get(Transaction, match.transaction_id)
+        if income.kind is not TransactionKind.OTHER or income.amount <= 0 or income.account_id is None:
+            return
+        if not (drafts := self.load_plain_splits(income)):
+            return
+
+        payment = self._receive(order, income.paid_on, self._find_debtor_id(order), drafts)
+        payment.account_id = income.account_id
+        payment.is_cleared = True
+        match.transaction_id = payment.id
+        self._session.flush()
+
+        self.take_back(income, drafts, _("Replaced by payment {number}", number=payment.number))
+
+    def load_plain_splits(self, transaction: Transaction) -> list[SplitDraft]:
+        """Load a transaction's splits if they all go to categories and nothing was refunded; else none."""
+        splits = load_records_by(self._session, Split.transaction_id, transaction.id)
+        is_refunded = find_record_by(self._session, Transaction.payment_id, transaction.id) is not None
+        if is_refunded or not all(split.category_id for split in splits):
+            return []
+        return [SplitDraft(split.amount, category_id=split.category_id, event_id=split.event_id) for split in splits]
+
+    def take_back(self, transaction: Transaction, splits: Sequence[SplitDraft], description: str) -> None:
+        """Delete a transaction or, if it is locked, offset it on the first open day."""
+        if transaction.paid_on >= self.open_on:
+            delete_transaction(self._unit, transaction)
+            return
+
+        offset = Transaction(account_id=transaction.account_id, paid_on=self.open_on, amount=-transaction.amount)
+        offset.description = description
+        offset.is_cleared = True
+        add_transaction(self._unit, offset, negate_splits(splits))
+
+    def note_refund_date(self) -> None:
+        """Say once how refunds are dated."""
+        note = _("The list does not date refunds: they get the day of their payment.")
+        if note not in self.advice:
+            self.advice.append(note)
