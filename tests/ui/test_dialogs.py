@@ -20,7 +20,6 @@ from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
-from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.rates_view import (
     ActivityPricesDialog,
@@ -29,6 +28,7 @@ from secretariat.features.dues.ui.rates_view import (
     open_activities_dialog,
     open_new_season_dialog,
 )
+from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid

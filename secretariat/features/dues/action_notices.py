@@ -40,7 +40,7 @@ def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
 
     from secretariat.features.dues.queries import load_campaign_rows
     from secretariat.features.dues.queries.declared_headcounts import load_bracket_changes
-    from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
+    from secretariat.features.dues.text.journal_messages import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
 
     if unit.message in (HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED):
         return

@@ -16,7 +16,7 @@ from secretariat.features.dues.routes import (
     NewDepositSlipRoute,
 )
 from secretariat.features.dues.rows.deposits import UndepositedCheques
-from secretariat.features.dues.text.dues_phrases import format_held_cheque
+from secretariat.features.dues.text.payment_phrases import format_held_cheque
 from secretariat.hookspecs.dashboard import (
     TodoItem,
     Urgency,

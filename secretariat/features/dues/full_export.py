@@ -12,7 +12,7 @@ from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.rows.dues import format_due_status
 from secretariat.features.dues.rows.season_list import SeasonList
-from secretariat.features.dues.text.dues_phrases import format_means
+from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.members.models import Category
 
 

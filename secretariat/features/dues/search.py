@@ -1,10 +1,10 @@
-"""Give the global search the payments, and the amounts overdue."""
+"""Give the global search the payments and the dues, and the palette the amounts overdue."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from datetime import date, datetime, timedelta
+from decimal import Decimal
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
@@ -21,8 +21,8 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.routes import LateDuesRoute, MemberDuesRoute, PaymentRoute, SendRemindersRoute
-from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail, count_owing_members
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -118,26 +118,39 @@ def load_overdue_details(app: Application) -> dict[Route, str]:
     A club counts everyone who owes for the season, since its list of unpaid dues does not wait for a deadline.
     """
     debts = app.dues.debts_detail(app.today)
-
-    def describe(rows: Sequence[DebtRow], empty_text: str, *, is_late: bool = True) -> str:
-        total = format_money(sum((row.late if is_late else row.owed for row in rows), ZERO), debts.currency)
-        text = ngettext(
-            "{count} member, {amount}", "{count} members, {amount}", count_owing_members(rows), amount=total
-        )
-        return text if rows else empty_text
-
     if app.member_kind.has_organisations:
-        unpaid = describe([row for row in debts.rows if row.late], _("Nobody is late"))
+        unpaid = _describe_late([row for row in debts.rows if row.late], debts.currency) or _("Nobody is late")
     else:
-        earlier = debts.earlier_balances
-        owing = []
-        for row in debts.rows:
-            if owed := sum((due.unpaid for due in row.dues if due.id not in earlier), ZERO):
-                owing.append(replace(row, owed=owed))
-        unpaid = describe(owing, "" if earlier else _("Nobody owes dues"), is_late=False)
-        if earlier:
-            amount = format_money(sum(earlier.values(), ZERO), debts.currency)
-            unpaid = join_details(unpaid, _("Earlier debts: {amount}", amount=amount))
+        unpaid = _describe_club_debts(debts) or _("Nobody owes dues")
 
-    to_remind = debts.list_debtors_to_remind(is_notice=False)
-    return {SendRemindersRoute(): describe(to_remind, _("Nobody to remind today")), LateDuesRoute(): unpaid}
+    to_remind = _describe_late(debts.list_debtors_to_remind(is_notice=False), debts.currency)
+    return {SendRemindersRoute(): to_remind or _("Nobody to remind today"), LateDuesRoute(): unpaid}
+
+
+def _describe_late(rows: Sequence[DebtRow], currency: str) -> str:
+    return _describe_debtors(rows, sum((row.late for row in rows), ZERO), currency)
+
+
+def _describe_club_debts(debts: DebtsDetail) -> str:
+    """Say who owes for the season and how much, then the total of earlier debts; empty if nothing is owed."""
+    earlier = debts.earlier_balances
+    owing = []
+    total = ZERO
+    for row in debts.rows:
+        if owed := sum((due.unpaid for due in row.dues if due.id not in earlier), ZERO):
+            owing.append(row)
+            total += owed
+
+    text = _describe_debtors(owing, total, debts.currency)
+    if not earlier:
+        return text
+    amount = format_money(sum(earlier.values(), ZERO), debts.currency)
+    return join_details(text, _("Earlier debts: {amount}", amount=amount))
+
+
+def _describe_debtors(rows: Sequence[DebtRow], total: Decimal, currency: str) -> str:
+    """Format the number of members who owe, with a total; empty without rows."""
+    if not rows:
+        return ""
+    amount = format_money(total, currency)
+    return ngettext("{count} member, {amount}", "{count} members, {amount}", count_owing_members(rows), amount=amount)

@@ -11,7 +11,7 @@ from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
 from secretariat.core.tones import OptionalTone
-from secretariat.features.dues.text.dues_phrases import format_means
+from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.gifts.rows import TaxReceiptRow, find_signature
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence

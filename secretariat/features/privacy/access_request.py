@@ -26,7 +26,7 @@ from secretariat.db.personal_data import PersonalColumnSpec, PersonalDataSpec, g
 from secretariat.features.association.queries import load_association_detail, load_stationery
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Mandate
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.addressees import build_guest_recipient
 from secretariat.features.mail.rows import MailAttachment

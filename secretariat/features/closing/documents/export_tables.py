@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.closing.rows import AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode
-from secretariat.features.dues.text.dues_phrases import format_means
+from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.formats.fec_writer import FecLine
 

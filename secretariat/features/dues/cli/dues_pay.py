@@ -21,7 +21,7 @@ from secretariat.core.money import Currency, get_currency, parse_amount
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules.payment_season import find_labelled_year
 from secretariat.features.dues.rules.settlement import Charge, split_payment
-from secretariat.features.dues.text.dues_phrases import describe_payment_parts
+from secretariat.features.dues.text.payment_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.members.cli import find_member_id

@@ -29,7 +29,7 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import split_payment
-from secretariat.features.dues.text.dues_phrases import describe_payment_parts
+from secretariat.features.dues.text.payment_phrases import describe_payment_parts
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers

@@ -11,9 +11,10 @@ from secretariat.core.money import get_currency
 from secretariat.features.dues.documents.letter_blocks import build_shares_table
 from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate, NamedShare
 from secretariat.features.dues.rules.shares import ShareKey, ShareKind, round_to_total, sum_shares
-from secretariat.features.dues.text.dues_phrases import format_due_period, format_payment_method
+from secretariat.features.dues.text.dues_phrases import format_due_period
 from secretariat.features.dues.text.enrolment_phrases import format_activity_names
 from secretariat.features.dues.text.letter_template_types import PAYMENTS, SHARES_TABLE
+from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee

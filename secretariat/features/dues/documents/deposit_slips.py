@@ -12,7 +12,7 @@ from secretariat.core.money import Currency, get_currency
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchLine
-from secretariat.features.dues.text.dues_phrases import describe_payment_parts
+from secretariat.features.dues.text.payment_phrases import describe_payment_parts
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph

@@ -18,7 +18,7 @@ from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
 from secretariat.features.dues.rules.shares import sum_shares
-from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.pdf.letter_content import LetterLink, LetterTable, PaymentInstructions, ReplyCoupon
 

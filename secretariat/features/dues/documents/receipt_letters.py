@@ -12,13 +12,11 @@ from secretariat.features.dues.documents.letter_blocks import (
     build_payments_table,
 )
 from secretariat.features.dues.rows.payments import Payer
-from secretariat.features.dues.text.dues_phrases import (
-    format_dues_phrase,
-    format_payments_total,
-)
+from secretariat.features.dues.text.dues_phrases import format_dues_phrase
 from secretariat.features.dues.text.letter_template_types import (
     PAYMENTS,
 )
+from secretariat.features.dues.text.payment_phrases import format_payments_total
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee

@@ -15,7 +15,7 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients import load_debtor_emails
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
+from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.models import (
     Invoice,
     Payment,

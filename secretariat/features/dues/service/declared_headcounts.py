@@ -33,7 +33,8 @@ from secretariat.features.dues.rules.shares import DueShare, ShareKind
 from secretariat.features.dues.service.allocations import keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.service.stored_shares import add_shares
-from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
+from secretariat.features.dues.text.dues_phrases import format_signed_money
+from secretariat.features.dues.text.journal_messages import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
 from secretariat.features.ledger.corrections import (
     load_amount_date,
 )

@@ -35,7 +35,7 @@ from secretariat.features.dues.service.payments import (
     PaymentActions,
     check_payment_editable,
 )
-from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
+from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (

@@ -15,7 +15,7 @@ from secretariat.features.dues.service.member_list_claims import ListedAccount, 
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_findings import ListFindings
 from secretariat.features.dues.service.member_list_ledger import ListedLedger
-from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.member_refs import is_unsaved_ref

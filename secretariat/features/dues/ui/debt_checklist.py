@@ -41,17 +41,17 @@ class _AllocationLine(QWidget):
         self.setToolTip(due.reference)
         self.box.toggled.connect(lambda _on: self.ticked.emit())
 
-        self.part = label("", "strong")
-        self.rest = label("", "strong")
-        self.setLayout(row(self.box, (ElidedLabel(name, "small"), 1), self.part, 4, self.rest, spacing=6))
+        self.part_label = label("", "strong")
+        self.rest_label = label("", "strong")
+        self.setLayout(row(self.box, (ElidedLabel(name, "small"), 1), self.part_label, 4, self.rest_label, spacing=6))
 
     def show_allocation(self, part: Decimal, balance: Decimal, currency: str) -> None:
         """Show the amount allocated to the due and the remaining balance."""
         rest = balance - part
-        self.part.setText(format_money(part, currency) if part else "—")
+        self.part_label.setText(format_money(part, currency) if part else "—")
         is_owed = part > 0 or self.due.charge.is_stored  # a season to renew is no debt until it is paid for
-        self.rest.setText(format_money(rest, currency) if is_owed else "")
-        set_prop(self.rest, tone="" if rest else "ok")
+        self.rest_label.setText(format_money(rest, currency) if is_owed else "")
+        set_prop(self.rest_label, tone="" if rest else "ok")
 
 
 def _build_hint(draft: PaymentDraft, member_dues: Sequence[OpenDue]) -> str:

@@ -31,7 +31,7 @@ from secretariat.core.text_normalization import (
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey, PaymentDestinations, get_payer_key
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
-from secretariat.features.dues.text.dues_phrases import format_debt_names
+from secretariat.features.dues.text.payment_phrases import format_debt_names
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import format_payer_label

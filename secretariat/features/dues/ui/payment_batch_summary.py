@@ -32,7 +32,7 @@ from secretariat.features.dues.rows.deposits import (
     UndepositedCheques,
 )
 from secretariat.features.dues.rules.control_total import ControlTotalStatus, compare_control_total
-from secretariat.features.dues.text.dues_phrases import describe_payment_parts, format_held_cheque
+from secretariat.features.dues.text.payment_phrases import describe_payment_parts, format_held_cheque
 from secretariat.features.dues.ui.payment_columns import DuesColumnContext
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui import theme

@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.tones import ForegroundColour, Tone
 from secretariat.features.dues.rows.payments import PaymentRow
-from secretariat.features.dues.text.dues_phrases import (
+from secretariat.features.dues.text.payment_phrases import (
     describe_payment_cancellation,
     describe_payment_parts,
     format_debt_names,

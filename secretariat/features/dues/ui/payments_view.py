@@ -20,7 +20,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.payment_columns import (
     DuesColumnContext,

@@ -30,7 +30,7 @@ from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS, format_payment_reversal
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, format_payment_reversal
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.ui.actions import act

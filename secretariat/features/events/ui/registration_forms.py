@@ -16,7 +16,7 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
     RefundTicket,

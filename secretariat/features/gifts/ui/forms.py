@@ -13,7 +13,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import EUR
 from secretariat.core.postal_addresses import parse_country_code
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rows import (
     DonorDetails,

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.routes import Route
-from secretariat.features.dues.text.dues_phrases import format_means
+from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.gifts.routes import GiftsRoute
 from secretariat.features.gifts.service import GiftsService
 from secretariat.ui.widgets.inspector_items import ListEntry

@@ -15,7 +15,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
-from secretariat.features.dues.text.dues_phrases import format_means
+from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.gifts.documents import format_gift_dates
 from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute

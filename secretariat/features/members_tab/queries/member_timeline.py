@@ -29,7 +29,7 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
-from secretariat.features.dues.text.dues_phrases import describe_payment_cancellation, format_means
+from secretariat.features.dues.text.payment_phrases import describe_payment_cancellation, format_means
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.routes import TransactionsRoute

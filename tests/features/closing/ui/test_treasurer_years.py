@@ -24,7 +24,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.registry import list_optional_features
 from secretariat.db.store import Store
 from secretariat.features.association.models import Association
-from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
+from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
 from secretariat.features.members.models import Category, Party
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member

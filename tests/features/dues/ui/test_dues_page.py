@@ -27,8 +27,8 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.dues.rules.settlement import DuesStatus
-from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import SaveAccount
@@ -82,7 +82,7 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     qtbot = screen.qtbot
     form.amount.selectAll()
     qtbot.keyClicks(form.amount, "100")
-    assert form.debts._lines[0].rest.text() == "200,00\u00a0€"
+    assert form.debts._lines[0].rest_label.text() == "200,00\u00a0€"
 
     form.method.set_value(PaymentMethod.CHEQUE)
     qtbot.keyClicks(form.number, "4471208")

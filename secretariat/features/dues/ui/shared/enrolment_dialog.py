@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
-from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rules.members import get_category_title

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_day_month, format_money, join_details
 from secretariat.core.tones import Tone
-from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
