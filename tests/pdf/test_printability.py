@@ -16,7 +16,7 @@ from secretariat.features.charters.documents import SignatoryPoster, write_signa
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_card
 from secretariat.features.press.documents import PressReleaseContent, write_release
-from secretariat.features.projects.documents import Attestation, write_attestation
+from secretariat.features.projects.attestation import Attestation, write_attestation
 from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.reports.documents import AnnualReportDocument, write_report_pdf
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS

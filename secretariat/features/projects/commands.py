@@ -244,7 +244,11 @@ class SaveLabelRules:
         upper_bound = Decimal(MAX_MARK)
         for name in THRESHOLD_FIELDS:
             threshold = getattr(self, name)
-            if threshold is None or not 0 <= threshold <= upper_bound or threshold * 100 % 1:
+            if threshold is None or not 0 <= threshold <= upper_bound or _has_over_two_decimals(threshold):
                 check.add_error(name, N_("Enter a score from 0 to 5, no higher than the previous one."))
             else:
                 upper_bound = threshold
+
+
+def _has_over_two_decimals(number: Decimal) -> bool:
+    return number * 100 % 1 != 0

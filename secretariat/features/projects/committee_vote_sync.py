@@ -38,7 +38,7 @@ def update_project_recusals(unit: WriteUnit) -> None:
     query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDED_MEETING_STATES))
     if pending_votes := session.execute(query.where(Resolution.state == ResolutionState.PENDING)).all():
         from secretariat.features.members.queries.company_groups import load_company_groups
-        from secretariat.features.projects.queries import load_company_people
+        from secretariat.features.projects.conflicts import load_company_people
         from secretariat.features.projects.resolutions import recuse_conflicted_members
 
         rows = (

@@ -14,11 +14,7 @@ from secretariat.features.projects.routes import ProjectRoute, RequestProjectNew
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import ProjectStage
 from secretariat.features.projects.service import ProjectsService
-from secretariat.hookspecs.dashboard import (
-    TODO_ITEMS,
-    TodoItem,
-    Urgency,
-)
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 _AHEAD_DAYS = 7
 _URGENT_DAYS = 2
@@ -55,18 +51,20 @@ def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Itera
         yield _build_project_todo(first, title, detail, first.closes_on or today, today)
 
     if to_follow_up:
-        yield TodoItem(
-            key="project-news",
-            urgency=Urgency.WEEK,
-            icon="mail",
-            tone="info",
-            title=ngettext(
-                "Request an update on {count} project", "Request an update on {count} projects", len(to_follow_up)
-            ),
-            detail=_summarize_titles([row.title for row in to_follow_up]),
-            verb=_("Write"),
-            route=RequestProjectNewsRoute(),
-        )
+        yield _build_news_todo(to_follow_up)
+
+
+def _build_news_todo(projects: Sequence[ProjectRow]) -> TodoItem:
+    return TodoItem(
+        key="project-news",
+        urgency=Urgency.WEEK,
+        icon="mail",
+        tone="info",
+        title=ngettext("Request an update on {count} project", "Request an update on {count} projects", len(projects)),
+        detail=_summarize_titles([row.title for row in projects]),
+        verb=_("Write"),
+        route=RequestProjectNewsRoute(),
+    )
 
 
 def _needs_review_todo(project: ProjectRow, due_on: date, today: date) -> bool:

@@ -1,4 +1,4 @@
-"""Load labelled projects, the label's rules, the committee's meetings and its conflicts of interest."""
+"""Load labelled projects, their opinions, the label's rules and the committee's meetings."""
 
 from __future__ import annotations
 
@@ -6,24 +6,21 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any, NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import Query
 from secretariat.features.association.queries import load_territory
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
+from secretariat.features.committees.models import Committee
 from secretariat.features.mail.queries.messages import load_messages_by_document
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
-from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.queries.company_groups import load_company_groups
+from secretariat.features.members.models import Party
 from secretariat.features.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
 from secretariat.features.projects.rows import (
     AidRow,
@@ -36,43 +33,6 @@ from secretariat.features.projects.rows import (
     ReviewRow,
 )
 from secretariat.features.projects.rules import ProjectLeadTimes, ScoringGrid, compute_project_deadlines
-
-
-class ProjectConflict(NamedTuple):
-    """Name the project's carrier or partner to which a person is linked."""
-
-    party_name: str
-    is_carrier: bool
-
-
-def load_conflicted_people(session: Session, project: Project, on: date) -> dict[int, ProjectConflict]:
-    """Load the people who are, or belong to, a project's carrier, its partners or a company of their groups on a date.
-
-    Returns each one's conflict by person id.
-    """
-    partners = select(ProjectPartner.party_id).where(ProjectPartner.project_id == project.id)
-    is_party = (Party.id == project.carrier_id) | Party.id.in_(partners)
-    names = dict(session.execute(select(Party.id, Party.name).where(is_party)).all())
-    groups = load_company_groups(session)
-
-    # The carrier comes last, so that a link to it wins.
-    conflicts = {}
-    for party_id in sorted(names, key=lambda id_: (id_ == project.carrier_id, id_)):
-        company_ids = {party_id, *(id_ for id_, group in groups.items() if group == groups.get(party_id))}
-        for person_id in load_company_people(session, company_ids, on):
-            conflicts[person_id] = ProjectConflict(names[party_id], is_carrier=party_id == project.carrier_id)
-    return conflicts
-
-
-def load_company_people(session: Session, company_ids: set[int], on: date) -> set[int]:
-    """Load the ids of those who work or sit for some parties on a date, and of these parties, which may be persons."""
-    working = select(Contact.person_id).where(
-        Contact.organisation_id.in_(company_ids), Contact.until.is_(None) | (Contact.until >= on)
-    )
-    seated = select(Mandate.person_id).where(
-        Mandate.organisation_id.in_(company_ids), Mandate.id.in_(load_unended_mandate_ids(session, on))
-    )
-    return {*company_ids, *session.scalars(working.union(seated))}
 
 
 def load_open_committee_meetings(session: Session) -> tuple[CommitteeMeetingChoice, ...]:
@@ -108,7 +68,7 @@ def load_label_rules(session: Session) -> LabelRulesRow:
     )
 
 
-def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
+def load_opinions(session: Session, *conditions: ColumnElement[bool]) -> tuple[OpinionRow, ...]:
     """Load the matching opinions whose resolution still exists, in order of submission."""
     query = (
         select(Examination, Resolution, Meeting, Committee.name, Project.title, Party.id, Party.name)

@@ -16,8 +16,9 @@ from secretariat.features.meetings.queries.members_to_convene import load_meetin
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.voting.queries.resolutions import find_recusal
 from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.conflicts import load_conflicted_people
 from secretariat.features.projects.models import Examination, Project
-from secretariat.features.projects.queries import load_conflicted_people, load_projects
+from secretariat.features.projects.queries import load_projects
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import Opinion
 

@@ -52,6 +52,7 @@ from secretariat.features.members.queries.members import select_current_membersh
 from secretariat.features.members.rules.members import State
 from secretariat.features.projects import documents, queries
 from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.attestation import build_label_attestation, write_attestation
 from secretariat.features.projects.commands import (
     NameRapporteurs,
     SaveFollowUp,
@@ -62,15 +63,10 @@ from secretariat.features.projects.commands import (
     StopProject,
     WriteOpinion,
 )
-from secretariat.features.projects.documents import ATTESTATION, ProjectLeadLetters, write_attestation
+from secretariat.features.projects.conflicts import ProjectConflict, load_conflicted_people
+from secretariat.features.projects.letters import ATTESTATION, ProjectLeadLetters
 from secretariat.features.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
-from secretariat.features.projects.queries import (
-    ProjectConflict,
-    find_last_committee_id,
-    load_conflicted_people,
-    load_open_committee_meetings,
-    load_projects,
-)
+from secretariat.features.projects.queries import find_last_committee_id, load_open_committee_meetings, load_projects
 from secretariat.features.projects.resolutions import (
     ProjectStageError,
     check_project_undecided,
@@ -502,7 +498,7 @@ class ProjectsService(LetterServiceBase):
                     N_("“{title}” has no certificate. It is issued when a favourable opinion is sent."), title=row.title
                 )
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
-        write_attestation(target, documents.build_label_attestation(letter_stationery, row))
+        write_attestation(target, build_label_attestation(letter_stationery, row))
 
     @document_language()
     def print_grid(self, project_id: int, target: Target) -> int:

@@ -49,8 +49,8 @@ from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.ui.become_contact_dialog import open_become_contact_dialog
 from secretariat.features.members_tab.ui.state_dialogs import open_readmission_dialog, open_state_change_dialog
+from secretariat.features.projects.conflicts import load_conflicted_people
 from secretariat.features.projects.models import Project
-from secretariat.features.projects.queries import load_conflicted_people
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms, _ScheduleForm

@@ -87,9 +87,9 @@ class GrantsView(Page):
         self.overview: GrantsOverview | None = None
         self.dossier: GrantDossier | None = None
         self._selected_id: int | None = None
-        self._pending_id: int | None = None
+        self._pending_id: int | None = None  # of the grant to open once the list has it
         self._is_narrow = False
-        self._is_entered = False
+        self._is_entered = False  # true while the user works in the grant rather than in the list
 
         self.list = GrantList()
         self.list.setFixedWidth(theme.current().px(_LIST_WIDTH))
@@ -113,44 +113,51 @@ class GrantsView(Page):
         self.header.add_main_action(self.create_button)
         self.setLayout(column(self.header, (self._stack, 1), spacing=0))
 
-        self.list.table.current_changed.connect(self._on_current_changed)
-        self.list.table.activated_row.connect(self.open_selected)
-        self.list.table.clicked.connect(self._enter_if_narrow)
-        self.list.table.edit_requested.connect(self.edit_record)
-        self.list.model.shown_changed.connect(self._ensure_selection)
-        self.steps.chosen.connect(self.open_step)
-        self.costs.edit_requested.connect(self.edit_expense)
-        self.budget.edit_requested.connect(self.edit_budget)
-        self.dossier_card.chosen.connect(self._open_document)
-        for keys in ("Ctrl+Return", "Ctrl+Enter"):
-            QShortcut(
-                QKeySequence(keys), self, self.open_dossier, context=Qt.ShortcutContext.WidgetWithChildrenShortcut
-            ).setAutoRepeat(False)
+        self._connect_signals()
 
         FileDropOverlay(self.detail, lambda: self.row.title if self.row else "", self._on_files_dropped)
         self.live = LiveQuery(self, context, lambda app: app.service(GrantsService).overview(), self._show_overview)
         self.detail_query = LiveQuery(self, context)
 
+    def _connect_signals(self) -> None:
+        self.list.table.current_changed.connect(self._on_current_changed)
+        self.list.table.activated_row.connect(self.open_selected)
+        self.list.table.clicked.connect(self._enter_if_narrow)
+        self.list.table.edit_requested.connect(self.edit_record)
+        self.list.model.shown_changed.connect(self._ensure_selection)
+
+        self.steps.chosen.connect(self.open_step)
+        self.costs.edit_requested.connect(self.edit_expense)
+        self.budget.edit_requested.connect(self.edit_budget)
+        self.dossier_card.chosen.connect(self._open_document)
+
+        for keys in ("Ctrl+Return", "Ctrl+Enter"):
+            QShortcut(
+                QKeySequence(keys), self, self.open_dossier, context=Qt.ShortcutContext.WidgetWithChildrenShortcut
+            ).setAutoRepeat(False)
+
     def _build_header(self) -> QWidget:
-        self.back = icon_button("back", _("Back to the list"), on=self.on_escape)
+        self.back_button = icon_button("back", _("Back to the list"), on=self.on_escape)
         self.title = ElidedLabel("", "title")
-        self.about = ElidedLabel("", "small")
+        self.subtitle_label = ElidedLabel("", "small")
         self.pill = Pill()
-        self.files = button("", icon="folder", on=self.open_files)
-        self.prepare = button(
+        self.files_button = button("", icon="folder", on=self.open_files)
+        self.prepare_button = button(
             _("Prepare the grant file"),
             "primary",
             icon="folder",
             on=self.open_dossier,
             tip=shortcut_hint(_("Prepare the grant file"), "Ctrl+Return"),
         )
-        self.more = icon_button("more", _("More actions"), on=self._show_more, kind="secondary")
+        self.more_button = icon_button("more", _("More actions"), on=self._show_more, kind="secondary")
 
         self.steps = ProgressStepper()
         head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
-        titles = column(row(self.title, self.pill, None, spacing=10), self.about, spacing=0)
-        head.add(row(self.back, (titles, 1), self.more, self.files, self.prepare), self.steps)
-        self.back.hide()
+        titles = column(row(self.title, self.pill, None, spacing=10), self.subtitle_label, spacing=0)
+        head.add(
+            row(self.back_button, (titles, 1), self.more_button, self.files_button, self.prepare_button), self.steps
+        )
+        self.back_button.hide()
         return head
 
     def _build_body(self) -> QWidget:
@@ -209,7 +216,7 @@ class GrantsView(Page):
         self._arrange()
 
     def _arrange(self) -> None:
-        self.back.setVisible(self._is_narrow)
+        self.back_button.setVisible(self._is_narrow)
         self._right.setVisible(not self._is_narrow or self._is_entered)
         self.list.setVisible(not self.is_alone)
         self.header.setVisible(not self.is_alone)
@@ -289,7 +296,7 @@ class GrantsView(Page):
     def _show_header(self, detail: GrantDetail) -> None:
         grant = detail.row
         self.title.setText(grant.title)
-        self.about.setText(grants_text.format_grant_subtitle(grant))
+        self.subtitle_label.setText(grants_text.format_grant_subtitle(grant))
 
         status_text, tone = grants_text.format_grant_status(grant)
         if grant.standing is GrantStatus.TO_RENDER:
@@ -297,7 +304,7 @@ class GrantsView(Page):
         sign = {"ok": "done", "neutral": ""}.get(tone, "act")
         self.pill.set_state(status_text[:1].upper() + status_text[1:], tone, sign)
 
-        self.files.setText(_("Files {count}", count=len(detail.files) or "").strip())
+        self.files_button.setText(_("Files {count}", count=len(detail.files) or "").strip())
         self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(detail))
 
     def _show_warnings(self, detail: GrantDetail) -> None:
@@ -409,7 +416,9 @@ class GrantsView(Page):
     # Actions
 
     @needs(Permission.MONEY)
-    def _run_on_grant(self, call: Callable[[Any, int], Any], on_done: Callable[[Any], object] | None = None) -> None:
+    def _run_on_grant(
+        self, call: Callable[[GrantsService, int], Any], on_done: Callable[[Any], object] | None = None
+    ) -> None:
         if (grant := self.row) is not None:
             service = self.context.opened.service(GrantsService)
             act(self.context, lambda _progress: call(service, grant.id), on_done=on_done, owner=self)
@@ -446,7 +455,7 @@ class GrantsView(Page):
         if party_id:
             actions.append((_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id))))
         actions.append((_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_))))
-        self._show_menu(get_position_below(self.more), actions)
+        self._show_menu(get_position_below(self.more_button), actions)
 
     @needs(Permission.MONEY)
     def open_step(self, key: str) -> None:
@@ -454,7 +463,8 @@ class GrantsView(Page):
         if (grant := self.row) is None:
             return
         kind = GrantStepKind(key)
-        if kind not in (GrantStepKind.REQUEST, GrantStepKind.DECISION, GrantStepKind.CONVENTION) and not grant.granted:
+        needs_award = kind is GrantStepKind.REPORT or kind in PAYMENT_STEPS
+        if needs_award and not grant.granted:
             self.context.notify(_("Nothing has been granted yet. Record the funder’s decision first."), kind="refused")
         elif kind not in PAYMENT_STEPS:
             open_grant_step_form(self, grant, kind)
@@ -559,7 +569,7 @@ class GrantsView(Page):
     def _on_files_dropped(self, paths: Sequence[Path]) -> None:
         if self.dossier is not None:
             show_document_kind_menu(
-                self.context, self, self.dossier.detail, self.dossier.step, get_position_below(self.files), paths
+                self.context, self, self.dossier.detail, self.dossier.step, get_position_below(self.files_button), paths
             )
 
 
