@@ -42,9 +42,9 @@ from secretariat.features.meetings.rules.vote_enums import (
     VoteProcedure,
 )
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.advance_vote_issues import RULING_KEY_PREFIX
+from secretariat.features.meetings.voting.queries.import_descriptions import build_import_summary
 from secretariat.features.meetings.voting.queries.imported_ballots import (
-    RULING_KEY_PREFIX,
-    build_import_summary,
     get_box_poll_key,
     load_round_ballot_boxes,
     map_givers_to_holders,

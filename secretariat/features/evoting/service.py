@@ -56,7 +56,7 @@ from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
-from secretariat.features.meetings.voting.queries.imported_ballots import build_ruling_key, compute_text_digest
+from secretariat.features.meetings.voting.queries.advance_vote_issues import build_ruling_key, compute_text_digest
 from secretariat.features.meetings.voting.queries.resolutions import (
     build_tally,
     load_ballot_marks,

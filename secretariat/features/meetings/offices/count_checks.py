@@ -16,11 +16,11 @@ from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceS
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
     build_majority_rule,
-    load_attendance_at,
     load_counting_rules,
     load_electorate,
     resolve_part,
 )
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally

@@ -113,7 +113,7 @@ def _make_elections_secret(unit: WriteUnit, item_id: int) -> list[str]:
     session = unit.session
     notices = []
     for election in _load_unclosed_elections(unit, item_id):
-        # An election that is voted as a resolution has already followed that resolution.
+        # An election that is voted as a resolution takes its secrecy from that resolution.
         if election.is_secret or find_slate_resolution(session, election.id) is not None:
             continue
 

@@ -21,12 +21,13 @@ from secretariat.features.meetings.rules.vote_enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.features.meetings.voting.rules.election_winners import RoundCount, RoundFigures
+from secretariat.features.meetings.voting.rules.election_winners import RoundCount
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     ChannelTurnout,
     GroupTally,
+    RoundFigures,
     VoteDecision,
     VoteFigures,
 )

@@ -31,7 +31,7 @@ from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
+from secretariat.features.meetings.voting.queries.import_descriptions import describe_vote_imports
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.background_jobs import JobRunner

@@ -29,7 +29,7 @@ from secretariat.features.meetings.rules.presence import MovementKind, Participa
 from secretariat.features.meetings.rules.proxies import ProxyStatus, ReceivedProxy
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.text.name_formatting import FormattedName
-from secretariat.features.meetings.voting.queries.resolutions import load_attendance_at
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 

@@ -96,7 +96,7 @@ from secretariat.features.meetings.voting.queries.eligibility import (
     compute_candidate_warnings,
     filter_personal_warnings,
 )
-from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
+from secretariat.features.meetings.voting.queries.import_descriptions import describe_vote_imports
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import build_name_sort_key

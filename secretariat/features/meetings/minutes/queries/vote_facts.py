@@ -59,10 +59,8 @@ from secretariat.features.meetings.rules.vote_enums import (
 )
 from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.meetings.voting.queries.elections import load_candidates
-from secretariat.features.meetings.voting.queries.imported_ballots import (
-    count_imported_votes_before,
-    describe_imported_round_ballots,
-)
+from secretariat.features.meetings.voting.queries.import_descriptions import describe_imported_round_ballots
+from secretariat.features.meetings.voting.queries.imported_ballots import count_imported_votes_before
 from secretariat.features.meetings.voting.queries.resolutions import (
     find_late_resolution_ids,
     find_unanimity_shortfall,

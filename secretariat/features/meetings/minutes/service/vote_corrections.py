@@ -32,19 +32,18 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     build_majority_rule,
     find_unanimity_shortfall,
     get_resolution_rule,
-    load_attendance_at,
     load_counts,
     load_electorate,
     load_named_votes,
 )
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
-    RoundFigures,
     check_round_count,
     compute_round_outcome,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.features.meetings.voting.rules.result_snapshots import RoundFigures, VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service import vote_recalculation
 from secretariat.features.meetings.voting.service.election_results import apply_slate_result

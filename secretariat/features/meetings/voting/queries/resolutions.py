@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import datetime
 from fractions import Fraction
 
 from sqlalchemy import select
@@ -15,31 +15,24 @@ from secretariat.core.i18n import N_, Reason
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import (
     ASSEMBLIES,
-    PARAMETERS,
     MajorityBase,
     MeetingKind,
-    StatuteRuleGroup,
     Statutes,
 )
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import BallotMark, NamedVote, Recusal, Resolution, VoteCount
 from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
-from secretariat.features.meetings.queries.advance_voters import add_advance_voters
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
-from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.queries.meetings import (
     load_announced_item_ids,
     load_meeting_statutes,
     load_resolutions,
     load_roll_record,
 )
-from secretariat.features.meetings.rows import LiveMeetingDetail
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
-from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rows import RecusalRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.electorate import Electorate, build_electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import (
@@ -51,8 +44,6 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision, VoteFigures
 from secretariat.features.members.models import Party
-
-_QUORUM_RULE_NAMES = tuple(parameter.name for parameter in PARAMETERS if parameter.group is StatuteRuleGroup.QUORUM)
 
 
 def build_majority_rule(statutes: Statutes) -> MajorityRule:
@@ -81,72 +72,6 @@ def find_slate_resolution(session: Session, election_id: int) -> Resolution | No
     """Find the pending or open resolution that elects all of an election's candidates at once."""
     is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
     return session.scalar(select(Resolution).where(Resolution.election_id == election_id, is_waiting))
-
-
-def load_attendance_at(
-    session: Session,
-    meeting: Meeting,
-    part: AssemblyPart,
-    at: datetime,
-    today: date,
-    resolution: Resolution | None = None,
-    *,
-    from_list: bool = False,
-) -> PresenceSnapshot:
-    """Load attendance at an instant, with the quorum required for a meeting part or a resolution (AG-22).
-
-    With ``from_list``, a meeting that was not opened is counted from its attendance list.
-    """
-    detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
-    detail = detail.with_roll_at(at)
-    subject = resolution.subject if resolution else AgendaSubject.OTHER
-    part_statutes = load_statutes_for_subject(session, meeting, part, subject)
-
-    # This vote may have a quorum of its own.
-    if part_statutes != detail.statutes:
-        rules = replace(detail.statutes, **{name: getattr(part_statutes, name) for name in _QUORUM_RULE_NAMES})
-        figures = rolls.load_roll_detail(session, meeting, rules, today).as_of(at).quorum
-        detail = replace(detail, statutes=rules, figures=figures)
-
-    detail = add_advance_voters(session, detail)
-
-    def take_snapshot(source: LiveMeetingDetail) -> PresenceSnapshot:
-        is_listed = from_list and source.opened_at is None
-        return load_listed_snapshot(session, meeting, source) if is_listed else source.snapshot(at)
-
-    attendance = take_snapshot(detail)
-    item_id = resolution.agenda_item_id if resolution else None
-    if meeting.kind is not MeetingKind.COMMISSION or item_id is None:
-        return attendance
-
-    of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
-    recused_ids = frozenset(session.scalars(select(Recusal.party_id).where(Recusal.resolution_id.in_(of_item))))
-    if not recused_ids:
-        return attendance
-    remaining = _exclude_recused(session, meeting, detail, recused_ids, at, today)
-    return replace(attendance, quorum=take_snapshot(remaining).quorum)
-
-
-def _exclude_recused(
-    session: Session,
-    meeting: Meeting,
-    detail: LiveMeetingDetail,
-    recused_ids: frozenset[int],
-    at: datetime,
-    today: date,
-) -> LiveMeetingDetail:
-    """Leave a commission's recused members out of both the base and the count of its quorum (NET-35)."""
-    entries = rolls.load_roll_detail(session, meeting, detail.statutes, today).as_of(at).entries
-    figures = compute_quorum_figures((entry for entry in entries if entry.party_id not in recused_ids), detail.statutes)
-
-    figures = replace(
-        detail.figures,
-        base=figures.base,
-        threshold=figures.threshold,
-        non_voter_ids=detail.figures.non_voter_ids - recused_ids,
-    )
-    electors = tuple(elector for elector in detail.electors if elector.party_id not in recused_ids)
-    return replace(detail, electors=electors, figures=figures)
 
 
 def load_resolution_rows(session: Session, meeting_id: int) -> tuple[ResolutionRow, ...]:

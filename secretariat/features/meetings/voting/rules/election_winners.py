@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Any, NamedTuple, Protocol
+from typing import NamedTuple, Protocol
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteChannel
-from secretariat.features.meetings.voting.rules.result_snapshots import ChannelTurnout, QuorumSnapshot
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
@@ -128,7 +127,8 @@ def check_round_count(count: RoundCount, kind: ElectionKind, seats: int, votes_p
 
     if any(count.against.values()) and kind is not ElectionKind.APPROVAL:
         raise InconsistentCountsError(N_("This election has no votes against. Enter only each candidate’s votes."))
-    answers = (count.votes.get(id_, 0) + count.against.get(id_, 0) for id_ in (*count.votes, *count.against))
+    candidate_ids = (*count.votes, *count.against)
+    answers = (count.votes.get(candidate_id, 0) + count.against.get(candidate_id, 0) for candidate_id in candidate_ids)
     if max(answers, default=0) > count.expressed:
         raise InconsistentCountsError(
             N_("A candidate has more votes than the {expressed} cast. Count again."), expressed=count.expressed
@@ -297,7 +297,7 @@ def find_tie_break_used(
 
     This is the lot if one was drawn because the relevant dates were unknown or equal.
     """
-    tied_totals = {votes.get(id_) for id_ in preferred}
+    tied_totals = {votes.get(candidate_id) for candidate_id in preferred}
     tied = [contender for contender in candidates if votes.get(contender.id) in tied_totals]
     days = {_get_tie_break_date(contender, tie_break) for contender in tied}
     dates_decide = None not in days and len(days) == len(tied)
@@ -309,58 +309,3 @@ def _get_tie_break_date(contender: TieBreakData, tie_break: TieBreak) -> date | 
     if tie_break is TieBreak.LOT:
         return None
     return contender.born_on if tie_break is TieBreak.OLDEST else contender.joined_on
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RoundFigures:
-    """Hold the snapshot taken when a round was closed. Candidates are ids, ``elected`` ordered by votes.
-
-    ``expressed`` excludes blank and null votes; ``needed`` is the threshold. ``by_tie_break`` won a tie-break.
-    ``level`` are tied for the ``vacant`` seats and deferred to the next round.
-    """
-
-    at: datetime
-    opened_at: datetime
-    ways: Mapping[VoteChannel, ChannelTurnout]
-    votes_present: int
-    quorum: QuorumSnapshot
-    expressed: int
-    needed: int
-    is_absolute: bool
-    seats: int
-    elected: tuple[int, ...]
-    by_tie_break: tuple[int, ...]
-    staying: tuple[int, ...]
-    vacant: int
-    needs_next: bool
-    level: tuple[int, ...] = ()
-
-    def to_json(self) -> dict[str, Any]:
-        """Serialise the figures, with instants in ISO format."""
-        data = {field.name: getattr(self, field.name) for field in fields(RoundFigures)}
-        return data | {
-            "at": self.at.isoformat(),
-            "opened_at": self.opened_at.isoformat(),
-            "ways": {channel.value: asdict(figures) for channel, figures in self.ways.items()},
-            "quorum": asdict(self.quorum),
-            "elected": list(self.elected),
-            "by_tie_break": list(self.by_tie_break),
-            "staying": list(self.staying),
-            "level": list(self.level),
-        }
-
-    @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> RoundFigures:
-        return cls(
-            **{
-                **data,
-                "at": datetime.fromisoformat(data["at"]),
-                "opened_at": datetime.fromisoformat(data["opened_at"]),
-                "ways": {VoteChannel(channel): ChannelTurnout(**figures) for channel, figures in data["ways"].items()},
-                "quorum": QuorumSnapshot(**data["quorum"]),
-                "elected": tuple(data["elected"]),
-                "by_tie_break": tuple(data["by_tie_break"]),
-                "staying": tuple(data["staying"]),
-                "level": tuple(data.get("level", ())),
-            }
-        )

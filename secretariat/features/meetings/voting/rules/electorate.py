@@ -94,28 +94,19 @@ def build_electorate(
     """
     voted = {party_id: channel for party_id, channel in (cast or {}).items() if party_id in attendance.electors}
     if not advance_prevails:
-        # A holder who voted in advance also cast the proxies.
-        waiting = {
-            giver for giver, holder in attendance.represented.items() if voted.get(holder) not in ADVANCE_CHANNELS
-        }
-        voted = {
-            party_id: channel
-            for party_id, channel in voted.items()
-            if channel not in ADVANCE_CHANNELS or party_id not in waiting
-        }
+        voted = _drop_superseded_advance_votes(voted, attendance.represented)
 
     voted_directly = {party_id for party_id, channel in voted.items() if channel is not VoteChannel.PROXY}
-    channels: dict[int, VoteChannel] = {
-        party_id: _CHANNEL_BY_MODE[mode] for party_id, mode in attendance.present.items()
-    }
     holders = {
         giver: holder
         for giver, holder in attendance.represented.items()
         if giver not in voted_directly and giver not in recused and holder not in recused
     }
-    channels.update(dict.fromkeys(holders, VoteChannel.PROXY))
-    channels.update(voted)
-    channels = {party_id: channel for party_id, channel in channels.items() if party_id not in recused}
+
+    # For a party in several of these, the last one gives the channel.
+    in_person = {party_id: _CHANNEL_BY_MODE[mode] for party_id, mode in attendance.present.items()}
+    all_channels = {**in_person, **dict.fromkeys(holders, VoteChannel.PROXY), **voted}
+    channels = {party_id: channel for party_id, channel in all_channels.items() if party_id not in recused}
 
     roll_votes = sum(elector.votes for elector in attendance.electors.values())
     if attendance.totals is not None:
@@ -129,3 +120,16 @@ def build_electorate(
         roll_votes=roll_votes - recused_votes,
         totals=attendance.totals,
     )
+
+
+def _drop_superseded_advance_votes(
+    voted: Mapping[int, VoteChannel], represented: Mapping[int, int]
+) -> dict[int, VoteChannel]:
+    """Return ``voted`` without the advance votes of the givers whose holder is still to vote for them."""
+    # A holder who voted in advance also cast the proxies.
+    waiting_ids = {giver for giver, holder in represented.items() if voted.get(holder) not in ADVANCE_CHANNELS}
+    return {
+        party_id: channel
+        for party_id, channel in voted.items()
+        if channel not in ADVANCE_CHANNELS or party_id not in waiting_ids
+    }

@@ -149,6 +149,9 @@ class Verdict(TextChoices):
     NOBODY = "nobody", N_("nobody voted for or against: rejected")
 
 
+_VERDICTS_WITH_COUNTS = frozenset({Verdict.REACHED, Verdict.NOT_REACHED})
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MajorityOutcome:
     """Hold the result of a for-or-against vote that required ``needed`` votes out of ``base_count``.
@@ -170,9 +173,6 @@ class MajorityOutcome:
         """Return the verdict's label, with the votes obtained and needed if it quotes them."""
         values = {"votes": self.for_count, "needed": self.needed}
         return self.verdict.label, values if self.verdict in _VERDICTS_WITH_COUNTS else {}
-
-
-_VERDICTS_WITH_COUNTS = frozenset({Verdict.REACHED, Verdict.NOT_REACHED})
 
 
 def compute_majority_base(tally: VoteTally, base: MajorityBase, bases: MajorityBaseTotals) -> int:
@@ -201,14 +201,14 @@ def decide_by_majority(
     Whatever the fraction, more votes for than against are needed: a tie is a rejection (AG-25). If the statutes give a
     casting vote, half of the base is enough in a tie when the chair votes for.
     """
-    base = compute_majority_base(tally, rule.base, bases)
     if rule.fraction is None:
         base = tally.expressed
-        needed = compute_votes_needed(tally.expressed, HALF, is_strict=True)
+        needed = compute_votes_needed(base, HALF, is_strict=True)
     else:
+        base = compute_majority_base(tally, rule.base, bases)
         needed = compute_votes_needed(base, rule.fraction, rule.is_strict)
 
-    is_reached = tally.for_count >= needed
+    is_reached = tally.for_count >= needed and tally.for_count > tally.against_count
     is_tie = 0 < tally.for_count == tally.against_count
     is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
     # A casting vote only breaks a tie: it cannot make up for a qualified majority, such as two thirds.
@@ -219,8 +219,7 @@ def decide_by_majority(
         and tally.for_count >= compute_votes_needed(base, rule.fraction or HALF, is_strict=False)
     )
 
-    verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
-    if is_opposed and verdict is Verdict.REACHED:
+    if is_reached and is_opposed:
         verdict = Verdict.OPPOSED
     elif not tally.expressed:
         verdict = Verdict.NOBODY
@@ -228,6 +227,8 @@ def decide_by_majority(
         verdict = Verdict.CASTING_FOR if casting is BallotChoice.FOR else Verdict.CASTING_AGAINST
     elif is_tie:
         verdict = Verdict.TIE
+    else:
+        verdict = Verdict.REACHED if is_reached else Verdict.NOT_REACHED
 
     return MajorityOutcome(
         is_adopted=verdict in (Verdict.REACHED, Verdict.CASTING_FOR),

@@ -1,4 +1,4 @@
-"""Hold the figures of a proclaimed vote, which are stored and printed but never recomputed."""
+"""Hold the figures of a proclaimed vote or a closed round, which are stored and printed but never recomputed."""
 
 from __future__ import annotations
 
@@ -20,6 +20,9 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     serialize_fraction,
 )
 
+NO_COLLEGE = ""
+"""The name under which counts are stored when they are not broken down by college."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GroupTally:
@@ -27,7 +30,7 @@ class GroupTally:
 
     tally: VoteTally
     counted_as: VoteChannel = VoteChannel.ALL
-    college: str = ""
+    college: str = NO_COLLEGE
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -219,3 +222,58 @@ def compute_turnout_by_channel(electorate: Electorate) -> dict[VoteChannel, Chan
         for channel in VoteChannel
         if electorate.count_channel_voters(channel)
     }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RoundFigures:
+    """Hold the snapshot taken when a round was closed. Candidates are ids, ``elected`` ordered by votes.
+
+    ``expressed`` excludes blank and null votes; ``needed`` is the threshold. ``by_tie_break`` won a tie-break.
+    ``level`` are tied for the ``vacant`` seats and deferred to the next round.
+    """
+
+    at: datetime
+    opened_at: datetime
+    ways: Mapping[VoteChannel, ChannelTurnout]
+    votes_present: int
+    quorum: QuorumSnapshot
+    expressed: int
+    needed: int
+    is_absolute: bool
+    seats: int
+    elected: tuple[int, ...]
+    by_tie_break: tuple[int, ...]
+    staying: tuple[int, ...]
+    vacant: int
+    needs_next: bool
+    level: tuple[int, ...] = ()
+
+    def to_json(self) -> dict[str, Any]:
+        """Serialise the figures, with instants in ISO format."""
+        data = {field.name: getattr(self, field.name) for field in fields(RoundFigures)}
+        return data | {
+            "at": self.at.isoformat(),
+            "opened_at": self.opened_at.isoformat(),
+            "ways": {channel.value: asdict(figures) for channel, figures in self.ways.items()},
+            "quorum": asdict(self.quorum),
+            "elected": list(self.elected),
+            "by_tie_break": list(self.by_tie_break),
+            "staying": list(self.staying),
+            "level": list(self.level),
+        }
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> RoundFigures:
+        return cls(
+            **{
+                **data,
+                "at": datetime.fromisoformat(data["at"]),
+                "opened_at": datetime.fromisoformat(data["opened_at"]),
+                "ways": {VoteChannel(channel): ChannelTurnout(**figures) for channel, figures in data["ways"].items()},
+                "quorum": QuorumSnapshot(**data["quorum"]),
+                "elected": tuple(data["elected"]),
+                "by_tie_break": tuple(data["by_tie_break"]),
+                "staying": tuple(data["staying"]),
+                "level": tuple(data.get("level", ())),
+            }
+        )

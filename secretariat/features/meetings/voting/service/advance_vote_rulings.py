@@ -12,14 +12,16 @@ from secretariat.features.meetings.models.voting import Election, OnlineBox, Onl
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import imported_ballots as advance_vote_queries
-from secretariat.features.meetings.voting.queries.resolutions import (
-    build_tally,
-    load_attendance_at,
-    load_count_records,
-    load_named_votes,
+from secretariat.features.meetings.voting.queries.advance_vote_issues import (
+    build_ruling_key,
+    compute_text_digest,
+    find_advance_vote_issues,
 )
+from secretariat.features.meetings.voting.queries.resolutions import build_tally, load_count_records, load_named_votes
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import NO_COLLEGE
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_imported_boxes
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.vote_reset import clear_resolution_votes
@@ -33,7 +35,7 @@ class ChairRulingRequiredError(UserError):
 class AdvanceVoteRulingActions(VotingServiceBase):
     """Read and rule on the advance votes of polls that are not open yet."""
 
-    advance_vote_issues = query_method(advance_vote_queries.find_advance_vote_issues)
+    advance_vote_issues = query_method(find_advance_vote_issues)
     advance_polls_by_party = query_method(advance_vote_queries.load_advance_polls_by_party)
 
     def record_chair_ruling(self, meeting_id: int, issue: AdvanceVoteIssue, *, are_counted: bool) -> None:
@@ -45,37 +47,43 @@ class AdvanceVoteRulingActions(VotingServiceBase):
         with self._store.write(message) as unit:
             self._lock_meeting(unit, meeting_id)
 
-            if issue not in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id):
+            if issue not in find_advance_vote_issues(unit.session, meeting_id):
                 raise VoteStateError(
                     N_("A decision was already taken on these votes, or they have changed in the meantime.")
                 )
 
             boxes = advance_vote_queries.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
-            subject = _load_poll(unit, boxes[0])
+            poll_record = _load_poll(unit, boxes[0])
 
             if are_counted:
-                key = advance_vote_queries.build_ruling_key(issue.poll, issue.giver_id)
-                text = subject.text if isinstance(subject, Resolution) else ""
+                key = build_ruling_key(issue.poll, issue.giver_id)
+                text = poll_record.text if isinstance(poll_record, Resolution) else ""
                 for box in boxes:
                     file = unit.get(OnlineVote, box.online_vote_id)
-                    file.meanings = {**file.meanings, key: advance_vote_queries.compute_text_digest(text)}
-            elif issue.giver_id is not None and isinstance(subject, Resolution) and issue.set_aside < _sum_votes(boxes):
-                _remove_giver_vote(unit, subject.id, issue.giver_id, boxes)
+                    file.meanings = {**file.meanings, key: compute_text_digest(text)}
+            elif (
+                issue.giver_id is not None
+                and isinstance(poll_record, Resolution)
+                and issue.set_aside < _sum_votes(boxes)
+            ):
+                _remove_giver_vote(unit, poll_record.id, issue.giver_id, boxes)
             else:
-                if isinstance(subject, Resolution):
-                    clear_resolution_votes(unit, subject)
+                if isinstance(poll_record, Resolution):
+                    clear_resolution_votes(unit, poll_record)
                 delete_imported_boxes(unit, boxes)
 
-            unit.touch(subject)
+            unit.touch(poll_record)
             note = format_chair_ruling(issue, are_counted=are_counted)
             unit.add(
-                LiveMeetingNote(meeting_id=meeting_id, agenda_item_id=subject.agenda_item_id, at=unit.now, text=note)
+                LiveMeetingNote(
+                    meeting_id=meeting_id, agenda_item_id=poll_record.agenda_item_id, at=unit.now, text=note
+                )
             )
 
 
 def check_no_pending_ruling(unit: WriteUnit, meeting_id: int, poll: str) -> None:
     """Raise ``ChairRulingRequiredError`` if a poll's advance votes await the chair's ruling."""
-    if any(issue.poll == poll for issue in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id)):
+    if any(issue.poll == poll for issue in find_advance_vote_issues(unit.session, meeting_id)):
         raise ChairRulingRequiredError(N_("The chair must first decide whether the votes cast in advance count."))
 
 
@@ -96,8 +104,7 @@ def _remove_giver_vote(unit: WriteUnit, resolution_id: int, giver_id: int, boxes
     meeting = unit.get(Meeting, unit.get(Resolution, resolution_id).meeting_id)
     attendance = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on)
     box = next(box for box in boxes if any(party_id == giver_id for party_id, _votes, _caster_id in box.voters))
-    # A box without a breakdown by college has its counts under the empty name.
-    college = "" if "" in box.counts else attendance.electors[giver_id].college
+    college = NO_COLLEGE if NO_COLLEGE in box.counts else attendance.electors[giver_id].college
 
     for row in load_count_records(unit.session, resolution_id):
         if (row.college, row.counted_as) == (college, vote.counted_as):

@@ -19,14 +19,14 @@ from secretariat.features.meetings.rules.states import AssemblyPart, MeetingStat
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState
 from secretariat.features.meetings.voting.commands import RecordRound, RoundCountKey, RoundCountKind
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows, compute_round_end_time
+from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows
 from secretariat.features.meetings.voting.queries.resolutions import load_ballot_marks, load_electorate
+from secretariat.features.meetings.voting.queries.vote_end_times import compute_round_end_time
 from secretariat.features.meetings.voting.rows import VoterRow
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_numbers
 from secretariat.features.meetings.voting.rules.election_winners import (
     InconsistentCountsError,
     RoundCount,
-    RoundFigures,
     RoundOutcome,
     check_round_count,
     compute_round_outcome,
@@ -34,7 +34,7 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     find_list_heads,
 )
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
-from secretariat.features.meetings.voting.rules.result_snapshots import compute_turnout_by_channel
+from secretariat.features.meetings.voting.rules.result_snapshots import RoundFigures, compute_turnout_by_channel
 from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
 from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.imported_election_ballots import (

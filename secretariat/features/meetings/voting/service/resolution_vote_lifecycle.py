@@ -16,13 +16,9 @@ from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.mutations import set_vote_result
+from secretariat.features.meetings.voting.queries.count_differences import find_count_mismatch, find_excess_votes
 from secretariat.features.meetings.voting.queries.elections import find_open_round
-from secretariat.features.meetings.voting.queries.live_vote_detail import (
-    compute_vote_end_time,
-    find_count_mismatch,
-    find_excess_votes,
-    load_vote_detail,
-)
+from secretariat.features.meetings.voting.queries.live_vote_detail import load_vote_detail
 from secretariat.features.meetings.voting.queries.resolutions import (
     compute_resolution_decision,
     find_chair_choice,
@@ -36,6 +32,7 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_rule_at,
     sum_by_channel,
 )
+from secretariat.features.meetings.voting.queries.vote_end_times import compute_vote_end_time
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction

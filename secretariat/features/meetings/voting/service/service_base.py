@@ -21,7 +21,8 @@ from secretariat.features.meetings.service_base import (
     check_meeting_editable,
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.voting.queries.resolutions import load_attendance_at, load_electorate
+from secretariat.features.meetings.voting.queries.resolutions import load_electorate
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
 from secretariat.features.members.models import Party

@@ -20,7 +20,8 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.mutations import set_vote_result
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.resolutions import load_attendance_at, load_counts, load_electorate
+from secretariat.features.meetings.voting.queries.resolutions import load_counts, load_electorate
+from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     HALF,
