@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     pass
 
 _CHEQUE_URGENT_DAYS = 7  # a cheque that has waited this long is to be deposited today
-
 _HELD_CHEQUE_NOTICE_DAYS = 7  # a held cheque is announced this long before its date
 
 

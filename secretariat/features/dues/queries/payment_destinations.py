@@ -26,7 +26,6 @@ from secretariat.features.ledger.rules.kinds import (
 )
 
 _MAX_BANKS = 12
-
 _RECENT_PAYMENT_COUNT = 2_000
 
 

@@ -44,6 +44,11 @@ class DueHeadcountRow:
     outcome: HeadcountOutcome
     basis: DueBasis | None = None
 
+    @property
+    def is_unmatched(self) -> bool:
+        """Return whether this is an imported line whose member was not recognised."""
+        return self.basis is None
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HeadcountDetail:

@@ -26,7 +26,6 @@ PAYMENT_METHOD_LABELS = {
     PaymentMethod.VOUCHER: N_("Other means of payment"),
     PaymentMethod.UNKNOWN: N_("Unknown method"),
 }
-
 _METHOD_PHRASES = {
     PaymentMethod.TRANSFER: N_("by transfer"),
     PaymentMethod.CHEQUE: N_("by cheque"),

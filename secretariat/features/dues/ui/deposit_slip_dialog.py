@@ -32,6 +32,11 @@ class _SlipRequest(NamedTuple):
     deposited_on: date
 
 
+def _get_depositable_date(cheque: PaymentBatchLine) -> date:
+    """Return the first day on which a cheque can be deposited."""
+    return cheque.deposit_from or cheque.paid_on
+
+
 class DepositSlipDialog(ModalDialog, FormFrame):
     """Make a slip of those cheques that were in hand on the chosen date; ``created`` carries its row."""
 
@@ -52,7 +57,7 @@ class DepositSlipDialog(ModalDialog, FormFrame):
         self._currency_code = currency_code
 
         self.deposited_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
-        last_on = max((cheque.deposit_from or cheque.paid_on for cheque in cheques), default=context.today())
+        last_on = max(map(_get_depositable_date, cheques), default=context.today())
         hint = ""
         if context.today() - last_on > _LONGEST_USUAL_WAIT:
             self.deposited_on.requires_year = True
@@ -74,7 +79,7 @@ class DepositSlipDialog(ModalDialog, FormFrame):
 
     def _list_cheques(self) -> list[PaymentBatchLine]:
         day = self.deposited_on.value() or date.max
-        return [cheque for cheque in self._cheques if (cheque.deposit_from or cheque.paid_on) <= day]
+        return [cheque for cheque in self._cheques if _get_depositable_date(cheque) <= day]
 
     def _update_summary(self) -> None:
         cheques = self._list_cheques()
@@ -98,7 +103,7 @@ class DepositSlipDialog(ModalDialog, FormFrame):
 
     def _read(self, values: Mapping[str, Any]) -> _SlipRequest:
         if not (cheques := self._list_cheques()):
-            first = min(cheque.deposit_from or cheque.paid_on for cheque in self._cheques)
+            first = min(map(_get_depositable_date, self._cheques))
             error = UserError(
                 N_("The first cheque is dated {date}. Enter a date between then and today."),
                 date=format_short_date(first),

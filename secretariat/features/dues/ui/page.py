@@ -6,6 +6,7 @@ An association of persons has no sub-tab of debts, and plain rates instead of th
 from __future__ import annotations
 
 from collections.abc import Callable
+from enum import Enum, auto
 from functools import cached_property
 from typing import TypeVar
 
@@ -40,11 +41,14 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 _ListView = DebtsView | SeasonView | PaymentsView | HeadcountsView
 _SubView = _ListView | ScaleView | RatesView | PaymentBatchView
-V = TypeVar("V", DebtsView, SeasonView, PaymentsView, ScaleView)
+_ViewT = TypeVar("_ViewT", DebtsView, SeasonView, PaymentsView, ScaleView)
 
-# The views that are shown in place of a sub-tab's own view.
-_BATCH_VIEW = "pile"
-_HEADCOUNTS_VIEW = "headcounts"
+
+class _NestedView(Enum):
+    """Name a view that is shown in place of a sub-tab's own view."""
+
+    BATCH = auto()
+    HEADCOUNTS = auto()
 
 
 class DuesPage(Page):
@@ -57,7 +61,7 @@ class DuesPage(Page):
         self.subtab = "dues" if self._is_club else "debts"
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
-        self._nested_view = ""
+        self._nested_view: _NestedView | None = None
         self._built_lists: dict[str, DebtsView | SeasonView | PaymentsView] = {}  # by key in the settings
         self._stack.setCurrentWidget(self._get_current_view())
 
@@ -68,8 +72,8 @@ class DuesPage(Page):
         view.export_requested.connect(self.export_rows)
         return self._add_view("debts", view)
 
-    def show_subtab(self, key: str, nested_view: str = "") -> None:
-        """Show a sub-tab's own view, or the batch entry (``pile``) or headcounts in its place."""
+    def show_subtab(self, key: str, nested_view: _NestedView | None = None) -> None:
+        """Show a sub-tab's own view, or the batch entry or the headcounts in its place."""
         super().show_subtab("dues" if self._is_club and key == "debts" else key)
         self._nested_view = nested_view
         self._stack.setCurrentWidget(self._get_current_view())
@@ -117,7 +121,7 @@ class DuesPage(Page):
         open_payment_edit_dialog(self, payment_id)
 
     def _open_batch_entry(self, *, with_waiting_cheques: bool) -> None:
-        self.show_subtab("payments", _BATCH_VIEW)
+        self.show_subtab("payments", _NestedView.BATCH)
         is_season_built = "season" in self._built_lists
         self.batch.row.reset_date(asks_date=is_season_built and self.season.is_ended_season_chosen)
         self.batch.new_record()
@@ -135,7 +139,7 @@ class DuesPage(Page):
         """Return the editor of dues scales."""
         return self._add_view("scale", ScaleView(self.context))
 
-    def _add_view(self, key: str, view: V) -> V:
+    def _add_view(self, key: str, view: _ViewT) -> _ViewT:
         add_page(self._stack, view)
         if not isinstance(view, ScaleView):
             self._built_lists[key] = view
@@ -150,7 +154,7 @@ class DuesPage(Page):
     def activate(self) -> None:
         """Focus the list of the current sub-tab, or start an entry in a nested view."""
         view = self._get_current_view()
-        if self._nested_view and self.context.can_write(Permission.MONEY):
+        if self._nested_view is not None and self.context.can_write(Permission.MONEY):
             self.new_record()
         elif isinstance(view, _ListView):
             view.list.table.setFocus()
@@ -181,11 +185,11 @@ class DuesPage(Page):
             view.edit_current()
 
     def get_import_handler(self) -> Callable[[], object] | None:
-        return self.headcounts.import_answers if self._nested_view == _HEADCOUNTS_VIEW else None
+        return self.headcounts.import_answers if self._nested_view is _NestedView.HEADCOUNTS else None
 
     def print_rows(self) -> None:
         """Print the current list, or the deposit slip of a cheque batch."""
-        if self._nested_view == _BATCH_VIEW and self.batch.is_cheques:
+        if self._nested_view is _NestedView.BATCH and self.batch.is_cheques:
             self.batch.print_deposit_slip()
         else:
             super().print_rows()
@@ -200,7 +204,7 @@ class DuesPage(Page):
             self.show_subtab("dues")
             self.season.go_to(route)
         else:
-            self.show_subtab(self._get_tab_key(route), _HEADCOUNTS_VIEW if route == HeadcountsRoute() else "")
+            self.show_subtab(self._get_tab_key(route), _NestedView.HEADCOUNTS if route == HeadcountsRoute() else None)
             self._follow_route(route)
 
     def _follow_route(self, route: Route) -> None:
@@ -255,8 +259,8 @@ class DuesPage(Page):
         self._get_current_view().on_escape()
 
     def _get_current_view(self) -> _SubView:
-        if self._nested_view:
-            return self.batch if self._nested_view == _BATCH_VIEW else self.headcounts
+        if self._nested_view is not None:
+            return self.batch if self._nested_view is _NestedView.BATCH else self.headcounts
         match self.subtab:
             case "debts":
                 return self.debts

@@ -43,11 +43,8 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 200
-
 _SIZE = QSize(860, 560)
-
 _MAX_LEFT_OUT_SHOWN = 100
-
 _CommandT = TypeVar("_CommandT", CallDues, CallMissingDues)
 
 

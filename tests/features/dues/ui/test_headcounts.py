@@ -107,7 +107,7 @@ def test_a_headcount_that_is_not_a_whole_number_is_refused_and_stays_in_its_fiel
 ) -> None:
     type_headcount(user, "brume", "12,5")
     user.press("Return")
-    assert (view.entry.form.invalid_keys(), view.entry.count.text()) == (("count",), "12,5")
+    assert (view.entry.form.invalid_keys(), view.entry.count_edit.text()) == (("count",), "12,5")
 
 
 def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
@@ -191,7 +191,9 @@ def test_a_read_only_role_disables_the_controls_for_headcounts_and_scales(
     screen.page.go_to(HeadcountsRoute())
     user.wait()
     view = screen.page.headcounts
-    assert not [widget for widget in (view.entry.note, view.import_button, view.panel.correct) if widget.isEnabled()]
+    assert not [
+        widget for widget in (view.entry.save_button, view.import_button, view.panel.correct) if widget.isEnabled()
+    ]
 
     screen.page.go_to(DuesScalesRoute())
     user.wait()
