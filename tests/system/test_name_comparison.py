@@ -17,11 +17,11 @@ import secretariat.features.dues.cli.never_reduced
 import secretariat.features.dues.cli.scales
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.member_list_enrolments
-import secretariat.features.dues.service.rates
+import secretariat.features.dues.service.rate_saving
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.import_context
 import secretariat.features.member_import.dues_options
-import secretariat.features.member_import.importer
+import secretariat.features.member_import.imported_lines
 import secretariat.features.member_import.member_builder
 import secretariat.features.member_import.ui.import_columns_step
 import secretariat.features.members.mutations.bulk_insert
@@ -69,8 +69,8 @@ ALLOWED = {
     secretariat.features.dues.service.activities: 2,
     secretariat.features.dues.service.member_list_enrolments: 2,
     secretariat.features.member_import.dues_options: 2,
-    secretariat.features.dues.service.rates: 3,
-    secretariat.features.member_import.importer: 1,
+    secretariat.features.dues.service.rate_saving: 3,
+    secretariat.features.member_import.imported_lines: 1,
     secretariat.features.dues.cli.scales: 1,
     secretariat.features.dues.cli.never_reduced: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,

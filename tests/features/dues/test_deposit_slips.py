@@ -17,10 +17,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposits import DepositSlipFinalError
-from secretariat.features.dues.service.payments import (
-    NoFundsAvailableError,
-    PaymentNotEditableError,
-)
+from secretariat.features.dues.service.payment_checks import NoFundsAvailableError, PaymentNotEditableError
 from secretariat.features.ledger.duplicates import DuplicateChequeError
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.pdf.pdf_samples import texts

@@ -19,7 +19,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CancelDue, CancelPayment, RecordPayment, ReserveCredit
 from secretariat.features.dues.rules.settlement import Charge, DuesStatus
-from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
+from secretariat.features.dues.service.payment_checks import OverpaidError, PaymentCancelledError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules.members import State

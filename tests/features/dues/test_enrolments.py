@@ -32,7 +32,7 @@ from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
-from secretariat.features.dues.service.payments import NothingOwedError
+from secretariat.features.dues.service.payment_checks import NothingOwedError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules.discounts import Discount

@@ -23,7 +23,7 @@ from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.service.collection import DuePaidError
-from secretariat.features.dues.service.payments import NoFundsAvailableError
+from secretariat.features.dues.service.payment_checks import NoFundsAvailableError
 from secretariat.features.ledger.rules.kinds import AdjustmentKind, PaymentMethod
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
 from tests.helpers.services.payers import JULY, KEPT_UNTIL, TODAY, due_of

@@ -15,7 +15,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import CancelPayment, EditPayment, RecordPayment
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
-from secretariat.features.dues.service.payments import OverpaidError
+from secretariat.features.dues.service.payment_checks import OverpaidError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from tests.helpers.club import CHOIR_RATES
 from tests.helpers.families import add_person

@@ -74,7 +74,7 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
 
     Raises ``UserError`` if ``--whole`` is misused, and ``OverpaidError`` if no option says where an excess goes.
     """
-    from secretariat.features.dues.service.payments import OverpaidError
+    from secretariat.features.dues.service.payment_checks import OverpaidError
 
     app = context.app
     currency_unit = get_currency(app.association.detail().currency)

@@ -1,4 +1,4 @@
-"""Load whom the dues of households cover."""
+"""Load whom the dues of households cover, and who may come to share one."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.db.statement_cache import alias
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.rows.dues import CoveredMember
-from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.rules.members import ENDED
 
 
@@ -51,3 +51,22 @@ def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> 
             party_id=party_id, number=member_number or "", name=name, has_left=has_left
         )
     return {due_id: tuple(members.values()) for due_id, members in covered.items()}
+
+
+def load_related_ids(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
+    """Return the parties with all who are linked to them by a household or by a shared due.
+
+    Only the dues of the season that starts in ``year`` count.
+    """
+    related_ids = set(party_ids)
+    while True:
+        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(related_ids))
+        dues = select(Enrolment.due_id).where(Enrolment.year == year, Enrolment.party_id.in_(related_ids))
+        housemates = select(HouseholdMember.party_id).where(
+            HouseholdMember.household_id.in_(households.correlate(None))
+        )
+        sharers = select(Enrolment.party_id).where(Enrolment.due_id.in_(dues.correlate(None)))
+        found = set(session.scalars(housemates.union(sharers)))
+        if found <= related_ids:
+            return related_ids
+        related_ids |= found

@@ -30,11 +30,9 @@ from secretariat.features.dues.queries.payer_accounts import load_payer_accounts
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, UndepositedCheques
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
 from secretariat.features.dues.rows.payments import PaymentRow
-from secretariat.features.dues.service.payments import (
-    NoFundsAvailableError,
-    PaymentActions,
-    check_payment_editable,
-)
+from secretariat.features.dues.service.payment_checks import NoFundsAvailableError, check_payment_editable
+from secretariat.features.dues.service.payment_saving import save_payment
+from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
@@ -146,7 +144,7 @@ class DepositSlipActions(PaymentActions):
             check_not_refunded(unit.session, [payment.id])
             delete_reallocations(unit, payment)
             set_booking_date(unit, payment, None)  # its dues are open again
-            self._save_payment(unit, command.payment, payment)
+            save_payment(unit, command.payment, self._today(unit), payment)
             name_payer(unit, payment, command.payment.payer_name)
             unit.touch(payment)
             unit.label(PAYMENT_CORRECTED, name=get_payer_name(unit, payment))

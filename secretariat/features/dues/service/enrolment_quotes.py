@@ -10,9 +10,9 @@ from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
-from secretariat.features.dues.service.repricing import load_related_ids
 from secretariat.features.ledger.queries.allocations import load_credits
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.queries.season_members import narrow_to_parties

@@ -15,11 +15,12 @@ from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
+from secretariat.features.dues.service.change_approval import accept_changes, keep_protected
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
-from secretariat.features.dues.service.repricing import Repricing, accept_changes, keep_protected
+from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.mutations import refund_credit
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.ledger.service import check_field_amount

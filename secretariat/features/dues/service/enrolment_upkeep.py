@@ -10,6 +10,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due, Enrolment, OrderItem
 from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.rules.pricing import put_holder_first
+from secretariat.features.dues.service.change_approval import accept_changes, keep_protected
 from secretariat.features.dues.service.due_changes import (
     can_delete_due,
     delete_enrolment,
@@ -17,7 +18,7 @@ from secretariat.features.dues.service.due_changes import (
     withdraw_due,
 )
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
-from secretariat.features.dues.service.repricing import Repricing, accept_changes, keep_protected
+from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
 from secretariat.features.ledger.rules.kinds import ZERO

@@ -20,11 +20,11 @@ from secretariat.features.dues.rules.settlement import Charge, apply_allocations
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+from secretariat.features.dues.service.payer_debts import lock_debts
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.payment_resplitting import (
     load_original_splits,
 )
-from secretariat.features.dues.service.payments import lock_debts
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
     InvoiceItem,

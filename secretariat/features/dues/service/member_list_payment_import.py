@@ -23,6 +23,7 @@ from secretariat.features.dues.queries.renewal_choices import load_later_record_
 from secretariat.features.dues.queries.season_periods import find_open_next_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
+from secretariat.features.dues.service.change_approval import keep_protected
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.dues.service.member_list_amounts import ListedAmounts
 from secretariat.features.dues.service.member_list_claims import (
@@ -54,13 +55,9 @@ from secretariat.features.dues.service.member_list_summary import (
     summarize_payments,
 )
 from secretariat.features.dues.service.member_list_totals import load_listed_totals, settle_new_dues
-from secretariat.features.dues.service.rates import (
-    add_past_season,
-    load_season_to_price,
-    retire_default_category,
-)
+from secretariat.features.dues.service.rate_saving import retire_default_category
+from secretariat.features.dues.service.rates import add_past_season, load_season_to_price
 from secretariat.features.dues.service.record_following import follow_record_changes, mark_followed
-from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.duplicates import load_cheques_by_number
 from secretariat.features.ledger.models import Transaction

@@ -16,9 +16,7 @@ from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.price_following import following_prices
-from secretariat.features.dues.service.rates import (
-    write_rates,
-)
+from secretariat.features.dues.service.rate_saving import write_rates
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.errors import UnpricedSeasonError
 from secretariat.features.member_import.hookspecs import (

@@ -36,6 +36,8 @@ from secretariat.features.dues.service.due_changes import lock_due_creation, red
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.family_dues import ask_family_dues
 from secretariat.features.dues.service.later_payments import resplit_payments
+from secretariat.features.dues.service.payer_debts import lock_debts
+from secretariat.features.dues.service.payment_checks import PaymentCancelledError, validate_payment
 from secretariat.features.dues.service.payment_resplitting import (
     NO_RECORD_ID,
     can_hand_over,
@@ -47,7 +49,6 @@ from secretariat.features.dues.service.payment_resplitting import (
     resize_splits,
     spend_excess,
 )
-from secretariat.features.dues.service.payments import PaymentCancelledError, lock_debts, validate_payment
 from secretariat.features.dues.service.slip_corrections import correct_slip
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.bank_matches import iter_released_line_notices, release_lines

@@ -16,10 +16,11 @@ from secretariat.features.dues.models import Campaign, Enrolment
 from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.service.change_approval import DuesChange, format_changes
 from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.price_backdating import backdate_price_change
 from secretariat.features.dues.service.record_following import list_open_years
-from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
+from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import Payment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
 

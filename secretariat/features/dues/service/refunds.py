@@ -8,7 +8,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.association.queries import add_switch_hint, load_currency
 from secretariat.features.dues.commands import RefundCredit
 from secretariat.features.dues.service.deposits import DepositSlipActions
-from secretariat.features.dues.service.payments import PaymentNotEditableError
+from secretariat.features.dues.service.payment_checks import PaymentNotEditableError
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
     Payment,

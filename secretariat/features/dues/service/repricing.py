@@ -1,16 +1,15 @@
 """Change a season's enrolments and bring their dues in line, without altering a protected due unannounced."""
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, screen_language
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, join_texts
 from secretariat.core.roles import Permission
 from secretariat.db.statement_cache import load_records_by
@@ -19,11 +18,13 @@ from secretariat.features.association.queries import has_automatic_dues, load_to
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import ShareKey
+from secretariat.features.dues.service.change_approval import ChangeApproval, DuesChange, sum_changes
 from secretariat.features.dues.service.due_changes import (
     change_price,
     change_price_to_total,
@@ -46,12 +47,10 @@ from secretariat.features.ledger.corrections import (
     load_amount_date,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.models import FormerChoice, HouseholdMember
+from secretariat.features.members.models import FormerChoice
 from secretariat.features.members.mutations.former_choices import find_first_new_id, keep_former_enrolment
 from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES
 from secretariat.features.members.season_rows import SeasonChoice
-
-_MAX_LISTED_CHANGES = 8
 
 
 @dataclass(slots=True)
@@ -61,72 +60,6 @@ class _Group:
     members: list[Enrollee] = field(default_factory=list)
     kept: DueState | None = None
     price: PlannedDue | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class DuesChange:
-    """Hold how the total asked of some members changes. They share dues, so it applies to all of them or to none."""
-
-    party_ids: frozenset[int]
-    names: str
-    before: Decimal
-    after: Decimal
-    currency: str
-    needs_approval: bool  # it alters a protected due, or charges somebody for whom one counts
-    is_invoiced: bool
-
-    @screen_language()
-    def format(self) -> str:
-        """Format the change, such as « Adam Chevalier : 101,00 € au lieu de 94,00 € »."""
-        return _(
-            "{name}: {after} instead of {before}",
-            name=self.names,
-            after=format_money(self.after, self.currency),
-            before=format_money(self.before, self.currency),
-        )
-
-
-ChangeApproval = Callable[[Sequence[DuesChange]], bool]
-"""Return whether changes to protected dues are to be made."""
-
-
-def accept_changes(_changes: Sequence[DuesChange]) -> bool:
-    """Accept all changes to protected dues, without asking."""
-    return True
-
-
-def keep_protected(_changes: Sequence[DuesChange]) -> bool:
-    """Refuse all changes to protected dues, without asking."""
-    return False
-
-
-@screen_language()
-def format_changes(changes: Sequence[DuesChange], season: str) -> str:
-    """Format, for a question, the amounts that protected dues would take in the season with this label."""
-    heading = ngettext(
-        "This {season} due was already requested or paid. It would change:",
-        "These {season} dues were already requested or paid. They would change:",
-        len(changes),
-        season=season,
-    )
-    lines = [heading, *(change.format() for change in changes[:_MAX_LISTED_CHANGES])]
-    if len(changes) > _MAX_LISTED_CHANGES:
-        lines += ["…", _sum_changes(changes).format()]
-    if any(change.is_invoiced for change in changes):
-        lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
-    return "\n".join(lines)
-
-
-def _sum_changes(changes: Sequence[DuesChange]) -> DuesChange:
-    if len(changes) == 1:
-        return changes[0]
-    count = sum(len(change.party_ids) for change in changes)
-    return replace(
-        changes[0],
-        names=ngettext("{count} member", "{count} members", count),
-        before=sum((change.before for change in changes), ZERO),
-        after=sum((change.after for change in changes), ZERO),
-    )
 
 
 class Repricing:
@@ -325,23 +258,28 @@ class Repricing:
             if first_id in seen:
                 continue
 
-            party_ids: set[int] = set()
-            groups: list[_Group] = []
-            pending = {first_id}
-            while pending:
-                party_id = min(pending)
-                party_ids.add(party_id)
-                if state := self.find_state(party_id):
-                    pending.update(member.party_id for member in state.enrollees)
-                if (group := group_of.get(party_id)) and group not in groups:
-                    groups.append(group)
-                    pending.update(member.party_id for member in group.members)
-                pending -= party_ids
-
+            party_ids, groups = self._collect_linked(first_id, group_of)
             seen |= party_ids
             due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
             if party_ids & self._edited_ids or len(groups) > 1 or len(due_ids) > 1:
                 yield party_ids, groups
+
+    def _collect_linked(self, first_id: int, group_of: Mapping[int, _Group]) -> tuple[set[int], list[_Group]]:
+        """Return a member with all who are linked to her by a present or a future due, and their groups."""
+        party_ids: set[int] = set()
+        groups: list[_Group] = []
+        pending = {first_id}
+        while pending:
+            party_id = min(pending)
+            party_ids.add(party_id)
+            if state := self.find_state(party_id):
+                pending.update(member.party_id for member in state.enrollees)
+            group = group_of.get(party_id)
+            if group is not None and group not in groups:
+                groups.append(group)
+                pending.update(member.party_id for member in group.members)
+            pending -= party_ids
+        return party_ids, groups
 
     def _list_states(self, party_ids: Iterable[int]) -> list[DueState]:
         due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
@@ -522,9 +460,9 @@ class Repricing:
     def _announce(self, made: Sequence[DuesChange], refused: Sequence[DuesChange]) -> None:
         season = self.terms.label
         if made:
-            self._unit.notices.append(_("{season} dues, {change}.", season=season, change=_sum_changes(made).format()))
+            self._unit.notices.append(_("{season} dues, {change}.", season=season, change=sum_changes(made).format()))
         if refused:
-            total = _sum_changes(refused)
+            total = sum_changes(refused)
             amount = format_money(total.before, total.currency)
             self._unit.notices.append(
                 _("{season} dues, {name}: the amount stays {amount}.", season=season, name=total.names, amount=amount)
@@ -541,22 +479,3 @@ def _rank_claim_to_due(state: DueState, group: _Group) -> tuple[int, ...]:
     has_holder = state.due.party_id in common_ids
     same_rate_count = len(common_ids) if group.members[0].category_id == state.due.category_id else 0
     return state.is_invoiced and has_holder, same_rate_count, bool(state.payer_ids & common_ids), has_holder
-
-
-def load_related_ids(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
-    """Return the parties with all who are linked to them by a household or by a shared due.
-
-    Only the dues of the season that starts in ``year`` count.
-    """
-    related_ids = set(party_ids)
-    while True:
-        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(related_ids))
-        dues = select(Enrolment.due_id).where(Enrolment.year == year, Enrolment.party_id.in_(related_ids))
-        housemates = select(HouseholdMember.party_id).where(
-            HouseholdMember.household_id.in_(households.correlate(None))
-        )
-        sharers = select(Enrolment.party_id).where(Enrolment.due_id.in_(dues.correlate(None)))
-        found = set(session.scalars(housemates.union(sharers)))
-        if found <= related_ids:
-            return related_ids
-        related_ids |= found

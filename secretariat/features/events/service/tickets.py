@@ -17,7 +17,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.models import Association
-from secretariat.features.dues.service.payments import check_payment_editable
+from secretariat.features.dues.service.payment_checks import check_payment_editable
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
     RefundTicket,

@@ -23,7 +23,7 @@ from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullP
 from secretariat.features.dues.rows.payment_entry import PaymentDestinations
 from secretariat.features.dues.rows.payments import PaymentDraft
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
-from secretariat.features.dues.service.payments import build_balance_changed_error
+from secretariat.features.dues.service.payment_checks import build_balance_changed_error
 from secretariat.features.dues.ui.payer_field import PayerChoice
 from secretariat.features.dues.ui.payment_entry import PaymentEntry
 from secretariat.features.dues.ui.payment_form import PaymentForm

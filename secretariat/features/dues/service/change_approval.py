@@ -1,0 +1,78 @@
+"""Describe how the dues of some members would change, for whoever must approve it."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from secretariat.core.i18n import _, ngettext, screen_language
+from secretariat.core.locale_formatting import format_money
+from secretariat.features.ledger.rules.kinds import ZERO
+
+_MAX_LISTED_CHANGES = 8
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesChange:
+    """Hold how the total asked of some members changes. They share dues, so it applies to all of them or to none."""
+
+    party_ids: frozenset[int]
+    names: str
+    before: Decimal
+    after: Decimal
+    currency: str
+    needs_approval: bool  # it alters a protected due, or charges somebody for whom one counts
+    is_invoiced: bool
+
+    @screen_language()
+    def format(self) -> str:
+        """Format the change, such as « Adam Chevalier : 101,00 € au lieu de 94,00 € »."""
+        return _(
+            "{name}: {after} instead of {before}",
+            name=self.names,
+            after=format_money(self.after, self.currency),
+            before=format_money(self.before, self.currency),
+        )
+
+
+ChangeApproval = Callable[[Sequence[DuesChange]], bool]
+"""Return whether changes to protected dues are to be made."""
+
+
+def accept_changes(_changes: Sequence[DuesChange]) -> bool:
+    """Accept all changes to protected dues, without asking."""
+    return True
+
+
+def keep_protected(_changes: Sequence[DuesChange]) -> bool:
+    """Refuse all changes to protected dues, without asking."""
+    return False
+
+
+@screen_language()
+def format_changes(changes: Sequence[DuesChange], season: str) -> str:
+    """Format, for a question, the amounts that protected dues would take in the season with this label."""
+    heading = ngettext(
+        "This {season} due was already requested or paid. It would change:",
+        "These {season} dues were already requested or paid. They would change:",
+        len(changes),
+        season=season,
+    )
+    lines = [heading, *(change.format() for change in changes[:_MAX_LISTED_CHANGES])]
+    if len(changes) > _MAX_LISTED_CHANGES:
+        lines += ["…", sum_changes(changes).format()]
+    if any(change.is_invoiced for change in changes):
+        lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+    return "\n".join(lines)
+
+
+def sum_changes(changes: Sequence[DuesChange]) -> DuesChange:
+    """Return one change that adds up some others, named after the number of their members."""
+    if len(changes) == 1:
+        return changes[0]
+    count = sum(len(change.party_ids) for change in changes)
+    return replace(
+        changes[0],
+        names=ngettext("{count} member", "{count} members", count),
+        before=sum((change.before for change in changes), ZERO),
+        after=sum((change.after for change in changes), ZERO),
+    )

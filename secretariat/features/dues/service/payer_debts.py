@@ -1,0 +1,48 @@
+"""Lock and load the debts that a payer may pay."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from itertools import chain
+
+from sqlalchemy import select
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues import queries
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.other_debts import (
+    is_other_debt,
+    is_owed_by,
+    load_other_charges,
+)
+from secretariat.features.dues.rows.payment_entry import get_payer_key
+from secretariat.features.dues.rules.settlement import (
+    Charge,
+)
+from secretariat.features.ledger.models import (
+    Receivable,
+)
+
+
+def lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()) -> None:
+    """Lock a payer's debts and those with the ``ids``, which another workstation may be paying on a server."""
+    others = is_other_debt() & is_owed_by([get_payer_key(party_id, payer)])
+    own_dues = Receivable.id.in_(select(Due.id).where(is_due_of([party_id])).correlate(None))
+    query = select(Receivable.id).where(own_dues | others | Receivable.id.in_(ids)).order_by(Receivable.id)
+    unit.session.execute(query.with_for_update())
+
+
+def load_payer_debts(
+    unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()
+) -> tuple[Charge, ...]:
+    """Load a payer's open dues, places and sales, and those with the ``ids``."""
+    dues = queries.load_open_charges(unit.session, [party_id], ids, with_covered=True)
+    others = load_other_charges(unit.session, get_payer_key(party_id, payer), ids)
+    return tuple(dict.fromkeys(chain(*dues.values(), others)))
+
+
+def load_payer_dues(unit: WriteUnit, party_id: int | None) -> tuple[Charge, ...]:
+    """Load the open dues of a member, her household's included."""
+    dues = queries.load_open_charges(unit.session, [party_id], with_covered=True)
+    return () if party_id is None else dues.get(party_id, ())
