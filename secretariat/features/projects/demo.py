@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -23,6 +23,7 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.demo.simulator import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.members.rules.members import State
+from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.commands import (
     NameRapporteurs,
@@ -120,7 +121,7 @@ class _LabelCommitteeSimulator:
     app: Application
     body_id: int
     rapporteurs: Sequence[CommitteePersonChoice]
-    firms: Iterator[Any]
+    firms: Iterator[MemberRow]
     rate: int  # units of the association's currency per euro
 
     @contextmanager
@@ -254,7 +255,7 @@ def _compute_closing_date(held_on: date) -> date:
     return next_working_day(held_on + timedelta(days=10))
 
 
-def _choose_firms(app: Application, board: DemoBoard, today: date) -> Iterator[Any]:
+def _choose_firms(app: Application, board: DemoBoard, today: date) -> Iterator[MemberRow]:
     """Return active members who can be written to and are not on the board, spread over the list and repeated."""
     board_party_ids = {person.organisation_id for person in board.people}
     rows = [row for row in app.overview.rows(today) if row.state is State.ACTIVE and row.id not in board_party_ids]

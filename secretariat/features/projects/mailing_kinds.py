@@ -11,8 +11,9 @@ from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.projects import FEATURE
-from secretariat.features.projects.service import ProjectsService, is_project_letter_stale
-from secretariat.features.projects.text import TEMPLATES
+from secretariat.features.projects.letter_eligibility import is_project_letter_stale
+from secretariat.features.projects.letter_templates import TEMPLATES
+from secretariat.features.projects.service import ProjectsService
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -1,15 +1,12 @@
-"""Load and lock a project, keep its resolution in step with it, and record recusals from its vote (NET-35)."""
+"""Keep a project's resolution in step with it, and record recusals from its vote (NET-35)."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
 
-from sqlalchemy import select
-
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
-from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
@@ -18,13 +15,8 @@ from secretariat.features.meetings.voting.queries.resolutions import find_recusa
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.conflicts import load_conflicted_people
 from secretariat.features.projects.models import Examination, Project
-from secretariat.features.projects.queries import load_projects
 from secretariat.features.projects.rows import ProjectRow
-from secretariat.features.projects.rules import Opinion
-
-
-class ProjectStageError(UserError):
-    """Raised when a project is not at the stage that an action requires."""
+from secretariat.features.projects.stages import load_project
 
 
 def recuse_conflicted_members(
@@ -42,37 +34,6 @@ def recuse_conflicted_members(
             unit.add(Recusal(resolution_id=vote.id, party_id=person_id, reason=reason))
 
 
-def load_project(unit: ReadUnit, project_id: int) -> ProjectRow:
-    """Load one project. Raises ``NotFoundError``."""
-    unit.get(Project, project_id)
-    (row,) = load_projects(unit.session, project_id)
-    return row
-
-
-def lock_active_project(unit: WriteUnit, project_id: int, message: str) -> tuple[Project, ProjectRow]:
-    """Lock a project, label the action with ``message`` and its title; return its record and row.
-
-    Raises ``ProjectStageError`` if the project was ended.
-    """
-    unit.session.execute(select(Project.id).where(Project.id == project_id).with_for_update())
-    row = load_project(unit, project_id)
-    unit.label(message, title=row.title)
-    if row.stop is not None:
-        raise ProjectStageError(N_("“{title}” was stopped. Resume it first."), title=row.title)
-    return unit.get(Project, project_id), row
-
-
-def check_project_undecided(row: ProjectRow) -> None:
-    """Raise ``ProjectStageError`` if the committee has voted an opinion other than adjournment."""
-    current = row.current_opinion
-    is_adjourned = current is not None and current.is_given and current.opinion is Opinion.ADJOURNED
-    if row.granted_on is not None or (current is not None and current.is_voted and not is_adjourned):
-        raise ProjectStageError(
-            N_("The committee has already given its opinion on “{title}”. Submit it again for another call."),
-            title=row.title,
-        )
-
-
 def format_project_agenda_title(row: ProjectRow) -> str:
     return _("Project “{title}”", title=row.title)
 
@@ -84,13 +45,13 @@ def sync_project_resolution(unit: WriteUnit, project_id: int) -> None:
     """
     unit.session.flush()
     row = load_project(unit, project_id)
-    current = row.current_opinion
-    if current is None or current.state is not ResolutionState.PENDING:
+    opinion = row.current_opinion
+    if opinion is None or opinion.state is not ResolutionState.PENDING:
         return
 
-    examination = unit.get(Examination, current.id)
-    vote = unit.get(Resolution, current.resolution_id)
-    if not current.is_amended:
+    examination = unit.get(Examination, opinion.id)
+    vote = unit.get(Resolution, opinion.resolution_id)
+    if not opinion.is_amended:
         if not examination.reasons:
             examination.opinion = row.proposal
         vote.text = projects_text.format_opinion_resolution(

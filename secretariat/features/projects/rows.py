@@ -210,8 +210,8 @@ class ProjectRow:
     @property
     def label(self) -> OpinionRow | None:
         """Return the opinion that awarded the label, even if since withdrawn, or None."""
-        current = self.current_opinion
-        return current if current is not None and current.is_label else None
+        opinion = self.current_opinion
+        return opinion if opinion is not None and opinion.is_label else None
 
     @property
     def labelled_on(self) -> date | None:
@@ -221,7 +221,7 @@ class ProjectRow:
     @property
     def stage(self) -> ProjectStage:
         """Derive the workflow stage from the project's admission, score, opinion and follow-ups."""
-        current = self.current_opinion
+        opinion = self.current_opinion
         if self.stop is not None:
             return ProjectStage.CLOSED
 
@@ -229,18 +229,26 @@ class ProjectRow:
         if self.granted_on is not None:
             return ProjectStage.CLOSED if is_finished else ProjectStage.FOLLOWED
 
-        if current is None:
+        if opinion is None:
             if self.admitted_on is None:
                 return ProjectStage.RECEIVED
             return ProjectStage.REVIEW if self.note is None else ProjectStage.READY
 
-        if not current.is_voted:
+        if not opinion.is_voted:
             return ProjectStage.SCHEDULED
-        if not (current.is_given and current.notified_on):
+        if not (opinion.is_given and opinion.notified_on):
             return ProjectStage.TO_NOTIFY
-        if current.opinion is Opinion.ADJOURNED:
+        if opinion.opinion is Opinion.ADJOURNED:
             return ProjectStage.READY
-        return ProjectStage.CLOSED if is_finished or not current.is_label else ProjectStage.FOLLOWED
+        return ProjectStage.CLOSED if is_finished or not opinion.is_label else ProjectStage.FOLLOWED
+
+    @property
+    def is_settled(self) -> bool:
+        """Return whether a vote, open or adopted, fixes the application. A notified adjournment frees it again."""
+        opinion = self.current_opinion
+        if opinion is None or opinion.state not in (ResolutionState.OPEN, ResolutionState.ADOPTED):
+            return False
+        return not (opinion.opinion is Opinion.ADJOURNED and opinion.is_written)
 
     @property
     def adjournment(self) -> OpinionRow | None:
@@ -271,9 +279,12 @@ class ProjectRow:
     def due_on(self) -> date | None:
         """Return the deadline of the project's current stage, or None."""
         stage = self.stage
-        current = self.current_opinion
-        if stage is ProjectStage.SCHEDULED and current is not None:
-            return current.given_on if self.note is not None or self.days is None else self.days.review_on
+        opinion = self.current_opinion
+        if stage is ProjectStage.SCHEDULED and opinion is not None:
+            awaits_marks = self.note is None
+            if awaits_marks and self.days is not None:
+                return self.days.review_on
+            return opinion.given_on
         if stage is ProjectStage.FOLLOWED or self.days is None:
             return self.follow_up_on
 

@@ -2,56 +2,46 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from decimal import Decimal
-from typing import NamedTuple
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, Reason, _, document_language
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date
-from secretariat.core.money import check_amount, get_currency
-from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.queries import load_association_detail, load_stationery
-from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.models import Committee
-from secretariat.features.committees.mutations import add_person_by_name
-from secretariat.features.committees.new_mandates import build_mandate
-from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
+from secretariat.features.association.queries import load_stationery
 from secretariat.features.mail.addressees import build_addressee
-from secretariat.features.mail.models import Message
-from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rows import Enclosure
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_types import TemplateType
-from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.models.voting import Recusal, Resolution
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_resolutions
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
-from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.service.agenda_items import insert_agenda_item
-from secretariat.features.meetings.service.lifecycle import add_meeting
-from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
-from secretariat.features.meetings.voting.queries.resolutions import load_recusal_rows
-from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_votes
+from secretariat.features.meetings.service_base import check_meeting_editable
+from secretariat.features.meetings.voting.service.resolution_records import delete_votes
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.members import State
 from secretariat.features.projects import documents, queries
 from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.applications import (
+    check_granted_label,
+    check_project_amounts,
+    check_settled_fields,
+    save_project_record,
+    sync_partners,
+)
 from secretariat.features.projects.attestation import build_label_attestation, write_attestation
 from secretariat.features.projects.commands import (
     NameRapporteurs,
@@ -63,40 +53,39 @@ from secretariat.features.projects.commands import (
     StopProject,
     WriteOpinion,
 )
-from secretariat.features.projects.conflicts import ProjectConflict, load_conflicted_people
+from secretariat.features.projects.conflicts import load_conflicted_people
+from secretariat.features.projects.letter_eligibility import (
+    LetterEligibility,
+    assess_news_request,
+    assess_notification,
+    is_decided_at,
+)
+from secretariat.features.projects.letter_templates import NEWS, NOTIFICATION
 from secretariat.features.projects.letters import ATTESTATION, ProjectLeadLetters
 from secretariat.features.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
 from secretariat.features.projects.queries import find_last_committee_id, load_open_committee_meetings, load_projects
-from secretariat.features.projects.resolutions import (
+from secretariat.features.projects.resolutions import sync_project_resolution
+from secretariat.features.projects.reviewers import check_new_reviewers, check_reviewer_conflicts, replace_reviews
+from secretariat.features.projects.rows import OpinionRow, ProjectRow
+from secretariat.features.projects.rules import ProjectStage, ProjectStopReason, ScoringGrid, format_label_number
+from secretariat.features.projects.scheduling import (
+    add_examination,
+    copy_recusals,
+    get_or_create_review_meeting,
+    seat_members,
+)
+from secretariat.features.projects.stages import (
     ProjectStageError,
+    check_project_admitted,
     check_project_undecided,
-    format_project_agenda_title,
     load_project,
     lock_active_project,
-    sync_project_resolution,
+    require_awaited_opinion,
 )
-from secretariat.features.projects.rows import OpinionRow, ProjectRow
-from secretariat.features.projects.rules import (
-    Opinion,
-    ProjectStage,
-    ProjectStopReason,
-    ScoringGrid,
-    format_label_number,
-)
-from secretariat.features.projects.text import NEWS, NOTIFICATION
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.sectioned_summary import write_summary
 
-_UNJUDGED_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
 _NEWS_REQUEST_LEAD = timedelta(days=30)
-
-
-class LetterEligibility(NamedTuple):
-    """Say whether to send the letter with an outbox ``reference``. A skipped letter may be sent if ``is_possible``."""
-
-    reference: str
-    skip_reason: Reason | None = None
-    is_possible: bool = True
 
 
 class ProjectLeadNotMemberError(UserError):
@@ -135,17 +124,19 @@ class ProjectsService(LetterServiceBase):
         with self._store.write(message, title=command.title) as unit:
             assert command.carrier_id is not None
             unit.get(Party, command.carrier_id)
-            _check_amounts(unit, {"budget": command.budget, "asked": command.asked})
+            check_project_amounts(unit, {"budget": command.budget, "asked": command.asked})
             before = load_project(unit, command.project_id) if command.project_id else None
-            is_settled = before is not None and _check_settled_fields(before, command)
-            _check_granted_label(before, command, self._today(unit))
+            is_settled = before is not None and before.is_settled
+            if before is not None and is_settled:
+                check_settled_fields(before, command)
+            check_granted_label(before, command, self._today(unit))
 
             received_on = command.received_on or (before.received_on if before else self._today(unit))
-            project = _save_project_record(unit, command, received_on)
-            _sync_partners(unit, project, command.partners, is_settled=is_settled)
+            project = save_project_record(unit, command, received_on)
+            sync_partners(unit, project, command.partners, is_settled=is_settled)
             conflicts = load_conflicted_people(unit.session, project, self._today(unit))
             if before is not None:
-                _check_reviewer_conflicts(before, conflicts)
+                check_reviewer_conflicts(before, conflicts)
 
             if command.follows_id is not None and load_project(unit, command.follows_id).adjournment:
                 old = unit.get(Project, command.follows_id)
@@ -187,14 +178,14 @@ class ProjectsService(LetterServiceBase):
         with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs appointed for “{title}”"))
             check_project_undecided(row)
-            _check_admitted(row)
+            check_project_admitted(row)
             check_value_unchanged(command.over, frozenset(review.person_id for review in row.reviews))
 
             chosen = {"first_id": command.first_id, "second_id": command.second_id}
             reviewer_ids = {key: person_id for key, person_id in chosen.items() if person_id is not None}
-            _check_new_reviewers(unit, reviewer_ids, load_conflicted_people(unit.session, project, self._today(unit)))
+            check_new_reviewers(unit, reviewer_ids, load_conflicted_people(unit.session, project, self._today(unit)))
 
-            _replace_reviews(unit, project, row, reviewer_ids.values())
+            replace_reviews(unit, project, row, reviewer_ids.values())
             sync_project_resolution(unit, project.id)
 
     def give_marks(self, command: SaveReviewScores) -> None:
@@ -240,7 +231,7 @@ class ProjectsService(LetterServiceBase):
                     N_("“{title}” is not labelled: there is nothing to follow up."), title=row.title
                 )
 
-            _check_amounts(unit, {"aid": command.aid})
+            check_project_amounts(unit, {"aid": command.aid})
             if command.aid is not None and project.budget is not None and command.aid > project.budget:
                 raise ValidationError(
                     {"aid": UserError(N_("The aid exceeds the project’s budget. Check both amounts."))}
@@ -337,13 +328,13 @@ class ProjectsService(LetterServiceBase):
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” put on the agenda"))
             check_project_undecided(row)
-            _check_admitted(row)
+            check_project_admitted(row)
             if row.current_opinion is not None and row.current_opinion.is_awaited:
                 raise ProjectStageError(
                     N_("“{title}” is on a meeting’s agenda. Remove it from the agenda first."), title=row.title
                 )
 
-            meeting = _get_or_create_meeting(unit, command)
+            meeting = get_or_create_review_meeting(unit, command)
             if row.closes_on is not None and meeting.held_on > row.closes_on:
                 error = UserError(
                     N_(
@@ -354,8 +345,8 @@ class ProjectsService(LetterServiceBase):
                 )
                 raise ValidationError({"meeting_id" if command.meeting_id else "held_on": error})
 
-            _seat_members(unit, meeting, command.members, min(self._today(unit), meeting.held_on))
-            _add_examination(unit, row, meeting)
+            seat_members(unit, meeting, command.members, min(self._today(unit), meeting.held_on))
+            add_examination(unit, row, meeting)
             sync_project_resolution(unit, row.id)
             return meeting.id
 
@@ -366,14 +357,14 @@ class ProjectsService(LetterServiceBase):
         """
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, project_id, N_("Project “{title}” taken off the agenda"))
-            current = _require_awaited_opinion(row)
-            if current.state is not ResolutionState.PENDING:
+            opinion = require_awaited_opinion(row)
+            if opinion.state is not ResolutionState.PENDING:
                 raise ProjectStageError(
                     N_("The committee has already voted on “{title}”. Submit another opinion."), title=row.title
                 )
 
-            meeting = unit.get(Meeting, current.meeting_id)
-            vote = unit.get(Resolution, current.resolution_id)
+            meeting = unit.get(Meeting, opinion.meeting_id)
+            vote = unit.get(Resolution, opinion.resolution_id)
             check_meeting_editable(meeting)
             unvoted_states = (ResolutionState.PENDING, ResolutionState.WITHDRAWN)
             is_begun = any(
@@ -384,7 +375,7 @@ class ProjectsService(LetterServiceBase):
                 return
 
             item = unit.get(MeetingAgendaItem, vote.agenda_item_id)
-            unit.delete(unit.get(Examination, current.id))
+            unit.delete(unit.get(Examination, opinion.id))
             delete_votes(unit, meeting.id, item.id)
             unit.delete(item)
             renumber_agenda_items(load_agenda_records(unit.session, meeting.id))
@@ -400,22 +391,22 @@ class ProjectsService(LetterServiceBase):
         """
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Opinion on “{title}” written"))
-            current = row.current_opinion
-            if current is None or not current.is_voted:
-                current = _require_awaited_opinion(row)
+            opinion = row.current_opinion
+            if opinion is None or not opinion.is_voted:
+                opinion = require_awaited_opinion(row)
 
             reasons = command.reasons.strip()
             advice = command.advice.strip()
-            examination = unit.load(Examination, current.id, command.version)
-            if current.is_voted:
-                _check_matches_vote(current, command)
-                examination.text = current.voted_text
+            examination = unit.load(Examination, opinion.id, command.version)
+            if opinion.is_voted:
+                _check_matches_vote(opinion, command)
+                examination.text = opinion.voted_text
             else:
-                meeting = unit.get(Meeting, current.meeting_id)
+                meeting = unit.get(Meeting, opinion.meeting_id)
                 check_meeting_editable(meeting)
-                if current.state is ResolutionState.REJECTED:
-                    examination = _add_examination(unit, row, meeting)
-                    _copy_recusals(unit, current.resolution_id, examination.resolution_id)
+                if opinion.state is ResolutionState.REJECTED:
+                    examination = add_examination(unit, row, meeting)
+                    copy_recusals(unit, opinion.resolution_id, examination.resolution_id)
                 text = projects_text.format_opinion_resolution(row, command.opinion, reasons, advice)
                 unit.get(Resolution, examination.resolution_id).text = text
                 examination.text = text
@@ -459,8 +450,8 @@ class ProjectsService(LetterServiceBase):
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            projects = [project for project in load_projects(unit.session) if _is_decided_at(project, meeting_id)]
-            letters = self._build_letters(unit, NOTIFICATION, projects, _assess_notification, project_id)
+            projects = [project for project in load_projects(unit.session) if is_decided_at(project, meeting_id)]
+            letters = self._build_letters(unit, NOTIFICATION, projects, assess_notification, project_id)
 
             has_label = any(project.label for project in projects)
             attestations = (Enclosure(key=ATTESTATION, label=_("Label certificate")),) if has_label else ()
@@ -483,7 +474,7 @@ class ProjectsService(LetterServiceBase):
                 if project.follow_up_on is not None
                 and (project_id or project.follow_up_on <= today + _NEWS_REQUEST_LEAD)
             ]
-            return self._build_letters(unit, NEWS, projects, _assess_news_request, project_id)
+            return self._build_letters(unit, NEWS, projects, assess_news_request, project_id)
 
     @document_language()
     def print_attestation(self, project_id: int, target: Target) -> None:
@@ -558,181 +549,11 @@ class ProjectsService(LetterServiceBase):
         )
 
 
-def _check_settled_fields(before: ProjectRow, command: SaveProject) -> bool:
-    """Reject changes to voted or certified fields, and return whether the project is settled.
-
-    The letter and certificate must match the minutes. A project may be reworked once its adjournment is notified.
-    """
-    current = before.current_opinion
-    if current is None or current.state not in (ResolutionState.OPEN, ResolutionState.ADOPTED):
-        return False
-
-    changed = {key for key in Project.list_announced_columns() if getattr(before, key) != getattr(command, key)}
-    if set(map(name_key, before.partners)) != set(map(name_key, command.partners)):
-        changed.add("partners")
-
-    if current.is_label and current.number:
-        error = UserError(
-            N_(
-                "This information is on certificate {number} and cannot be changed. Submit the project again for "
-                "another call."
-            ),
-            number=current.number,
-        )
-    elif current.opinion is Opinion.ADJOURNED and current.is_written:
-        return False
-    else:
-        error = UserError(N_("The committee voted on this point. To change it, submit the project again."))
-        # The call's closing date was not voted on, nor is a title that the adopted text no longer contains.
-        changed.discard("closes_on")
-        for key, text in (("title", before.title), ("call_title", before.call_title)):
-            if name_key(text) not in name_key(current.voted_text):
-                changed.discard(key)
-
-    if changed:
-        raise ValidationError(dict.fromkeys(sorted(changed), error))
-    return True
-
-
-def _check_granted_label(before: ProjectRow | None, command: SaveProject, today: date) -> None:
-    """Check the date of a label that is only noted."""
-    message = ""
-    if command.granted_on is None:
-        if before is not None and before.granted_on is not None and before.follow_ups:
-            message = N_("This project has updates. Delete them first, or withdraw the label.")
-    elif before is not None and before.current_opinion is not None:
-        message = N_("This project was submitted to the committee. Only its vote can award the label.")
-    elif command.granted_on > today:
-        message = N_("This date is still in the future.")
-
-    if message:
-        raise ValidationError({"granted_on": UserError(message)})
-
-
 def _check_follow_up_dates(command: SaveFollowUp, labelled_on: date, today: date) -> None:
     error = UserError(N_("Enter a date between the opinion ({date}) and today."), date=format_date(labelled_on))
     days = {"noted_on": command.noted_on, "aid_on": command.aid_on}
     if errors := {key: error for key, day in days.items() if day and not labelled_on <= day <= today}:
         raise ValidationError(errors)
-
-
-def _is_decided_at(project: ProjectRow, meeting_id: int) -> bool:
-    """Return whether a project that is not stopped got its current opinion by a vote of this meeting."""
-    opinion = project.current_opinion
-    return project.stop is None and opinion is not None and opinion.meeting_id == meeting_id and opinion.is_voted
-
-
-def _copy_recusals(unit: WriteUnit, source_id: int, target_id: int) -> None:
-    """Give the resolution ``target_id`` the recusals of the resolution ``source_id``."""
-    for recusal in load_recusal_rows(unit.session, source_id):
-        unit.add(Recusal(resolution_id=target_id, party_id=recusal.party_id, reason=recusal.reason))
-
-
-def _seat_members(unit: WriteUnit, meeting: Meeting, members: Sequence[CommitteePersonChoice | str], on: date) -> None:
-    """Give a seat on a meeting's committee to each person who has none; a name adds a person to the directory."""
-    seated_ids = {seat.person_id for seat in load_meeting_mandates(unit.session, meeting)} if members else set()
-    for member in members:
-        if isinstance(member, str):
-            person_id = add_person_by_name(unit, member).id
-            organisation_id = None
-        else:
-            person_id = unit.get(Party, member.person_id).id
-            organisation_id = member.organisation_id
-        if person_id not in seated_ids:
-            seated_ids.add(person_id)
-            mandate = build_mandate(
-                body_id=meeting.body_id, person_id=person_id, organisation_id=organisation_id, starts_on=on
-            )
-            unit.add(mandate)
-
-
-def _check_new_reviewers(
-    unit: WriteUnit, reviewer_ids: Mapping[str, int], conflicts: Mapping[int, ProjectConflict]
-) -> None:
-    """Check that no reviewer, given by form field, has a conflict of interest."""
-    errors = {}
-    for key, person_id in reviewer_ids.items():
-        if person_id in conflicts:
-            errors[key] = UserError(
-                N_("{name} is linked to {firm}, which takes part in the project. Choose somebody else."),
-                name=unit.get(Party, person_id).name,
-                firm=conflicts[person_id].party_name,
-            )
-    if errors:
-        raise ValidationError(errors)
-
-
-def _replace_reviews(unit: WriteUnit, project: Project, row: ProjectRow, person_ids: Collection[int]) -> None:
-    """Give a project one review for each person. Those who already have one keep it."""
-    kept_reviews = {review.person_id: review for review in row.reviews if review.person_id in person_ids}
-    for review in row.reviews:
-        if review not in kept_reviews.values():
-            unit.delete(unit.get(Review, review.id))
-    for person_id in person_ids:
-        if person_id not in kept_reviews:
-            unit.add(Review(project_id=project.id, person_id=unit.get(Party, person_id).id))
-
-    # Without marks, the project follows the association's current grid again.
-    if not any(review.marks for review in kept_reviews.values()):
-        project.grid = None
-
-
-def _check_reviewer_conflicts(before: ProjectRow, conflicts: Mapping[int, ProjectConflict]) -> None:
-    """Check that no reviewer's organisation joins a project that is still to be judged."""
-    if before.stage not in _UNJUDGED_STAGES:
-        return
-
-    for review in before.reviews:
-        conflict = conflicts.get(review.person_id)
-        if conflict is not None and conflict.party_name not in (before.carrier, *before.partners):
-            message = N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first.")
-            error = UserError(message, name=review.name, firm=conflict.party_name)
-            raise ValidationError({"carrier_id" if conflict.is_carrier else "partners": error})
-
-
-def _check_amounts(unit: WriteUnit, amounts: Mapping[str, Decimal | None]) -> None:
-    """Check the amounts, given by form field, against the association's currency."""
-    money = get_currency(load_association_detail(unit.session).currency)
-    for name, amount in amounts.items():
-        try:
-            if amount is not None:
-                check_amount(amount, money)
-        except UserError as error:
-            raise ValidationError({name: error}) from error
-
-
-def _sync_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *, is_settled: bool) -> None:
-    """Save a project's partners, linking each name that matches exactly one member.
-
-    Free-text names may be respelt until the project is settled.
-    """
-    typed = {name_key(name): collapse_spaces(name) for name in names if name.strip()}
-
-    is_changed = False
-    for partner in load_records_by(unit.session, ProjectPartner.project_id, project.id):
-        name = unit.get(Party, partner.party_id).name if partner.party_id else partner.name
-        spelt = typed.pop(name_key(name), None)
-        if spelt is None or partner.party_id == project.carrier_id:
-            unit.delete(partner)
-            is_changed = True
-        elif spelt != name and not (partner.party_id or is_settled):
-            partner.name = spelt
-            is_changed = True
-
-    ids_by_name = defaultdict(list)
-    if typed:
-        query = select(Party.id, Party.name).where(Party.id.in_(select_current_memberships(Membership.party_id)))
-        for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))):
-            ids_by_name[name_key(name)].append(party_id)
-
-    for key, name in typed.items():
-        matched_id = ids_by_name[key][0] if len(ids_by_name[key]) == 1 else None
-        if matched_id != project.carrier_id:
-            unit.add(ProjectPartner(project_id=project.id, party_id=matched_id, name="" if matched_id else name))
-            is_changed = True
-
-    if is_changed:
-        unit.touch(project)
 
 
 def _assign_label_number(unit: WriteUnit, opinion: OpinionRow, today: date) -> str:
@@ -742,17 +563,6 @@ def _assign_label_number(unit: WriteUnit, opinion: OpinionRow, today: date) -> s
     examination.number = number
     examination.issued_on = today
     return number
-
-
-def _require_awaited_opinion(row: ProjectRow) -> OpinionRow:
-    current = row.current_opinion
-    if current is None or not current.is_awaited:
-        raise ProjectStageError(
-            N_("“{title}” is not on any agenda. Submit it to the committee first."), title=row.title
-        )
-    if current.state is ResolutionState.OPEN:
-        raise ProjectStageError(N_("The vote on “{title}” is in progress. Announce its result first."), title=row.title)
-    return current
 
 
 def _check_matches_vote(adopted: OpinionRow, command: WriteOpinion) -> None:
@@ -772,140 +582,3 @@ def _check_matches_vote(adopted: OpinionRow, command: WriteOpinion) -> None:
     if changed_keys := [key for key, text in voted.items() if typed[key].split() != text.split()]:
         error = UserError(N_("The committee voted on this text, so it can no longer be changed."))
         raise ValidationError(dict.fromkeys(changed_keys, error))
-
-
-def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProjectReview) -> Meeting:
-    """Return the chosen meeting, or create one for the chosen committee or else for the labelling committee."""
-    if command.meeting_id is not None:
-        meeting = unit.get(Meeting, command.meeting_id)
-        check_meeting_editable(meeting)
-        _check_may_examine(unit.get(Committee, meeting.body_id))
-        return meeting
-
-    if command.body_id is not None:
-        body = unit.get(Committee, command.body_id)
-    else:
-        name = _("Labelling committee")
-        existing = unit.session.scalar(select(Committee).where(Committee.name == name))
-        body = existing or unit.add(Committee(kind=CommitteeKind.COMMITTEE, name=name, is_by_admission=True))
-    _check_may_examine(body)
-    return _create_meeting(unit, body, command)
-
-
-def _check_may_examine(body: Committee) -> None:
-    if body.kind not in JOINABLE_KINDS:
-        raise ProjectStageError(
-            N_("Projects are examined by a commission or a committee: choose one of their meetings.")
-        )
-
-
-def _create_meeting(unit: WriteUnit, body: Committee, command: ScheduleProjectReview) -> Meeting:
-    """Create a committee's meeting at its last venue or the head office, unless it already meets at that time."""
-    for planned in load_open_committee_meetings(unit.session):
-        is_same_day = planned.body_id == body.id and planned.held_on == command.held_on
-        if is_same_day and unit.get(Meeting, planned.id).starts == command.starts:
-            error = UserError(
-                N_("“{title}” already meets at that time. Choose that meeting above, or another date."),
-                title=planned.title,
-            )
-            raise ValidationError({"held_on": error})
-
-    last = unit.session.scalar(select(Meeting).where(Meeting.body_id == body.id).order_by(Meeting.id.desc()).limit(1))
-    venue = last or load_association_detail(unit.session)
-    meeting_command = SaveMeeting(
-        kind=MeetingKind.COMMISSION,
-        held_on=command.held_on,
-        starts=command.starts,
-        room=last.room if last else "",
-        street=venue.street,
-        postcode=venue.postcode,
-        city=venue.city,
-    )
-    return add_meeting(unit, meeting_command, title=body.name, body_id=body.id)
-
-
-def _add_examination(unit: WriteUnit, row: ProjectRow, meeting: Meeting) -> Examination:
-    """Add an examination, reusing the agenda item and resolution that a reconvened meeting has."""
-    about = f"project:{row.id}"
-    item = next((item for item in load_agenda_records(unit.session, meeting.id) if item.about == about), None)
-    if item is None:
-        check_agenda_not_fixed(meeting)
-        item = MeetingAgendaItem(title=format_project_agenda_title(row), ballot=Ballot.OPEN, about=about)
-        insert_agenda_item(unit, meeting, item)
-
-    votes = [vote for vote in load_resolutions(unit.session, meeting.id) if vote.agenda_item_id == item.id]
-    pending = next((vote for vote in votes if vote.state is ResolutionState.PENDING), None)
-    vote = pending or add_resolution(unit, meeting, item.id, item.title)
-    examination = Examination(project_id=row.id, resolution_id=vote.id, text=vote.text)
-
-    # Reuse the opinion drafted for a vote that never took place.
-    last = row.opinions[-1] if row.opinions else None
-    if last is not None and not last.figures:
-        examination.opinion = last.opinion
-        examination.reasons = last.reasons
-        examination.advice = last.advice
-    return unit.add(examination)
-
-
-def is_project_letter_stale(message: PendingMessage) -> bool:
-    """Return whether a queued letter concerns a project that has since ended or lost its label."""
-    session = message.session
-    ended = session.scalars(
-        select(Project.id).where(Project.carrier_id.in_(message.party_ids), Project.stop.is_not(None))
-    )
-    rows: list[ProjectRow] = []
-    for project_id in ended.all():
-        rows += load_projects(session, project_id)
-
-    references = [row.current_opinion.reference for row in rows if row.current_opinion]
-    references += [row.news_reference for row in rows if row.labelled_on]
-    query = select(Message.id).where(Message.mailing_id == message.mailing.id, Message.paper.in_(references))
-    return session.scalar(query.limit(1)) is not None
-
-
-def _assess_notification(project: ProjectRow) -> LetterEligibility:
-    opinion = project.current_opinion
-    assert opinion is not None
-    if not opinion.is_complete:
-        message = N_("has an opinion to complete on the page of its project")
-        return LetterEligibility(opinion.reference, (message, {}), is_possible=False)
-    if opinion.is_label and not opinion.number:
-        message = N_("has no certificate yet: click “Send the opinion” on the project’s page")
-        return LetterEligibility(opinion.reference, (message, {}), is_possible=False)
-    if opinion.is_written:
-        return LetterEligibility(opinion.reference, _build_already_sent_reason(opinion.notified_on))
-    return LetterEligibility(opinion.reference)
-
-
-def _build_already_sent_reason(sent_on: date | None) -> Reason:
-    if sent_on is None:
-        return N_("already has one waiting to be sent"), {}
-    return N_("was sent it on {date}"), {"date": format_date(sent_on)}
-
-
-def _assess_news_request(project: ProjectRow) -> LetterEligibility:
-    if project.has_news_request:
-        return LetterEligibility(project.news_reference, _build_already_sent_reason(project.asked_on))
-    return LetterEligibility(project.news_reference)
-
-
-def _save_project_record(unit: WriteUnit, command: SaveProject, received_on: date) -> Project:
-    assert command.carrier_id is not None
-    project = Project() if command.project_id is None else unit.edit(Project, command.project_id, command.version)
-    project.title = collapse_spaces(command.title)
-    project.summary = command.summary.strip()
-    project.carrier_id = command.carrier_id
-    project.call_title = collapse_spaces(command.call_title)
-    project.closes_on = command.closes_on
-    project.budget = command.budget
-    project.asked = command.asked
-    project.granted_on = command.granted_on
-    project.received_on = received_on
-    return unit.add(project)
-
-
-def _check_admitted(row: ProjectRow) -> None:
-    if row.admitted_on is None:
-        raise ProjectStageError(
-            N_("First decide whether the application for “{title}” is admissible."), title=row.title
-        )

@@ -1,4 +1,4 @@
-"""Word the states, opinions and resolutions of projects, and the default letters to their leads."""
+"""Word the states, scores, opinions and resolutions of projects."""
 
 from __future__ import annotations
 
@@ -6,53 +6,8 @@ from fractions import Fraction
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_number
-from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_types import MergeField, TemplateType
 from secretariat.features.projects.rows import OpinionRow, ProjectRow
 from secretariat.features.projects.rules import Opinion, ProjectStage, truncate_score
-
-
-def _build_personal_field(label: str, if_so: str = "", if_not: str = "") -> MergeField:
-    return MergeField(label=label, is_personal=True, if_so=if_so, if_not=if_not)
-
-
-_FIELDS = add_common_fields(
-    {
-        "project": _build_personal_field(N_("Title of the project")),
-        "project_call": _build_personal_field(
-            N_("Call applied to"), N_("the project responds to a call"), N_("the project responds to no call")
-        ),
-        "project_closing": _build_personal_field(
-            N_("Call closing date"), N_("the call has a closing date"), N_("the call has no closing date")
-        ),
-        "committee_day": _build_personal_field(N_("Committee date")),
-        "opinion": _build_personal_field(N_("Opinion of the committee")),
-        "opinion_reasons": _build_personal_field(N_("Reasons for the opinion")),
-        "opinion_advice": _build_personal_field(
-            N_("Reservations or advice"),
-            N_("the committee has reservations or advice"),
-            N_("the committee has no reservations or advice"),
-        ),
-        "label_number": _build_personal_field(
-            N_("Certificate number"), N_("the project is labelled"), N_("the project is not labelled")
-        ),
-        "has_reserves": _build_personal_field(
-            "", N_("the label comes with reservations"), N_("there are no reservations")
-        ),
-        "is_adjourned": _build_personal_field("", N_("the project is adjourned"), N_("the project is not adjourned")),
-    }
-)
-
-NOTIFICATION = TemplateType(
-    name="project_opinion",
-    label=N_("Notification of the opinion"),
-    fields=_FIELDS,
-    required_fields=(("project",), ("opinion",)),
-)
-NEWS = TemplateType(
-    name="project_news", label=N_("Request for an update"), fields=_FIELDS, required_fields=(("project",),)
-)
-TEMPLATES = (NOTIFICATION, NEWS)
 
 _DECISION_SENTENCES = {
     Opinion.LABELLED: N_(
@@ -149,10 +104,10 @@ def format_opinion_vote(opinion: OpinionRow) -> str:
 def format_project_state(project: ProjectRow) -> str:
     """Return a short label for a project's current state."""
     stage = project.stage
-    current = project.current_opinion
+    opinion = project.current_opinion
     if project.stop is not None:
         return _(project.stop.label)
-    if stage is ProjectStage.TO_NOTIFY and current is not None and current.is_written:
+    if stage is ProjectStage.TO_NOTIFY and opinion is not None and opinion.is_written:
         return _("Opinion queued for sending")
     if stage is ProjectStage.CLOSED and project.follow_ups:
         return _(project.follow_ups[-1].advance.label)
@@ -160,8 +115,8 @@ def format_project_state(project: ProjectRow) -> str:
         return _(Opinion.LABELLED.label)
 
     shows_opinion = stage in (ProjectStage.READY, ProjectStage.FOLLOWED, ProjectStage.CLOSED)
-    if shows_opinion and current is not None and current.opinion is not None:
-        return _(current.opinion.label)
+    if shows_opinion and opinion is not None and opinion.opinion is not None:
+        return _(opinion.opinion.label)
     if stage is ProjectStage.REVIEW and not project.reviews:
         return _("Rapporteurs to appoint")
     return _(stage.label)

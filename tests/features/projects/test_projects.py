@@ -28,9 +28,9 @@ from secretariat.features.projects.commands import (
     WriteOpinion,
 )
 from secretariat.features.projects.queries import load_aids_between
-from secretariat.features.projects.resolutions import ProjectStageError
 from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStage, ProjectStopReason
 from secretariat.features.projects.service import ProjectLeadNotMemberError, ProjectsService
+from secretariat.features.projects.stages import ProjectStageError
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.meetings_sample import add_company
 from tests.helpers.services.projects_sample import GOOD_MARKS, CommitteeSample

@@ -25,9 +25,9 @@ from secretariat.features.meetings.voting.service.service_base import NoQuorumEr
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.projects.commands import ScheduleProjectReview
 from secretariat.features.projects.queries import load_examined_between
-from secretariat.features.projects.resolutions import ProjectStageError
 from secretariat.features.projects.rules import Opinion, ProjectStage
 from secretariat.features.projects.service import ProjectsService
+from secretariat.features.projects.stages import ProjectStageError
 from secretariat.features.projects.text import format_project_state, parse_opinion_resolution
 from secretariat.hookspecs.search import SearchGroup
 from tests.helpers.meetings import generate_minutes
