@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date, timedelta
-from decimal import Decimal
-from functools import cache, cached_property, partial
-from itertools import product
+from functools import cache, partial
 from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, for_document, ngettext, pgettext, screen_language
+from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
@@ -26,39 +24,38 @@ from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
-from secretariat.features.member_import.activity_cells import find_compound_names, split_activities
-from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
 from secretariat.features.member_import.apply_import import apply_member_change, insert_imported_members
-from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, PRICE_ROLES, ColumnRole
-from secretariat.features.member_import.column_detection import detect_other_parent_roles
+from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.duplicate_detection import match_drafts
-from secretariat.features.member_import.earlier_choices import hash_draft, load_previous_matches, load_undecided_lines
+from secretariat.features.member_import.earlier_choices import (
+    SKIPPED_LINE,
+    hash_draft,
+    load_previous_matches,
+    load_undecided_lines,
+)
 from secretariat.features.member_import.exact_matching import (
     MemberIdentity,
     load_member_identities,
     redirect_merged_numbers,
 )
-from secretariat.features.member_import.exported_columns import is_record_export
-from secretariat.features.member_import.exported_prices import propose_exported_prices
-from secretariat.features.member_import.exported_seasons import ExportedCells, load_exported_cells
+from secretariat.features.member_import.family_columns import FamilyColumnReader
 from secretariat.features.member_import.family_links import FamilyLinks, drop_relative_details
 from secretariat.features.member_import.hookspecs import (
     LISTED_PAYMENTS,
     LinePaymentsPreview,
     ListedDuesSource,
     ListedMember,
-    ListedOrders,
     ListedPayments,
     NewPrices,
-    OrderedChoice,
 )
 from secretariat.features.member_import.image_answers import IMAGE_KEY, StoredImageConsents
-from secretariat.features.member_import.import_groups import ImportGroupIds, build_category_finder, find_new_categories
+from secretariat.features.member_import.import_groups import ImportGroupIds, find_new_categories
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.features.member_import.known_member_warnings import (
     flag_deleted_members,
@@ -66,6 +63,7 @@ from secretariat.features.member_import.known_member_warnings import (
     format_first_few_names,
     warn_about_existing_contacts,
 )
+from secretariat.features.member_import.line_prices import LinePriceReader
 from secretariat.features.member_import.manual_edits import load_manual_edits
 from secretariat.features.member_import.member_builder import has_contact_detail_columns
 from secretariat.features.member_import.member_comparison import (
@@ -75,19 +73,12 @@ from secretariat.features.member_import.member_comparison import (
     iter_match_evidence,
     warn_about_ignored_history,
 )
-from secretariat.features.member_import.member_refs import build_unsaved_ref, is_saved_ref, is_unsaved_ref
+from secretariat.features.member_import.member_refs import build_unsaved_ref
 from secretariat.features.member_import.new_custom_fields import guess_custom_fields
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.member_import.opt_out_list import match_opt_out_lines
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.parent_groups import resolve_parent_groups
-from secretariat.features.member_import.price_proposals import PriceProposals, find_section_prices
-from secretariat.features.member_import.rate_matching import (
-    ACTIVITY_NAMES_KEY,
-    RATE_NAMES_KEY,
-    RateMatcher,
-    find_rate_by_price,
-)
 from secretariat.features.member_import.repeated_lines import (
     MemberImportMatches,
     SuspectedDuplicate,
@@ -109,10 +100,9 @@ from secretariat.features.member_import.rows import (
     ListedPaymentsSummary,
     ListedSeasonSummary,
     MemberImportAction,
-    RateQuestion,
     get_default_payment_date,
 )
-from secretariat.features.member_import.total_rows import compute_stated_due, find_column_prices, read_column_totals
+from secretariat.features.member_import.total_rows import compute_stated_due, read_column_totals
 from secretariat.features.member_import.wrong_file_detection import (
     build_no_name_error,
     drop_foreign_numbers,
@@ -122,18 +112,12 @@ from secretariat.features.member_import.wrong_file_detection import (
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
 from secretariat.features.members.fields.enum_parsing import is_unpaid_section
 from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
-from secretariat.features.members.fields.importable_fields import (
-    BY_KEY,
-    KEPT_AS_EXTRA,
-    get_mail_merge_headers,
-    get_price_headers,
-)
+from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.custom_fields import load_extra_fields
-from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.season_members import load_season_finder
@@ -180,9 +164,6 @@ class MemberImporter:
         # Filled while the list is read.
         self._split_proposals: list[ImportProposal] = []
         self._whole_names: dict[int, str] = {}  # by line, for a couple that is split after being imported as one member
-        self._line_activities: dict[int, list[tuple[int, str]]] = defaultdict(list)  # (column, name) by draft
-        self._earlier_joining: dict[int, date] = {}  # by party id
-        self._rate_lines: dict[int, int] = {}  # by reference, the line of an order that gives the rate
         self._dues_previews: dict[int, LinePaymentsPreview] = {}  # by draft
         self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
         self._updates: dict[int, MemberImportUpdate] = {}  # by draft, for members with a difference or a warning
@@ -190,7 +171,7 @@ class MemberImporter:
 
         # Filled by ``write``.
         self.notes: tuple[str, ...] = ()
-        self.payments = 0
+        self.payment_count = 0
         self.debts: tuple[ListedDebt, ...] = ()
         self.imported_hashes: dict[str, str] = {}
         self._settled_keys: set[int] = set()
@@ -203,8 +184,8 @@ class MemberImporter:
         unknown_groups = resolve_parent_groups(session, self._drafts) if "parent" in self._mapping.keys else set()
         self._match_lines(session, existing)
         self._assign_refs(session)
-        self._read_rates_and_options(session)
-        self._links = self._plan_links(session, self._default_rate)
+        self._read_prices(session, command)
+        self._links = self._plan_links(session)
         self._compare_dues(unit)
         self._plan_changes(unit)
         self._announce_new_groups(unknown_groups)
@@ -305,35 +286,29 @@ class MemberImporter:
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
         self._refs = self._members | {index: build_unsaved_ref(index) for index in self._new_indexes}
+        self._lines = ImportedLines(
+            table=self._source.table,
+            mapping=self._mapping,
+            drafts=self._drafts,
+            party_ids=self._members,
+            refs=self._refs,
+            repeats=self._repeats,
+        )
 
-    def _read_rates_and_options(self, session: Session) -> None:
+    def _read_prices(self, session: Session, command: ImportMembers) -> None:
         """Read the rate, the activities and the discount of each member."""
-        known_lines = {party_id: self._get_cells(index) for index, party_id in self._members.items()}
-        self._exported = load_exported_cells(session, self._source.table.headers, known_lines, self._answers.year)
-        for index, party_id in self._members.items():
-            values = self._drafts[index].values
-            if party_id in self._exported and values.get("category") == self._exported[party_id].rate:
-                del values["category"]
-
-        rate_names = list(load_rate_names(session).values())
-        self.rates = RateMatcher(session, rate_names, self._answers.rates, RATE_NAMES_KEY)
-        activity_names = tuple(self._dues.activity_amounts) if self._dues else ()
-        self.activities = RateMatcher(session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
-
         self._last_hashes = load_imported_hashes(session) if self._members else {}
         self._options = ListedOptions(session, self._last_hashes)
-        self._read_activities()
-        self._read_discounts()
-        if self._dues and self._dues.orders:
-            self._read_orders(self._dues.orders)
-
-        for index, first in self._repeats.items():
-            self._fill_rate(self._drafts[first], self._drafts[index])
-        find_category = build_category_finder(session)
-        _default_id, self._default_rate = find_category("")
-        self._read_section_rates()
-        self._read_fee_columns()
-        self._resolve_rates(self._default_rate)
+        self.prices = LinePriceReader(
+            session,
+            command,
+            self._lines,
+            matches=self._matches,
+            dues=self._dues,
+            orders=self._orders,
+            options=self._options,
+        )
+        self._file_warnings += self.prices.warnings
 
     def _plan_changes(self, unit: ReadUnit) -> None:
         """Compute the changes to the known members, and the custom fields and categories to create."""
@@ -354,11 +329,11 @@ class MemberImporter:
         self._categories = [] if self._has_only_persons else find_new_categories(unit.session, self._values_to_write)
 
     @property
-    def merged(self) -> dict[str, int]:
-        """Return the party id that the user chose for each possible duplicate, by line hash; 0 for skipped lines."""
+    def chosen_party_ids(self) -> dict[str, int]:
+        """Return the party id that the user chose for each possible duplicate, by line hash, or ``SKIPPED_LINE``."""
         decisions: dict[int, int] = {}
         if self._choices:
-            decisions = {index: 0 for index in range(len(self._drafts)) if self._is_skipped(index)}
+            decisions = {index: SKIPPED_LINE for index in range(len(self._drafts)) if self._is_skipped(index)}
         decisions |= {index: party_id for index, party_id in self._members.items() if index in self._matches.doubts}
 
         return self._namesake_ids | {
@@ -425,7 +400,7 @@ class MemberImporter:
             self._drafts, existing, self._manual_edits, load_previous_matches(session), self._progress
         )
         for draft in heirs:
-            draft.set_name(draft.name)
+            draft.set_name(draft.name)  # restores the draft's own match key
         self._clear_doubts(lambda draft, doubt: doubt.candidate.line == draft.line)
         return self._matches
 
@@ -435,359 +410,17 @@ class MemberImporter:
             if index not in self._matches.repeated and is_unfounded(self._drafts[index], doubt):
                 del self._matches.doubts[index]
 
-    def _get_cells(self, index: int) -> Sequence[str]:
-        draft = self._drafts[index]
-        return draft.cells or self._source.table.rows[draft.row].cells
-
-    def _pop_extra(self, draft: MemberImportDraft, position: int) -> None:
-        """Remove a column's cell from the custom values of a draft that is being edited."""
-        title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
-        extra = draft.values.get(KEPT_AS_EXTRA, {})
-        for name in [name for name in extra if normalize(name) == title]:
-            del extra[name]
-
-    @staticmethod
-    def _fill_rate(first: MemberImportDraft, repeat: MemberImportDraft) -> None:
-        if rate := repeat.values.pop("category", ""):
-            first.values.setdefault("category", rate)
-
-    def _list_positions(self, role: ColumnRole) -> list[int]:
-        return [position for position, other in self._mapping.roles.items() if other is role]
-
-    def _take_cells(self, role: ColumnRole) -> Iterator[tuple[int, int, str]]:
-        """Yield (index of the member's first draft, column, cell) for a role's filled cells, and use them up."""
-        for position in self._list_positions(role):
-            for index, draft in enumerate(self._drafts):
-                self._pop_extra(draft, position)
-                first = self._repeats.get(index, index)
-                if first in self._refs and (cell := self._get_cells(index)[position]):
-                    yield first, position, cell
-
-    def _read_activities(self) -> None:
-        """Read the columns that name activities, and those that stand for one each."""
-        roles = self._mapping.roles
-        positions = [position for position in roles if roles[position] in (ColumnRole.ACTIVITIES, ColumnRole.ACTIVITY)]
-        titles = {position: split_priced_name(self._source.table.headers[position])[0] for position in positions}
-        cells = (row.cells[position] for row in self._source.table.rows for position in positions)
-        compound_names = find_compound_names(filter(None, cells), self.activities.find_name)
-
-        listed: dict[int, set[str]] = defaultdict(set)
-        complete_refs = set()
-        for position, (index, draft) in product(sorted(positions), enumerate(self._drafts)):
-            self._pop_extra(draft, position)
-            ref = self._refs.get(self._repeats.get(index, index))
-            cell = self._get_cells(index)[position]
-            if ref is None or not cell or cell == self._exported.get(ref, ExportedCells()).activities:
-                continue
-
-            written = []
-            if roles[position] is ColumnRole.ACTIVITIES:
-                written = [cell] if cell in compound_names else split_activities(cell, self.activities.find_name)
-                complete_refs.add(ref)
-            elif is_tick(cell) or sum_cell(cell):
-                written = [titles[position]]
-            elif not is_blank(cell) and sum_cell(cell) is None:
-                draft.add_note(titles[position], cell)
-                draft.add_warning(
-                    _(
-                        "“{text}” in the column “{column}” is not understood. Check the amount due.",
-                        text=cell,
-                        column=titles[position],
-                    )
-                )
-
-            names = [self.activities.resolve(name, asks=True) for name in written]
-            listed[ref].update(names)
-            self._line_activities[index] += [(position, name) for name in names]
-
-        offered = [self.activities.find_name(title) or title for title in titles.values()]
-        for ref, taken in listed.items():
-            self._options.read_activities(ref, taken, None if ref in complete_refs else offered)
-
-    def _read_discounts(self) -> None:
-        for index, position, cell in self._take_cells(ColumnRole.DISCOUNT):
-            if cell == self._exported.get(self._refs[index], ExportedCells()).discount:
-                continue
-
-            title = get_column_title(self._source.table, position)
-            try:
-                self._options.read_discount(self._refs[index], cell, title)
-            except UserError as error:
-                draft = self._drafts[index]
-                draft.add_warning(
-                    _("{field}: {reason} The value is copied to the notes.", field=title, reason=str(error))
-                )
-                draft.add_note(title, cell)
-
-    def _read_orders(self, orders: ListedOrders) -> None:
-        """Keep the rate only on the lines that set it, and give the members the activities that they ordered."""
-        lines = []
-        for index, draft in enumerate(self._drafts):
-            ref = self._refs.get(self._repeats.get(index, index))
-            if ref is not None:
-                couple = frozenset(self._get_couple(index) or ())
-                lines.append(ListedMember(index, self._get_cells(index), ref, draft.values, frozenset(), couple))
-        activities = self.activities if self._source.member_kind.has_persons else None
-        choices = orders.read_choices(lines, self.rates, activities)
-
-        by_ref: dict[int, list[OrderedChoice]] = defaultdict(list)
-        for line in lines:
-            choice = choices[line.position]
-            by_ref[line.ref].append(choice)
-            if choice.sets_rate:
-                self._rate_lines.setdefault(line.ref, line.position)
-            else:
-                self._drafts[line.position].values.pop("category", None)
-            if line.position in self._repeats and not choice.is_duplicate:
-                self._fold_purchase(line.position)
-
-        for ref, member_choices in by_ref.items():
-            self._options.read_ordered_choices(ref, member_choices)
-            if joined_on := orders.find_earlier_joining(ref):
-                self._earlier_joining[ref] = joined_on
-        for line in lines:
-            if line.ref in self._earlier_joining:
-                self._drafts[line.position].values.pop("joined_on", None)
-
-    def _fold_purchase(self, index: int) -> None:
-        """Show a member's further purchase as part of her first line, not as a possible duplicate."""
-        del self._matches.doubts[index]
-        self._matches.folded.add(index)
-        self._drafts[index].handling = _("Added to line {line}", line=self._drafts[self._repeats[index]].line)
-
-    @cached_property
-    def _exported_refs(self) -> set[int]:
-        """Return the references of the lines that our own export wrote, as opposed to those added to it by hand."""
-        headers = self._source.table.headers
-        if not is_record_export(headers):
-            return set()
-        position = headers.index(get_mail_merge_headers()[0])
-        return {ref for index, ref in self._refs.items() if self._get_cells(index)[position]}
-
-    def _keeps_family(self, ref: int) -> bool:
-        """Return whether a line is the export of a known member, whose family may have changed since."""
-        return is_saved_ref(ref) and ref in self._exported_refs
-
-    def _read_households(self, links: FamilyLinks) -> Iterator[list[int]]:
-        """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
-        households: dict[str, list[int]] = defaultdict(list)
-        for index, _position, cell in self._take_cells(ColumnRole.HOUSEHOLD):
-            if self._drafts[index].kind is PartyKind.PERSON and not is_blank(cell):
-                households[normalize(cell)].append(self._refs[index])
-                links.plan_housemates(self._refs[index], cell)
-
-        for name, refs in households.items():
-            are_new = [self._options.record_value(ref, "household", name) for ref in refs]
-            if any(are_new) and not all(map(self._keeps_family, refs)):
-                yield refs
-
-    def _read_rate_price(self, index: int) -> Decimal | None:
-        """Return the amount that a line asks, unless activities or a discount keep it from being that of its rate."""
-        ref = self._refs[index]
-        if not (self._dues and self._has_only_persons):
-            return None
-        if self._orders.is_order_list:
-            position = self._rate_lines.get(ref)
-            return None if position is None else self._orders.read_amount(self._get_cells(position), "price")
-
-        for position in self._list_positions(ColumnRole.FEE):
-            if fee := sum_cell(self._get_cells(index)[position]):
-                return fee
-        if self._options.activities.get(ref) or ref in self._options.discounted_refs:
-            return None
-        return self._dues.read_price(self._get_cells(index))
-
-    def _read_full_price(self, index: int) -> Decimal | None:
-        """Return a line's price before discounts and extras if one column gives it, else the amount that it asks."""
-        cells = self._get_cells(index)
-        positions = self._list_positions(ColumnRole.PRICE)
-        if len(positions) == 1:
-            return sum_cell(cells[positions[0]])
-        return self._dues.read_price(cells) if self._dues else None
-
-    def _read_section_rates(self) -> None:
-        """Give new members the title above their line as a rate, if it is one or if only it explains the prices."""
-        if not (self._dues and self._has_only_persons) or "category" in self._mapping.keys:
-            return
-
-        sections = {index: self._drafts[index].section for index in self._refs if self._drafts[index].section}
-        prices = {}
-        if self._may_set_amounts and ColumnRole.ACTIVITIES not in self._mapping.roles.values():
-            prices = find_section_prices((name, self._read_full_price(index)) for index, name in sections.items())
-        needs_rates = not set(prices.values()) <= set(self._dues.rate_amounts.values())
-
-        for index, section in sections.items():
-            if is_saved_ref(self._refs[index]):
-                continue
-            is_known_rate = self.rates.find_name(section) in self.rates.names
-            if is_known_rate or (needs_rates and section in prices):
-                self._drafts[index].values.setdefault("category", section)
-
-    def _read_fee_columns(self) -> None:
-        """Give the lines that name no rate the one above their tick or price, or a first one if the club has none."""
-        if not (self._dues and self._has_only_persons) or self._orders.is_order_list:
-            return
-
-        headers = self._source.table.headers
-        fees = self._list_positions(ColumnRole.FEE)
-        needs_rate = False
-        if self._may_set_amounts and not self._dues.rate_amounts and "category" not in self._mapping.keys:
-            prices = (self._dues.read_price(self._get_cells(index)) for index in self._refs)
-            needs_rate = bool(self._line_activities) or any(prices)
-
-        for index in self._refs:
-            values = self._drafts[index].values
-            for position in fees:
-                name = self.rates.find_name(headers[position])
-                if name and len(fees) > 1 and not is_blank(self._get_cells(index)[position]):
-                    values.setdefault("category", name)
-                    self._pop_extra(self._drafts[index], position)
-            if needs_rate:
-                values.setdefault("category", for_document(pgettext("of a person", "Membership")))
-
-    def _list_price_questions(self) -> tuple[tuple[RateQuestion, ...], tuple[RateQuestion, ...]]:
-        """Return the questions on unknown rates and on unknown activities, with the prices that the list suggests."""
-        rates = self.rates.list_questions()
-        activities = self.activities.list_questions()
-        if not (rates or activities) or not self._dues or self._orders.is_order_list:
-            return rates, activities
-
-        dues = self._dues
-        column_prices = find_column_prices(row.cells for row in self._source.table.rows)
-        proposals = PriceProposals(
-            self._source.table.headers, self._mapping.roles, dues.rate_amounts, dues.activity_amounts, column_prices
-        )
-        relatives = self._links.group_relatives() if self._links else None
-        for index, ref in self._refs.items():
-            cells = self._get_cells(index)
-            rate = self._drafts[index].values.get("category") or self._default_rate
-            is_partial = ColumnRole.AMOUNT_DUE not in self._mapping.roles.values() and self._has_price_columns
-            total = None if is_partial else dues.read_price(cells)
-            family = relatives.get(ref) if relatives else frozenset((ref,))
-            proposals.add_line(cells, rate, total, self._line_activities.get(index, ()), family)
-        rates, activities = proposals.complete(rates, activities)
-
-        rate_header, activity_header = get_price_headers()
-        return (
-            propose_exported_prices(self._source.table, rate_header, rates),
-            propose_exported_prices(self._source.table, activity_header, activities),
-        )
-
-    @cached_property
-    def _has_price_columns(self) -> bool:
-        positions = [position for position, role in self._mapping.roles.items() if role in PRICE_ROLES]
-        return any(sum_cell(row.cells[position]) for row in self._source.table.rows for position in positions)
-
-    def _resolve_rates(self, default_rate: str) -> None:
-        """Give each line the name of its rate, and note how many new members get the first rate for want of one."""
-        if not self._has_only_persons and "category" not in self._mapping.keys:
-            return
-
-        defaulted_count = 0
-        for index, ref in sorted(self._refs.items()):
-            values = self._drafts[index].values
-            price = self._read_rate_price(index)
-            if not values.get("category") and is_unsaved_ref(ref) and self._has_only_persons and self._dues:
-                values["category"] = find_rate_by_price(self._dues.rate_amounts, price)
-            if not values.get("category"):
-                if is_unsaved_ref(ref):
-                    defaulted_count += 1
-            elif self._drafts[index].kind is PartyKind.PERSON:
-                values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons, price=price)
-
-        if defaulted_count and self._has_only_persons and len(self.rates.names) > 1:
-            self._file_warnings.append(
-                ngettext(
-                    "The list gives no rate for {count} person, who gets the rate “{rate}”.",
-                    "The list gives no rate for {count} people, who get the rate “{rate}”.",
-                    defaulted_count,
-                    rate=default_rate,
-                )
-            )
-
-    def _plan_links(self, session: Session, default_rate: str) -> FamilyLinks | None:
+    def _plan_links(self, session: Session) -> FamilyLinks | None:
         """Read the guardians' columns and propose households; None if the list has no persons."""
         indexes = {ref: index for index, ref in self._refs.items() if self._drafts[index].kind is PartyKind.PERSON}
         if not indexes or not self._source.member_kind.has_persons:
             return None
 
         drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
-        links = FamilyLinks(session, drafts, default_rate, self._answers, self._today)
-        if not GUARDIAN_ROLES.isdisjoint(self._mapping.roles.values()):
-            self._read_guardians(links, indexes)
-            self._read_other_parents(links, indexes)
-        self._read_heads(links)
-        if "payer_last_name" in self._orders.positions:
-            links.propose_payers({ref: self._get_cells(index) for ref, index in indexes.items()}, self._orders)
-
-        # A couple that was split by an earlier import, and has parted since, is only proposed again.
-        split_lines = {proposal.line for proposal in self._split_proposals}
-        couples = []
-        for index in indexes.values():
-            if self._drafts[index].line in split_lines and (couple := self._get_couple(index)):
-                couples.append(couple)
-
-        fee_payers: set[int] = set()
-        for position in self._list_positions(ColumnRole.FEE):
-            fee_payers |= {ref for ref, index in indexes.items() if sum_cell(self._get_cells(index)[position])}
-        links.propose_households([*couples, *self._read_households(links)], self._exported_refs, fee_payers)
+        links = FamilyLinks(session, drafts, self.prices.default_rate, self._answers, self._today)
+        reader = FamilyColumnReader(self._lines, self._source.member_kind, self._orders, self._options)
+        reader.plan_links(links, indexes, {proposal.line for proposal in self._split_proposals})
         return links
-
-    def _read_guardians(self, links: FamilyLinks, person_refs: Collection[int]) -> None:
-        """Plan the guardian that each line names, and move to the notes the cells that are not used up."""
-        roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
-        for index, draft in enumerate(self._drafts):
-            cells = self._get_cells(index)
-            filled = {position: cells[position] for position in roles if cells[position]}
-            by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
-
-            ref = self._refs.get(index)
-            is_used = False
-            if ref is not None:
-                if self._keeps_family(ref) or (ref in self._exported_refs and ColumnRole.GUARDIAN not in by_role):
-                    is_used = True
-                elif filled and ref in person_refs:
-                    is_used = links.plan_listed_guardian(ref, by_role)
-
-            for position, cell in filled.items():
-                self._pop_extra(draft, position)
-                if not is_used and any(map(str.isalnum, cell)):
-                    draft.add_note(get_column_title(self._source.table, position), cell)
-
-    def _read_heads(self, links: FamilyLinks) -> None:
-        """Attach each person to the adult named under « Rattaché à », unless an earlier import did it."""
-        for index, position, cell in self._take_cells(ColumnRole.ATTACHED_TO):
-            draft = self._drafts[index]
-            ref = self._refs[index]
-            head_ref = links.find_head(ref, cell) if draft.kind is PartyKind.PERSON else None
-            if head_ref is None:
-                draft.add_note(get_column_title(self._source.table, position), cell)
-                continue
-
-            is_new_value = self._options.record_value(ref, "head", normalize(cell))
-            if is_new_value:
-                links.attach(ref, head_ref)
-
-    def _read_other_parents(self, links: FamilyLinks, indexes: Mapping[int, int]) -> None:
-        """Take the other parent as the guardian on the lines, given by reference, that do not name the first."""
-        refs = [ref for ref in indexes if not links.has_guardian(ref)]
-        if not refs:
-            return
-
-        roles = detect_other_parent_roles(self._source.table, self._mapping, self._source.member_kind)
-        for ref in refs:
-            cells = self._get_cells(indexes[ref])
-            by_role = {role: cells[position] for position, role in roles.items() if cells[position]}
-            if ColumnRole.GUARDIAN in by_role:
-                links.plan_listed_guardian(ref, by_role)
-
-    def _get_couple(self, index: int) -> tuple[int, int] | None:
-        """Return the references of the two people of a split line if both are imported, else None."""
-        first = index - 1 if self._drafts[index].is_second else index
-        is_split = first + 1 < len(self._drafts) and self._drafts[first + 1].is_second
-        if is_split and first in self._refs and first + 1 in self._refs:
-            return self._refs[first], self._refs[first + 1]
-        return None
 
     def _describe_links(self, index: int) -> list[Difference]:
         """Return the changes to a member's household, guardian, activities and discount."""
@@ -963,11 +596,11 @@ class MemberImporter:
             former_rate, values = known.get(first, ("", self._drafts[first].values))
             yield ListedMember(
                 position=index,
-                cells=self._get_cells(index),
+                cells=self._lines.get_cells(index),
                 ref=ref,
                 values=values,
                 rate_sharers=self._links.list_rate_sharers(ref) if self._links else frozenset((ref,)),
-                couple=frozenset(self._get_couple(index) or ()),
+                couple=frozenset(self._lines.get_couple(index) or ()),
                 own_columns=draft.couple.own_columns if draft.couple else frozenset(),
                 name=draft.name,
                 former_rate=former_rate,
@@ -978,7 +611,7 @@ class MemberImporter:
                 imported_hashes=self._last_hashes.get(ref, ""),
                 may_have_paid=not is_unpaid_section(draft.section),
                 relatives=relatives.get(ref) if relatives else frozenset(),
-                activity_columns=self._line_activities.get(index, ()),
+                activity_columns=self.prices.line_activities.get(index, ()),
             )
 
     def _compare_dues(self, unit: ReadUnit) -> None:
@@ -988,7 +621,7 @@ class MemberImporter:
             return
 
         iter_lines = partial(self._iter_listed_members, self._load_known_values(unit))
-        new_prices = NewPrices(self.rates.list_new_rates(), self.activities.list_new_rates())
+        new_prices = NewPrices(self.prices.rates.list_new_rates(), self.prices.activities.list_new_rates())
         results = dict(self._dues.compare(iter_lines, new_prices))
         self._dues_previews = results
 
@@ -1008,10 +641,10 @@ class MemberImporter:
         """Keep cells such as « avec JP » in the notes, since a field « payé » would contradict the payments."""
         positions = sorted(columns)
         for index, draft in enumerate(self._drafts):
-            cells = self._get_cells(index)
+            cells = self._lines.get_cells(index)
             used = results[index].columns if index in results else ()
             for position in positions:
-                self._pop_extra(draft, position)
+                self._lines.pop_extra(draft, position)
                 cell = cells[position]
                 is_plain = normalize(cell) in ("non", "n", "0", "-")
                 if cell and position not in used and not is_plain:
@@ -1025,21 +658,21 @@ class MemberImporter:
         reaches_contacts = has_contact_detail_columns(self._mapping.keys)
         payments: dict[int, list[Difference]] = defaultdict(list)
         for index, preview in self._dues_previews.items():
-            payments[self._repeats.get(index, index)] += preview.payments
+            payments[self._lines.get_first_index(index)] += preview.payments
 
         members = list(party_ids.items())
         family_contacts = load_family_contacts(unit.session, self._today) if members else {}
         consents = format_consent_cells(unit.session) if members and "consents" in self._mapping.keys else {}
         for start in range(0, len(members), MAX_IDS_IN_QUERY):
             batch = dict(members[start : start + MAX_IDS_IN_QUERY])
-            current = load_existing_members(unit.session, set(batch.values()), self._today)
+            stored = load_existing_members(unit.session, set(batch.values()), self._today)
             for index, party_id in batch.items():
                 if party_id in family_contacts:
                     drop_relative_details(self._drafts[index], family_contacts[party_id])
-                self._restore_stale_payment_cells(index, current[party_id])
+                self._restore_stale_payment_cells(index, stored[party_id])
 
                 change = self._compare_fields(
-                    index, current[party_id], with_roles=with_roles, reaches_contacts=reaches_contacts
+                    index, stored[party_id], with_roles=with_roles, reaches_contacts=reaches_contacts
                 )
                 change.differences += (*self._describe_links(index), *payments.get(index, ()))
                 self._complete_update(index, change, consents.get(party_id, ""))
@@ -1080,7 +713,7 @@ class MemberImporter:
             former=self._former,
         )
 
-        if joined_on := self._earlier_joining.get(member.party_id):
+        if joined_on := self.prices.earlier_joining.get(member.party_id):
             change.set_value("joined_on", member.values.get("joined_on"), joined_on)
         return change
 
@@ -1172,9 +805,11 @@ class MemberImporter:
 
         asks_payments = self._mapping.records_dues is not False
         payment_questions = self._dues.list_value_questions() if self._dues and asks_payments else ()
-        rate_questions, activity_questions = self._list_price_questions()
+        rate_questions, activity_questions = self.prices.list_questions(self._links)
         headers = self._source.table.headers
-        lines = [self._get_cells(index) for index in (*self._refs, *self._repeats) if not self._drafts[index].is_second]
+        lines = [
+            self._lines.get_cells(index) for index in (*self._refs, *self._repeats) if not self._drafts[index].is_second
+        ]
         ambiguous = self._dues.ambiguous_columns if self._dues else ()
         currency = get_currency(self._source.currency)
         former_refs = {ref for index, ref in self._refs.items() if self._drafts[index].values.get("state") in ENDED}
@@ -1189,7 +824,7 @@ class MemberImporter:
             activity_candidates=list_activity_candidates(headers, lines, self._mapping),
             rate_questions=rate_questions,
             activity_questions=activity_questions,
-            activity_names=tuple(self.activities.names),
+            activity_names=tuple(self.prices.activities.names),
             season=self._dues.summarize_season() if self._dues else ListedSeasonSummary(),
             value_questions=(*self.deciding.list_unknown_values(), *payment_questions),
             proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
@@ -1323,7 +958,7 @@ class MemberImporter:
         totals = self._dues.load_totals(session, self._party_ids) if self._dues else None
         report = replace(report, debts=self.debts, totals=totals, total_warning=self._source.sheet_warning)
 
-        other_rows = (self._get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
+        other_rows = (self._lines.get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
         roles = dict(self._mapping.roles)
         if report.season.amount_column is not None:
             roles.setdefault(report.season.amount_column, ColumnRole.AMOUNT_DUE)
@@ -1404,7 +1039,11 @@ class MemberImporter:
 
             # Nothing but their place on the line tells « M. et Mme DUVAL » apart at the next import.
             draft = self._drafts[index]
-            if draft.couple and self._get_couple(index) and not any(name.first_name for name in draft.couple.names):
+            if (
+                draft.couple
+                and self._lines.get_couple(index)
+                and not any(name.first_name for name in draft.couple.names)
+            ):
                 self._namesake_ids[hash_draft(draft)] = party_id
 
     def _hash_line(self, index: int) -> str:
@@ -1417,13 +1056,13 @@ class MemberImporter:
         assert self._dues is not None
         shown_notes = set(self._dues.notes)
         unrecorded = self._dues.record(unit, new_ids, self._source.file_name, paid_on)
-        self.payments = self._dues.recorded
+        self.payment_count = self._dues.recorded
         self.notes += tuple(note for note in self._dues.notes if note not in shown_notes)
 
         table = self._source.table
         for index in self._dues_previews.keys() & unrecorded.keys():
             party = unit.get(Party, parties[index])
-            cells = self._get_cells(index)
+            cells = self._lines.get_cells(index)
             extra = {
                 self._mapping.get_extra_field_name(table, position): cells[position]
                 for position in self._dues_previews[index].columns

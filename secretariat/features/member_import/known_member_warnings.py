@@ -24,6 +24,7 @@ from secretariat.features.members.rules.members import PartyKind, State
 
 _MAX_LISTED_NAMES = 5
 _FULL_LIST_RATIO = 0.8  # a list with a smaller share of the active members is a partial list
+_CERTAIN_SCORE = 100
 
 
 def flag_deleted_members(
@@ -49,7 +50,7 @@ def flag_deleted_members(
         else:
             continue
         matches.doubts[index] = SuspectedDuplicate(
-            candidate=build_line_candidate(draft, 100), reason=reason, is_repeat=True
+            candidate=build_line_candidate(draft, _CERTAIN_SCORE), reason=reason, is_repeat=True
         )
 
 

@@ -45,7 +45,7 @@ def load_manual_edits(session: Session) -> ManualEditsByParty:
     edits: dict[int, dict[str, ManualEdits]] = defaultdict(lambda: defaultdict(lambda: ManualEdits([], [])))
     entry = journal_entry.c
     change = journal_change.c
-    is_import = entry.message_values.contains('"file"')
+    is_import = entry.message_values.contains('"file"')  # the label of an import names its file
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~is_import
 
     for kind, owner in (
@@ -73,7 +73,7 @@ def load_manual_edits(session: Session) -> ManualEditsByParty:
     return edits
 
 
-def _iter_field_values(session: Session, snapshot: Any) -> Iterator[tuple[str, Any]]:
+def _iter_field_values(session: Session, snapshot: bytes | None) -> Iterator[tuple[str, Any]]:
     """Yield ``(field, value)`` for a packed row of the journal, with a group's name in place of its id."""
     for name, value in (unpack_row_values(snapshot) or {}).items():
         if name in _GROUP_MODELS and value:
@@ -108,6 +108,6 @@ def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]
                 yield id_, name, value
 
     headcount_ids = created_ids.where(change.table_name == Headcount.__tablename__)
-    counted = Headcount.id.in_(headcount_ids) & (Headcount.version == 1)
+    counted = Headcount.id.in_(headcount_ids) & (Headcount.version == 1)  # never edited
     for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
         yield id_, Headcount.count.key, count

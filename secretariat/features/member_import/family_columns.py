@@ -1,0 +1,135 @@
+"""Read the columns of a list that give guardians and households."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from functools import cached_property
+
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.text_normalization import normalize
+from secretariat.features.member_import.amount_cells import is_blank, sum_cell
+from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
+from secretariat.features.member_import.column_detection import detect_other_parent_roles
+from secretariat.features.member_import.dues_options import ListedOptions
+from secretariat.features.member_import.exported_columns import is_record_export
+from secretariat.features.member_import.family_links import FamilyLinks
+from secretariat.features.member_import.imported_lines import ImportedLines
+from secretariat.features.member_import.member_refs import is_saved_ref
+from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.members.fields.importable_fields import get_mail_merge_headers
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.formats.table_types import get_column_title
+
+
+class FamilyColumnReader:
+    """Hand the guardians and households that a list states to ``FamilyLinks``, and use up their cells."""
+
+    def __init__(
+        self, lines: ImportedLines, member_kind: MemberKind, orders: OrderColumns, options: ListedOptions
+    ) -> None:
+        self._lines = lines
+        self._table = lines.table
+        self._mapping = lines.mapping
+        self._drafts = lines.drafts
+        self._refs = lines.refs
+        self._member_kind = member_kind
+        self._orders = orders
+        self._options = options
+
+    def plan_links(self, links: FamilyLinks, indexes: Mapping[int, int], split_lines: Collection[int]) -> None:
+        """Plan and propose in ``links`` the families of the persons whose draft ``indexes`` are given by reference.
+
+        ``split_lines`` are the numbers of the lines that this import proposes to split in two.
+        """
+        if not GUARDIAN_ROLES.isdisjoint(self._mapping.roles.values()):
+            self._read_guardians(links, indexes)
+            self._read_other_parents(links, indexes)
+        self._read_heads(links)
+        if "payer_last_name" in self._orders.positions:
+            links.propose_payers({ref: self._lines.get_cells(index) for ref, index in indexes.items()}, self._orders)
+
+        # A couple that was split by an earlier import, and has parted since, is only proposed again.
+        couples = []
+        for index in indexes.values():
+            if self._drafts[index].line in split_lines and (couple := self._lines.get_couple(index)):
+                couples.append(couple)
+
+        fee_payers: set[int] = set()
+        for position in self._lines.list_positions(ColumnRole.FEE):
+            fee_payers |= {ref for ref, index in indexes.items() if sum_cell(self._lines.get_cells(index)[position])}
+        links.propose_households([*couples, *self._read_households(links)], self._exported_refs, fee_payers)
+
+    @cached_property
+    def _exported_refs(self) -> set[int]:
+        """Return the references of the lines that our own export wrote, as opposed to those added to it by hand."""
+        headers = self._table.headers
+        if not is_record_export(headers):
+            return set()
+        position = headers.index(get_mail_merge_headers()[0])
+        return {ref for index, ref in self._refs.items() if self._lines.get_cells(index)[position]}
+
+    def _keeps_family(self, ref: int) -> bool:
+        """Return whether a line is the export of a known member, whose family may have changed since."""
+        return is_saved_ref(ref) and ref in self._exported_refs
+
+    def _read_households(self, links: FamilyLinks) -> Iterator[list[int]]:
+        """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
+        households: dict[str, list[int]] = defaultdict(list)
+        for index, _position, cell in self._lines.take_cells(ColumnRole.HOUSEHOLD):
+            if self._drafts[index].kind is PartyKind.PERSON and not is_blank(cell):
+                households[normalize(cell)].append(self._refs[index])
+                links.plan_housemates(self._refs[index], cell)
+
+        for name, refs in households.items():
+            are_new = [self._options.record_value(ref, "household", name) for ref in refs]
+            if any(are_new) and not all(map(self._keeps_family, refs)):
+                yield refs
+
+    def _read_guardians(self, links: FamilyLinks, person_refs: Collection[int]) -> None:
+        """Plan the guardian that each line names, and move to the notes the cells that are not used up."""
+        roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
+        for index, draft in enumerate(self._drafts):
+            cells = self._lines.get_cells(index)
+            filled = {position: cells[position] for position in roles if cells[position]}
+            by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
+
+            ref = self._refs.get(index)
+            is_used = False
+            if ref is not None:
+                if self._keeps_family(ref) or (ref in self._exported_refs and ColumnRole.GUARDIAN not in by_role):
+                    is_used = True
+                elif filled and ref in person_refs:
+                    is_used = links.plan_listed_guardian(ref, by_role)
+
+            for position, cell in filled.items():
+                self._lines.pop_extra(draft, position)
+                if not is_used and any(map(str.isalnum, cell)):
+                    draft.add_note(get_column_title(self._table, position), cell)
+
+    def _read_heads(self, links: FamilyLinks) -> None:
+        """Attach each person to the adult named under « Rattaché à », unless an earlier import did it."""
+        for index, position, cell in self._lines.take_cells(ColumnRole.ATTACHED_TO):
+            draft = self._drafts[index]
+            ref = self._refs[index]
+            head_ref = links.find_head(ref, cell) if draft.kind is PartyKind.PERSON else None
+            if head_ref is None:
+                draft.add_note(get_column_title(self._table, position), cell)
+                continue
+
+            is_new_value = self._options.record_value(ref, "head", normalize(cell))
+            if is_new_value:
+                links.attach(ref, head_ref)
+
+    def _read_other_parents(self, links: FamilyLinks, indexes: Mapping[int, int]) -> None:
+        """Take the other parent as the guardian on the lines, given by reference, that do not name the first."""
+        refs = [ref for ref in indexes if not links.has_guardian(ref)]
+        if not refs:
+            return
+
+        roles = detect_other_parent_roles(self._table, self._mapping, self._member_kind)
+        for ref in refs:
+            cells = self._lines.get_cells(indexes[ref])
+            by_role = {role: cells[position] for position, role in roles.items() if cells[position]}
+            if ColumnRole.GUARDIAN in by_role:
+                links.plan_listed_guardian(ref, by_role)

@@ -1,0 +1,69 @@
+"""Give access to the cells of the lines of an import, once each has been matched to its member."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from secretariat.core.text_normalization import normalize
+from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.formats.table_reader import ParsedTable
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportedLines:
+    """Hold the drafts of a list with the members that they stand for.
+
+    An ``index`` designates a draft, of which a couple's line has two. A ``position`` designates a column.
+
+    Attributes:
+        party_ids: The party id of each known member, by draft.
+        refs: The reference of each known or new member, by draft; see ``member_refs``.
+        repeats: For each draft that repeats a member, the index of her first draft.
+    """
+
+    table: ParsedTable
+    mapping: MemberColumnMapping
+    drafts: Sequence[MemberImportDraft]
+    party_ids: Mapping[int, int]
+    refs: Mapping[int, int]
+    repeats: Mapping[int, int]
+
+    def get_first_index(self, index: int) -> int:
+        """Return the index of the first draft of the member that a draft stands for."""
+        return self.repeats.get(index, index)
+
+    def get_cells(self, index: int) -> Sequence[str]:
+        draft = self.drafts[index]
+        return draft.cells or self.table.rows[draft.row].cells
+
+    def pop_extra(self, draft: MemberImportDraft, position: int) -> None:
+        """Remove a column's cell from the custom values of a draft that is being edited."""
+        title = normalize(self.mapping.get_extra_field_name(self.table, position))
+        extra = draft.values.get(KEPT_AS_EXTRA, {})
+        for name in [name for name in extra if normalize(name) == title]:
+            del extra[name]
+
+    def list_positions(self, role: ColumnRole) -> list[int]:
+        return [position for position, other in self.mapping.roles.items() if other is role]
+
+    def take_cells(self, role: ColumnRole) -> Iterator[tuple[int, int, str]]:
+        """Yield (index of the member's first draft, column, cell) for a role's filled cells, and use them up."""
+        for position in self.list_positions(role):
+            for index, draft in enumerate(self.drafts):
+                self.pop_extra(draft, position)
+                first = self.get_first_index(index)
+                if first in self.refs and (cell := self.get_cells(index)[position]):
+                    yield first, position, cell
+
+    def get_couple(self, index: int) -> tuple[int, int] | None:
+        """Return the references of the two people of a split line if both are imported, else None."""
+        first = index - 1 if self.drafts[index].is_second else index
+        second = first + 1
+        is_split = second < len(self.drafts) and self.drafts[second].is_second
+        if is_split and first in self.refs and second in self.refs:
+            return self.refs[first], self.refs[second]
+        return None
