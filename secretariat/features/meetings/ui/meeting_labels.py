@@ -1,30 +1,24 @@
-"""Format the labels, status pills and progress steps of meetings for the « Réunions » tab."""
+"""Format the labels and status pills of meetings for the « Réunions » tab."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import date
-from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date_and_time,
     format_list,
-    format_short_day_month,
     format_time,
     join_details,
 )
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
-    HELD_MEETING_STATES,
     LOCKED_MINUTES,
-    MINUTES_LABELS,
-    AttendanceStatus,
     Ballot,
     MeetingState,
     MinutesState,
@@ -37,19 +31,12 @@ from secretariat.features.meetings.text.meeting_phrases import (
     has_usual_title,
 )
 from secretariat.ui.indicator_painting import PillSpec
-from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
 
 _BALLOT_TONES: dict[Ballot, Tone] = {Ballot.OPEN: "info", Ballot.SECRET: "plum", Ballot.NONE: "neutral"}
 
 _MAX_LISTED_NAMES = 5  # further names are only counted
 _URGENT_DAYS = 2  # left for sending the convocations
-
-
-class _Step(NamedTuple):
-    key: MeetingStep
-    name: str
-    detail: str
-    is_done: bool | None  # None for a step that was skipped
+_DUES_WORDS = ("dues", "renewed")  # see ``_is_about_dues``
 
 
 def format_short_title(row: MeetingRow | MeetingDetail) -> str:
@@ -183,82 +170,17 @@ def build_voting_right_pill(row: RollEntry | RecipientRow) -> PillSpec:
     if isinstance(row, RecipientRow) and row.is_candidate:
         return PillSpec(text=_("No vote: candidate"), tone="neutral", sign="none")
 
-    # A frozen roll stores a reason as its untranslated message, with no code to tell its kind.
-    is_dues = any("dues" in message or "renewed" in message for message, _values in row.reasons)
+    is_dues = any(_is_about_dues(message) for message, _values in row.reasons)
     text = _("No vote: {reason}", reason=format_reasons(row.reasons[:1]))
     return PillSpec(text=text, tone="bad" if is_dues else "neutral", sign="act" if is_dues else "none")
 
 
-def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tuple[ProgressStep, ...]:
-    """Build the progress steps of a meeting, without those that its rules do not call for.
+def _is_about_dues(message: str) -> bool:
+    """Return whether the untranslated message of a reason for having no vote is about unpaid dues or a renewal.
 
-    Skipped steps are not marked as done. A club reaches attendance and votes through the main button.
+    A frozen roll stores only the message, with no code to tell its kind, so the words are all there is to test.
     """
-    vote_count = meeting.resolution_count or sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
-    left_out = _find_steps_left_out(meeting, is_club=is_club, has_votes=vote_count > 0)
-    steps = [step for step in _list_all_steps(meeting, vote_count) if step.key not in left_out]
-
-    current = next((step for step in steps if step.is_done is False), None)
-    return tuple(
-        ProgressStep(
-            key=step.key, name=step.name, detail=step.detail, state=_get_step_state(step.is_done, step is current)
-        )
-        for step in steps
-    )
-
-
-def _list_all_steps(meeting: MeetingDetail, vote_count: int) -> list[_Step]:
-    is_held = meeting.state in HELD_MEETING_STATES or meeting.is_past
-    is_begun = is_held or meeting.state is MeetingState.OPEN
-
-    is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
-    items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
-
-    skips_convocation = is_begun and meeting.convened_on is None
-    convocation_status, is_convened = _describe_convocation_step(meeting, is_skipped=skips_convocation)
-
-    has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
-    if meeting.totals is not None:
-        has_proxies = meeting.totals.represented > 0
-    skips_proxies = skips_convocation or (is_held and not has_proxies)
-    due_on = _("until {date}", date=format_short_day_month(meeting.proxies_due_on)) if meeting.proxies_due_on else ""
-
-    held_on = _("on {date}", date=format_short_day_month(meeting.held_on))
-    has_attendance = meeting.totals is not None or (is_held and any(meeting.presences.values()))
-    resolutions = ngettext("{count} resolution", "{count} resolutions", vote_count)
-    minutes_label = _(MINUTES_LABELS[meeting.minutes_state]) if is_held else _("afterwards")
-
-    return [
-        _Step(MeetingStep.PREPARE, _("Prepare"), items, is_ready),
-        _Step(MeetingStep.CONVENE, _("Convene"), convocation_status, is_convened),
-        _Step(MeetingStep.PROXIES, _("Proxies"), due_on, None if skips_proxies else is_begun),
-        _Step(MeetingStep.ATTEND, _("Sign in"), held_on, has_attendance),
-        _Step(MeetingStep.VOTE, pgettext("step", "Vote"), resolutions, is_held and meeting.has_results),
-        _Step(MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, meeting.minutes_state in LOCKED_MINUTES),
-    ]
-
-
-def _describe_convocation_step(meeting: MeetingDetail, *, is_skipped: bool) -> tuple[str, bool | None]:
-    """Return the step's status text and whether it is done, or None if it was skipped."""
-    if is_skipped and meeting.postponements:
-        return _("for the date of {date}", date=format_short_day_month(meeting.postponements[-1].planned_on)), None
-    if is_skipped:
-        return pgettext("convocation", "not recorded"), None
-    is_convened = meeting.convened_on is not None and not (meeting.to_send_count or meeting.unconvened)
-    return _format_convocation_status(meeting, is_convened), is_convened
-
-
-def _find_steps_left_out(meeting: MeetingDetail, *, is_club: bool, has_votes: bool) -> set[MeetingStep]:
-    left_out = set()
-    if not meeting.shows_proxies:
-        left_out.add(MeetingStep.PROXIES)
-    if meeting.is_informal or (is_club and not meeting.is_typed_up):
-        left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
-    if meeting.is_typed_up and not (meeting.postponements and meeting.mailings):
-        left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
-    if meeting.kind not in ASSEMBLIES and not has_votes:
-        left_out.add(MeetingStep.VOTE)
-    return left_out
+    return any(word in message for word in _DUES_WORDS)
 
 
 def is_held_today(meeting: MeetingDetail) -> bool:
@@ -266,39 +188,6 @@ def is_held_today(meeting: MeetingDetail) -> bool:
     if meeting.state is MeetingState.OPEN:
         return True
     return meeting.held_on == meeting.today and meeting.state not in ENDED_MEETING_STATES and not meeting.is_past
-
-
-def _get_step_state(is_done: bool | None, is_current: bool) -> StepState:
-    if is_done:
-        return "done"
-    if is_current:
-        return "current"
-    return "later"
-
-
-def _format_convocation_status(meeting: MeetingDetail, is_convened: bool) -> str:
-    if is_convened:
-        return _("on {date}", date=format_short_day_month(meeting.convened_on)) if meeting.convened_on else ""
-    if meeting.sending_id:
-        return _("sending under way")
-    if meeting.to_send_count:
-        return _("{count} to send", count=meeting.to_send_count)
-    if meeting.unconvened:
-        return _("{count} more", count=len(meeting.unconvened))
-    if not meeting.shows_deadline:
-        return _("optional")
-    if meeting.sending.is_late:
-        return _("late")
-    if meeting.sending.days_left == 0:
-        return _("today at the latest")
-    return _("until {date}", date=format_short_day_month(meeting.sending.last_on))
-
-
-def get_filter_key(kind: MeetingKind) -> str:
-    """Return the key of the filter chip for a meeting kind: ``assembly``, ``board`` or ``other``."""
-    if kind in ASSEMBLIES:
-        return "assembly"
-    return "board" if kind is MeetingKind.BOARD else "other"
 
 
 def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> str:

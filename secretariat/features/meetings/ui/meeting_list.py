@@ -5,165 +5,36 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
-from typing import Any
 
-from PySide6.QtCore import QAbstractListModel, QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QPainter, QResizeEvent
-from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+from PySide6.QtCore import QModelIndex, QPoint, QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_short_date, format_short_day_month, format_time
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
 from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
 from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.ui import meeting_labels
-from secretariat.ui import indicator_painting, theme
+from secretariat.features.meetings.rules.states import ASSEMBLIES
+from secretariat.features.meetings.ui.meeting_list_model import (
+    LINE_ROLE,
+    WIDTH,
+    MeetingDelegate,
+    MeetingListItem,
+    MeetingListModel,
+)
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, make_stack, row
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
-from secretariat.ui.widgets.table_column import TableColumn
 
-WIDTH = 304
 NARROW_WIDTH = 240
-LINE_ROLE = int(Qt.ItemDataRole.UserRole)
-_ROW_HEIGHT = 49
-_HEADING_HEIGHT = 28
 
-MeetingListItem = MeetingRow | str
-
-
-class MeetingListModel(QAbstractListModel):
-    """Hold section headings (strings) and meetings in a single column."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.lines: tuple[MeetingListItem, ...] = ()
-        self.today = date.min
-
-    def replace(self, lines: Sequence[MeetingListItem], today: date) -> None:
-        """Reset the model with new headings and meetings, and today's date."""
-        self.beginResetModel()
-        self.lines = tuple(lines)
-        self.today = today
-        self.endResetModel()
-
-    def rowCount(self, parent: QModelIndex | QPersistentModelIndex = QModelIndex()) -> int:
-        return 0 if parent.isValid() else len(self.lines)
-
-    def data(self, index: QModelIndex | QPersistentModelIndex, role: int = int(Qt.ItemDataRole.DisplayRole)) -> Any:
-        """Return the heading or meeting for `LINE_ROLE`, or its text for display and screen readers."""
-        item = self.lines[index.row()]
-        if role == LINE_ROLE:
-            return item
-        if role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.AccessibleTextRole):
-            if isinstance(item, str):
-                return item
-            pill = meeting_labels.build_list_pill(item, self.today)
-            parts = [
-                format_short_day_month(item.held_on, self.today),
-                meeting_labels.format_short_title(item),
-                meeting_labels.format_list_subtitle(item),
-            ]
-            if pill is not None:
-                parts.append(pill.text)
-            return ", ".join(parts)
-        return None
-
-    def flags(self, index: QModelIndex | QPersistentModelIndex) -> Qt.ItemFlag:
-        """Make meetings selectable and headings inert."""
-        if isinstance(self.lines[index.row()], str):
-            return Qt.ItemFlag.NoItemFlags
-        return Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable
-
-
-class MeetingDelegate(QStyledItemDelegate):
-    """Paint a meeting row: date, title, second line and status pill."""
-
-    def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
-        is_heading = isinstance(index.data(LINE_ROLE), str)
-        return QSize(WIDTH, theme.current().px(_HEADING_HEIGHT if is_heading else _ROW_HEIGHT))
-
-    def paint(
-        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
-    ) -> None:
-        """Paint a section heading, or a meeting's date, title, subtitle and status pill."""
-        item = index.data(LINE_ROLE)
-        box = option.rect
-        look = theme.current()
-        if isinstance(item, str):
-            painter.fillRect(box, look.color("window"))
-            painter.setFont(look.font("small", 600))
-            painter.setPen(look.color("text2"))
-            painter.drawText(box.adjusted(16, 0, -8, 0), int(Qt.AlignmentFlag.AlignVCenter), item)
-            return
-
-        is_selected = bool(option.state & QStyle.StateFlag.State_Selected)
-        is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
-        if is_selected:
-            background = "selected"
-        elif is_hovered:
-            background = "hover"
-        else:
-            background = "surface"
-        painter.fillRect(box, look.color(background))
-        if is_selected:
-            painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
-
-        model = index.model()
-        today = model.today if isinstance(model, MeetingListModel) else date.min
-        self.paint_date(painter, item.held_on, today, box, is_selected)
-
-        pill = meeting_labels.build_list_pill(item, today)
-        right = box.right() - 12
-        if pill is not None:
-            size = indicator_painting.pill_size(pill, True)
-            ratio = painter.device().devicePixelRatioF()
-            right -= size.width()
-            painter.drawPixmap(
-                QPoint(right, box.bottom() - 6 - size.height()), indicator_painting.pill_pixmap(pill, ratio, True)
-            )
-            right -= 6
-
-        left = box.left() + 62
-        half = box.height() // 2
-        title_font = look.font("bodyb" if is_selected else "bodym")
-        title_box = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
-        draw_elided_text(painter, title_font, "text", meeting_labels.format_short_title(item), title_box)
-        subtitle_box = QRect(left, box.top() + half, right - left, half - 5)
-        draw_elided_text(painter, look.font("small"), "text2", meeting_labels.format_list_subtitle(item), subtitle_box)
-
-    @staticmethod
-    def paint_date(painter: QPainter, day: date, today: date, box: QRect, is_selected: bool) -> None:
-        """Paint the day above the month, and the year below them if it differs from that of ``today``."""
-        look = theme.current()
-        number, _gap, month = format_short_day_month(day).partition("\u00a0")
-        year = "" if day.year == today.year else str(day.year)
-
-        # Each line is its text, its font and its share of the height.
-        lines = [(number, "sub", 4), (month, "caption" if year else "small", 3)]
-        if year:
-            lines.append((year, "caption", 3))
-        margin = 3 if year else 6
-        total_shares = sum(share for _text, _font, share in lines)
-
-        top = box.top() + margin
-        for text, font, share in lines:
-            height = (box.height() - 2 * margin) * share // total_shares
-            painter.setFont(look.font(font))
-            if is_selected:
-                color = "accent_text"
-            elif font == "sub":
-                color = "text"
-            else:
-                color = "text2"
-            painter.setPen(look.color(color))
-            flags = int(Qt.AlignmentFlag.AlignCenter) | int(Qt.TextFlag.TextDontClip)
-            painter.drawText(QRect(box.left() + 12, top, 42, height), flags, text)
-            top += height
+_ALL_CHIP = "all"
+_ASSEMBLY_CHIP = "assembly"
+_BOARD_CHIP = "board"
+_OTHERS_CHIP = "other"  # opens a menu of the other kinds of meeting
 
 
 class _MeetingListView(QListView):
@@ -205,15 +76,15 @@ class MeetingList(QFrame):
         self._rows: tuple[MeetingRow, ...] = ()
         self._today = date.min
         self._search_texts: Mapping[int, str] = {}
-        self._kind: str = ""
+        self._other_kind: MeetingKind | None = None  # chosen under « Others »; it overrides the chips
         self._is_resetting = False
 
         self.search = SearchField(_("Meeting, resolution…"))
         self.chips = ChipBar()
-        self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
-        self.chips.add_state("assembly", _("General"))
-        self.chips.add_state("board", pgettext("short", "Board"))
-        self.others = self.chips.add_field("other", _("Others"))
+        self.chips.add_state(_ALL_CHIP, pgettext("meetings", "All"), checked=True)
+        self.chips.add_state(_ASSEMBLY_CHIP, _("General"))
+        self.chips.add_state(_BOARD_CHIP, pgettext("short", "Board"))
+        self.others = self.chips.add_field(_OTHERS_CHIP, _("Others"))
 
         self._model = MeetingListModel()
         self.view = _MeetingListView()
@@ -233,9 +104,9 @@ class MeetingList(QFrame):
         filters.add(row(self.chips, None))
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(top, filters)
-        holder = Panel("surface", margins=(0,))
-        holder.add(None, self.empty, None)
-        self._middle = make_stack(self.view, holder)
+        self._empty_panel = Panel("surface", margins=(0,))
+        self._empty_panel.add(None, self.empty, None)
+        self._middle = make_stack(self.view, self._empty_panel)
         content.add((self._middle, 1))
         self.setLayout(row((content, 1), divider_line(vertical=True), spacing=0))
         self._connect_signals()
@@ -245,7 +116,7 @@ class MeetingList(QFrame):
         self.search.list_focus_requested.connect(self.view.setFocus)
         self.chips.chosen.connect(self._choose_chip)
         self.others.clicked.connect(self._open_others)
-        self.others.removed.connect(lambda: self._choose_chip("all"))
+        self.others.removed.connect(lambda: self._choose_chip(_ALL_CHIP))
         self.view.item_activated.connect(self.entered)
         self.view.edit_requested.connect(self.edit_requested)
         self.view.menu_requested.connect(self.menu_requested)
@@ -262,7 +133,7 @@ class MeetingList(QFrame):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the least used filter, « Others », when the list is narrow."""
         super().resizeEvent(event)
-        self.chips.show_field("other", self.width() >= WIDTH)
+        self.chips.show_field(_OTHERS_CHIP, self.width() >= WIDTH)
 
     def show_rows(
         self,
@@ -300,17 +171,18 @@ class MeetingList(QFrame):
     def clear_filters(self) -> None:
         """Clear the search and the filter chips."""
         self.search.clear()
-        self._choose_chip("all")
+        self._choose_chip(_ALL_CHIP)
 
     def _apply_filters(self, keep_id: int | None = None) -> None:
-        current = self.current()
+        selected = self.current()
         wanted_id = keep_id
-        if wanted_id is None and current:
-            wanted_id = current.id
+        if wanted_id is None and selected:
+            wanted_id = selected.id
 
         query = self.search.text()
-        kind = self._kind or self.chips.current()
-        matches = [meeting for meeting in self._rows if _has_kind(meeting, kind) and self._matches(meeting, query)]
+        matches = [
+            meeting for meeting in self._rows if self._has_chosen_kind(meeting) and self._matches(meeting, query)
+        ]
 
         lines: list[MeetingListItem] = []
         for title, is_past in ((_("Upcoming"), False), (_("Past"), True)):
@@ -322,12 +194,21 @@ class MeetingList(QFrame):
         self._model.replace(lines, self._today)
         self._is_resetting = False
 
-        self._middle.setCurrentIndex(0 if lines else 1)
+        self._middle.setCurrentWidget(self.view if lines else self._empty_panel)
         if not lines:
             self._update_empty_state()
             self.chosen.emit(None)
-        elif not self.select_meeting(wanted_id):
+            return
+
+        is_wanted_listed = self.select_meeting(wanted_id)
+        if not is_wanted_listed:
             self.select_meeting(matches[0].id)
+
+    def _has_chosen_kind(self, meeting: MeetingRow) -> bool:
+        if self._other_kind is not None:
+            return meeting.kind is self._other_kind
+        chip = self.chips.current()
+        return not chip or chip in (_ALL_CHIP, _get_chip(meeting.kind))
 
     def _matches(self, meeting: MeetingRow, query: str) -> bool:
         if matches_search_key(query, meeting.search_key):
@@ -349,9 +230,9 @@ class MeetingList(QFrame):
             )
 
     def _choose_chip(self, key: str) -> None:
-        self._kind = ""
+        self._other_kind = None
         self.others.set_value("")
-        if self.chips.current() != key and key in ("all", "assembly", "board"):
+        if self.chips.current() != key and key in (_ALL_CHIP, _ASSEMBLY_CHIP, _BOARD_CHIP):
             self.chips.chip(key).setChecked(True)
         self._apply_filters()
 
@@ -362,12 +243,12 @@ class MeetingList(QFrame):
         if has_commissions:
             kinds.append(MeetingKind.COMMISSION)
         for kind in kinds:
-            menu.addAction(_(MEETING_KIND_LABELS[kind])).triggered.connect(partial(self._choose_kind, kind.value))
+            menu.addAction(_(MEETING_KIND_LABELS[kind])).triggered.connect(partial(self._choose_kind, kind))
         self.others.open_menu(menu)
 
-    def _choose_kind(self, kind: str, _checked: bool = False) -> None:
-        self._kind = kind
-        self.others.set_value(_(MEETING_KIND_LABELS[MeetingKind(kind)]))
+    def _choose_kind(self, kind: MeetingKind, _checked: bool = False) -> None:
+        self._other_kind = kind
+        self.others.set_value(_(MEETING_KIND_LABELS[kind]))
         self._apply_filters()
 
     def _on_current_changed(self, current: QModelIndex, _previous: QModelIndex) -> None:
@@ -376,29 +257,8 @@ class MeetingList(QFrame):
             self.chosen.emit(item)
 
 
-def _has_kind(meeting: MeetingRow, kind: str) -> bool:
-    """Return whether a meeting passes the filter ``kind``, which is the key of a chip or a kind of meeting."""
-    return kind in ("all", "", meeting_labels.get_filter_key(meeting.kind), meeting.kind.value)
-
-
-def build_meeting_list_columns() -> tuple[TableColumn, ...]:
-    """Build the columns used to export or print the list of meetings."""
-    return (
-        TableColumn(key="reference", title=lambda: _("Reference"), width=110),
-        TableColumn(key="title", title=lambda: _("Title"), width=240),
-        TableColumn(
-            key="day",
-            title=lambda: _("Day"),
-            text=lambda row: format_short_date(row.held_on),
-            value=lambda row: row.held_on,
-            width=80,
-        ),
-        TableColumn(key="hour", title=lambda: _("Time"), text=lambda row: format_time(row.starts), width=70),
-        TableColumn(key="place", title=lambda: _("Place"), width=200),
-        TableColumn(
-            key="minutes",
-            title=lambda: _("Minutes"),
-            text=lambda row: meeting_labels.format_minutes_state(row.minutes_state, row.has_short_minutes),
-            width=130,
-        ),
-    )
+def _get_chip(kind: MeetingKind) -> str:
+    """Return the key of the filter chip that covers a kind of meeting."""
+    if kind in ASSEMBLIES:
+        return _ASSEMBLY_CHIP
+    return _BOARD_CHIP if kind is MeetingKind.BOARD else _OTHERS_CHIP

@@ -1,62 +1,43 @@
-"""Show one meeting: its header and steps, its agenda and its quorum."""
+"""Show one meeting: its header and steps, above the cards of its agenda, documents and rules."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
 from datetime import date
-from functools import partial
-from typing import Any
 
-from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QDropEvent, QKeyEvent, QMouseEvent, QPainter, QResizeEvent
+from PySide6.QtCore import Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import (
-    QAbstractItemView,
     QBoxLayout,
     QFrame,
-    QMenu,
     QStackedWidget,
-    QStyle,
-    QStyledItemDelegate,
-    QStyleOptionViewItem,
     QWidget,
 )
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, join_details
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.roles import Permission
-from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
-from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
 from secretariat.features.meetings.routes import MeetingStep
-from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
-from secretariat.features.meetings.rules.presence import QuorumCount
-from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text
 from secretariat.features.meetings.rules.states import (
-    ENDED_MEETING_STATES,
     HELD_MEETING_STATES,
     LOCKED_MINUTES,
-    AssemblyPart,
-    Ballot,
     MeetingState,
 )
-from secretariat.features.meetings.text.meeting_phrases import format_vote_count
-from secretariat.features.meetings.text.quorum import explain_quorum, format_quorum_summary
 from secretariat.features.meetings.ui import meeting_labels
+from secretariat.features.meetings.ui.agenda_card import AgendaCard
 from secretariat.features.meetings.ui.deadlines_card import MeetingDeadlinesCard
 from secretariat.features.meetings.ui.documents_card import DocumentsCard
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
+from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
+from secretariat.features.meetings.ui.quorum_card import MeetingQuorumCard
 from secretariat.features.meetings.ui.statute_checks_card import StatuteChecksCard
-from secretariat.ui import indicator_painting, theme
-from secretariat.ui.icons import icon_pixmap
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.master_detail_page import DetailHeading
-from secretariat.ui.permissions import needs, restrict
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -64,396 +45,17 @@ from secretariat.ui.widgets.basic_controls import (
     divider_line,
     fill_layout,
     icon_button,
-    label,
     row,
     set_layout_spacing,
-    wrap_layout,
 )
-from secretariat.ui.widgets.charts import Gauge, Legend
-from secretariat.ui.widgets.inspector_items import draw_elided_text
-from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, SectionTitle
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.progress_stepper import ProgressStepper
-from secretariat.ui.widgets.text_list import TextList
 
 RIGHT_WIDTH = 352
 SIDE_WIDTH = 440
 _STACKED_BELOW_WIDTH = 820
 _UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
-_ROW_HEIGHT = 39
-_MENU_BUTTON_WIDTH = 40
-
-
-class MeetingQuorumCard(CardPanel):
-    """Show the required quorum and the attendance recorded so far."""
-
-    roll_requested = Signal()
-    tool_requested = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
-        self.heading = SectionTitle(_("Quorum"), role="sub")
-        self.article = label("", "small")
-        self.heading.layout_().addWidget(self.article)
-
-        self.gauge = Gauge(160)
-        self.legend = Legend()
-        self.sentence = label("", "small", wrap=True)
-        self.steps = label("", "small", wrap=True)
-        self.steps.hide()
-
-        self.roll = button(_("Electoral roll"), "link", compact=True, on=self.roll_requested.emit)
-        self.tool_link = button("", "link", compact=True, on=self.tool_requested.emit)
-        self.compute = button(_("Show the calculation"), "link", compact=True, on=self.toggle_computation)
-
-        self.add(
-            self.heading,
-            row(None, self.gauge, None),
-            self.legend,
-            self.sentence,
-            self.steps,
-            row(self.roll, None, self.compute),
-            row(self.tool_link, None),
-        )
-
-    def toggle_computation(self) -> None:
-        """Show or hide the steps that compute the quorum."""
-        self.steps.setVisible(self.steps.isHidden())
-        self.show_tool_link(self.tool_link.text())
-        self.compute.setText(_("Show the calculation") if self.steps.isHidden() else _("Hide the calculation"))
-
-    def show_tool_link(self, title: str) -> None:
-        """Offer, under the computation, the tool of an optional feature for the roll; an empty title hides it."""
-        self.tool_link.setText(title)
-        self.tool_link.setVisible(bool(title) and not self.steps.isHidden())
-
-    def show_quorum(self, roll: RollDetail, count: QuorumCount) -> None:
-        """Show the quorum of a roll against the attendance counted."""
-        quorum = roll.quorum if roll.quorum.base == count.base else roll.opening_quorum
-        parts = _build_attendance_parts(count)
-        attending_count = count.counted
-        needed = quorum.threshold or 0
-
-        self.legend.set_parts([part for part in parts if part.value])
-        self.legend.setVisible(bool(attending_count))
-        self.heading.text.setText(_("Quorum") if attending_count or quorum.threshold is None else _("Quorum to reach"))
-        self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
-
-        if attending_count:
-            figure = str(attending_count)
-            caption = _("for {needed} required", needed=needed)
-        else:
-            figure = str(needed)
-            caption = _("required of {base}", base=quorum.base)
-        sentence = format_quorum_summary(quorum)
-        self.gauge.set_gauge(
-            parts,
-            total=max(quorum.base, 1),
-            threshold=needed,
-            figure=figure,
-            caption=caption,
-            sentence=_("Quorum: {figure} {caption}. {sentence}", figure=figure, caption=caption, sentence=sentence),
-        )
-        self.gauge.setVisible(quorum.threshold is not None)
-
-        has_members = quorum.member_count or attending_count
-        self.sentence.setText(sentence if has_members else capitalise_first(format_vote_count(0)))
-        self.steps.setText(
-            "\n".join(f"{number}. {step}" for number, step in enumerate(explain_quorum(quorum), start=1))
-        )
-
-
-def _build_attendance_parts(count: QuorumCount) -> list[BarPart]:
-    """Build the segments of the gauge: one for each way of attending that counts, labelled with its number."""
-
-    def build_part(value: int, token: str, text: str) -> BarPart:
-        return BarPart(value=value, token=token, text=f"{value:n} {text}")
-
-    parts = [build_part(count.room, "info_fill", _("in person"))]
-    if count.counts_remote:
-        parts.append(build_part(count.remote, "accent", _("remotely")))
-    if count.counts_represented:
-        text = ngettext("member represented", "members represented", count.represented)
-        parts.append(build_part(count.represented, "plum_fill", text))
-    parts.append(build_part(count.advance, "warn_fill", _("by advance vote")))
-    return parts
-
-
-class _AgendaItemDelegate(QStyledItemDelegate):
-    def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
-        return QSize(200, theme.current().px(_ROW_HEIGHT))
-
-    def paint(
-        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
-    ) -> None:
-        view = self.parent()
-        assert isinstance(view, AgendaList)
-        item = view.rows[index.row()]
-        look = theme.current()
-        box = option.rect
-
-        has_focus = bool(option.state & QStyle.StateFlag.State_HasFocus)
-        is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
-        if has_focus:
-            painter.fillRect(box, look.color("selected"))
-            painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
-        elif is_hovered:
-            painter.fillRect(box, look.color("hover"))
-
-        half = box.height() // 2
-        subtitle = format_agenda_item_subtitle(item)
-        title_height = half if subtitle else box.height()
-        painter.setFont(look.font("small", 600))
-        painter.setPen(look.color("text2"))
-        number_box = QRect(box.left() + 16, box.top() + 1, 26, title_height)
-        painter.drawText(number_box, int(Qt.AlignmentFlag.AlignVCenter), str(item.position))
-
-        # The menu button and the pills take their width from the right edge.
-        more = icon_pixmap("more", "text2", 16, painter.device().devicePixelRatioF())
-        painter.drawPixmap(QPoint(box.right() - 31, box.center().y() - 8), more)
-        pill = meeting_labels.build_ballot_pill(item.ballot)
-        right = self._paint_pill(painter, pill, box, box.right() - _MENU_BUTTON_WIDTH)
-        if item.is_late:
-            late = indicator_painting.PillSpec(text=_("Not on the convocation"), tone="warn", sign="act")
-            right = self._paint_pill(painter, late, box, right - 6)
-
-        left = box.left() + 44
-        width = right - left - 8
-        draw_elided_text(
-            painter, look.font("bodym"), "text", item.title, QRect(left, box.top() + 1, width, title_height)
-        )
-        draw_elided_text(painter, look.font("small"), "text2", subtitle, QRect(left, box.top() + half, width, half - 1))
-
-    @staticmethod
-    def _paint_pill(painter: QPainter, pill: indicator_painting.PillSpec, box: QRect, right: int) -> int:
-        """Paint a small pill that ends at ``right``, and return where it starts."""
-        size = indicator_painting.pill_size(pill, True)
-        left = right - size.width()
-        pixmap = indicator_painting.pill_pixmap(pill, painter.device().devicePixelRatioF(), True)
-        painter.drawPixmap(QPoint(left, box.center().y() - size.height() // 2), pixmap)
-        return left
-
-
-def format_agenda_item_subtitle(item: AgendaRow) -> str:
-    """Format an agenda item's second line: extraordinary part, presenter and first line of details."""
-    details = item.details.strip().split("\n")[0]
-    part = _("Extraordinary part") if item.part is AssemblyPart.EXTRAORDINARY else ""
-    return join_details(part, item.presenter, details)
-
-
-def _format_accessible_text(item: AgendaRow) -> str:
-    parts = (
-        str(item.position),
-        item.title,
-        format_agenda_item_subtitle(item),
-        meeting_labels.build_ballot_pill(item.ballot).text,
-    )
-    return ", ".join(filter(None, parts))
-
-
-class AgendaList(TextList):
-    """List agenda items. ``moved`` carries an item's id and its new position, from 1.
-
-    ``opened``, ``removed``, ``resolution_requested`` and ``election_requested`` carry the item's row;
-    ``part_requested`` also the target part of a mixed assembly.
-    """
-
-    moved = Signal(int, int)
-    opened = Signal(object)
-    removed = Signal(object)
-    resolution_requested = Signal(object)
-    election_requested = Signal(object)
-    report_requested = Signal()
-    part_requested = Signal(object, object)
-    add_requested = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.setItemDelegate(_AgendaItemDelegate(self))
-        self.setFrameShape(QFrame.Shape.NoFrame)
-        self.setMouseTracking(True)
-        self.setDragDropMode(QAbstractItemView.DragDropMode.InternalMove)
-        self.setDefaultDropAction(Qt.DropAction.MoveAction)
-        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.setAccessibleName(_("Agenda"))
-        self.setToolTip(_("Double-click an item to edit it. Drag it to move it."))
-
-        self.rows: list[AgendaRow] = []
-        self.doubleClicked.connect(lambda index: self.opened.emit(self.rows[index.row()]))
-        self._is_fixed = False
-        self._is_mixed = False
-
-    def set_items(self, items: Sequence[AgendaRow], *, is_fixed: bool, is_mixed: bool = False) -> None:
-        """Show the agenda items; ``is_fixed`` if the meeting is over, ``is_mixed`` if it has two parts."""
-        current = self.current_row()
-        self._is_fixed = is_fixed
-        self._is_mixed = is_mixed
-        self.setDragEnabled(not is_fixed)
-
-        # After the meeting, a standard text such as « L’assemblée approuve… » would read as its decision.
-        self.rows = [replace(item, details=omit_standard_text(item.details)) if is_fixed else item for item in items]
-        self.set_texts([_format_accessible_text(item) for item in self.rows])
-        if current is not None:
-            self.setCurrentRow(next((number for number, item in enumerate(items) if item.id == current.id), -1))
-        self.setFixedHeight(theme.current().px(_ROW_HEIGHT) * max(1, len(items)) + 2)
-
-    def current_row(self) -> AgendaRow | None:
-        return self.rows[self.currentRow()] if self.currentIndex().isValid() else None
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Move the item on Alt+Up or Alt+Down, open it on Enter or F2, and remove it on Delete."""
-        row = self.current_row()
-        alt = event.modifiers() & Qt.KeyboardModifier.AltModifier
-        step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
-        if row is not None and alt and step is not None and not self._is_fixed:
-            if 1 <= row.position + step <= self.count():
-                self.moved.emit(row.id, row.position + step)
-        elif row is not None and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_F2):
-            self.opened.emit(row)
-        elif row is not None and event.key() == Qt.Key.Key_Delete:
-            self.removed.emit(row)
-        else:
-            super().keyPressEvent(event)
-
-    def dropEvent(self, event: QDropEvent) -> None:
-        """Emit `moved` with the dragged item's new position, without reordering the list itself."""
-        row = self.current_row()
-        point = event.position().toPoint()
-        index = self.indexAt(point)
-        target = index.row() if index.isValid() else self.count()
-        if index.isValid() and point.y() > self.visualRect(index).center().y():
-            target += 1
-
-        event.setDropAction(Qt.DropAction.IgnoreAction)
-        event.accept()
-        if row is not None:
-            position = target if target >= row.position else target + 1
-            if position != row.position:
-                self.moved.emit(row.id, position)
-
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Open the item's menu when the dots at its right edge are clicked."""
-        super().mouseReleaseEvent(event)
-        row = self.current_row()
-        point = event.position().toPoint()
-        is_on_dots = point.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH and self.indexAt(point).isValid()
-        if row is not None and is_on_dots and event.button() is Qt.MouseButton.LeftButton:
-            self.build_item_menu(row).popup(event.globalPosition().toPoint())
-
-    def contextMenuEvent(self, event: Any) -> None:
-        row = self.current_row()
-        if row is None:
-            return
-        self.build_item_menu(row).exec(event.globalPos())
-
-    def build_item_menu(self, row: AgendaRow) -> QMenu:
-        """Build the context menu of an agenda item."""
-        menu = PlainMenu(self)
-        menu.addAction(_("Edit"), lambda: self.opened.emit(row), needs=Permission.SECRETARIAT)
-        if row.subject is AgendaSubject.ACTIVITY:
-            menu.addAction(_("Open the annual report"), self.report_requested.emit)
-
-        def add_change(text: str, on: Callable[[], None], *, applies: bool = True) -> None:
-            """Add an entry that changes the agenda, hidden once the meeting is over."""
-            action = menu.addAction(text, on, needs=Permission.SECRETARIAT)
-            action.setVisible(applies and not self._is_fixed)
-
-        if row.ballot is not Ballot.NONE:
-            add_change(_("Resolution and voting rule…"), lambda: self.resolution_requested.emit(row))
-            add_change(_("Election and candidates…"), lambda: self.election_requested.emit(row))
-        if self._is_mixed:
-            is_ordinary = row.part is AssemblyPart.ORDINARY
-            other = AssemblyPart.EXTRAORDINARY if is_ordinary else AssemblyPart.ORDINARY
-            text = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
-            add_change(text, lambda: self.part_requested.emit(row, other))
-
-        add_change(_("Move up"), lambda: self.moved.emit(row.id, row.position - 1), applies=row.position > 1)
-        add_change(
-            _("Move down"), lambda: self.moved.emit(row.id, row.position + 1), applies=row.position < self.count()
-        )
-        add_change(_("Remove"), lambda: self.removed.emit(row))
-        return menu
-
-
-class AgendaCard(CardPanel):
-    """Show the agenda, a link to add an item, and the items suggested by earlier meetings.
-
-    ``suggestions_accepted`` carries the keys of the suggestions to add.
-    """
-
-    add_requested = Signal()
-    suggestions_accepted = Signal(object)
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(margins=(0, 10, 0, 8), spacing=6, parent=parent)
-        self.heading = SectionTitle(
-            _("Agenda"),
-            link=_("Add an item"),
-            on_link=self.add_requested.emit,
-            needs=Permission.SECRETARIAT,
-            icon="plus",
-            role="sub",
-        )
-        self.heading.setContentsMargins(16, 0, 16, 0)
-        self.items = AgendaList()
-        self.empty = label("", "small", wrap=True)
-        self.empty.setContentsMargins(16, 0, 16, 6)
-        self._suggestions: tuple[AgendaSuggestion, ...] = ()
-        self.suggestions_button = button("", "link", icon="undo", compact=True, on=self._open_suggestions_menu)
-        holder = wrap_layout(row(self.suggestions_button, None, margins=(10, 0, 16, 0)))
-        self._suggestions_row = holder
-        self.add(self.heading, self.items, self.empty, holder)
-
-    def show_suggestions(self, suggestions: Sequence[AgendaSuggestion]) -> None:
-        """Show how many agenda items earlier meetings left for this one."""
-        self._suggestions = tuple(suggestions)
-        count = len(self._suggestions)
-        self.suggestions_button.setText(
-            ngettext(
-                "{count} item carried over from earlier meetings",
-                "{count} items carried over from earlier meetings",
-                count,
-            )
-        )
-        self.suggestions_button.setToolTip(
-            "\n".join(f"{suggestion.title} ({suggestion.why})" for suggestion in self._suggestions)
-        )
-        self._suggestions_row.setVisible(bool(self._suggestions))
-
-    def build_suggestions_menu(self) -> QMenu:
-        """Build the menu that adds one or all of the suggested items to the agenda."""
-        menu = PlainMenu(self)
-        if len(self._suggestions) > 1:
-            menu.addAction(_("Add all to the agenda")).triggered.connect(
-                lambda: self.suggestions_accepted.emit(tuple(suggestion.key for suggestion in self._suggestions))
-            )
-            menu.addSeparator()
-        for suggestion in self._suggestions:
-            text = f"{_(SUGGESTION_LABELS[suggestion.kind])} : {suggestion.title}"
-            menu.addAction(text).triggered.connect(partial(self._on_suggestion_chosen, suggestion.key))
-        return menu
-
-    @needs(Permission.SECRETARIAT)
-    def _open_suggestions_menu(self) -> None:
-        self.build_suggestions_menu().popup(
-            self.suggestions_button.mapToGlobal(self.suggestions_button.rect().bottomLeft())
-        )
-
-    def _on_suggestion_chosen(self, key: str, _checked: bool = False) -> None:
-        self.suggestions_accepted.emit((key,))
-
-    def show_detail(self, detail: MeetingDetail) -> None:
-        """Show the agenda of a meeting."""
-        is_over = detail.state in ENDED_MEETING_STATES
-        self.items.set_items(detail.agenda, is_fixed=is_over, is_mixed=detail.kind is MeetingKind.MIXED)
-        self.items.setVisible(bool(detail.agenda))
-        self.empty.setVisible(not detail.agenda)
-        self.empty.setText(
-            _("No item yet.") if detail.is_informal else _("The agenda is empty. Only listed items can be voted on.")
-        )
-        if self.heading.link is not None:
-            self.heading.link.setVisible(not is_over)
 
 
 def _is_coming(detail: MeetingDetail) -> bool:
@@ -541,12 +143,11 @@ class MeetingView(QFrame):
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
         self.unfold_button = button(_("Show the voters and deadlines"), "link", compact=True, on=self._unfold)
         self.summary_panel.add(self.rules, self.quorum, row(self.unfold_button, None), None)
-        self.right = self.summary_panel
 
         body = Panel("window", margins=(20, 12, 20, 16), spacing=0)
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight)
         set_layout_spacing(self._columns, spacing=16)
-        fill_layout(self._columns, (left, 1), self.right)
+        fill_layout(self._columns, (left, 1), self.summary_panel)
         body.add(self._columns)
 
         self.side = QStackedWidget()
@@ -556,17 +157,15 @@ class MeetingView(QFrame):
         self.setLayout(
             column(head, divider_line(), (row((self._scroller, 1), self._edge, self.side, spacing=0), 1), spacing=0)
         )
-        self.right.setFixedWidth(RIGHT_WIDTH)
+        self.summary_panel.setFixedWidth(RIGHT_WIDTH)
         self.show_side(None)
 
     def _build_advice_strips(self) -> None:
         self.statutes_offer = ResultStrip("info")
         self.guardian_warning = ResultStrip("warn")
         self.statutes_offer.add_action(button(_("Answer the questions"), on=self.rules.statutes_requested.emit))
-        self._minor_id = 0
-        self.guardian_warning.add_action(
-            button(_("Open the record"), on=lambda: self.member_requested.emit(self._minor_id))
-        )
+        self._minor_id: int | None = None  # the first minor whose guardian is missing
+        self.guardian_warning.add_action(button(_("Open the record"), on=self._open_minor_record))
 
         self.later_statutes = ResultStrip("warn")
         self.later_statutes.add_action(
@@ -578,6 +177,10 @@ class MeetingView(QFrame):
         self.departures_button = button(_("Record departures…"))
         self.renewal_warning.add_action(self.departures_button)
         self.show_unrenewed(())
+
+    def _open_minor_record(self) -> None:
+        if self._minor_id is not None:
+            self.member_requested.emit(self._minor_id)
 
     def show_meeting(
         self,
@@ -593,7 +196,7 @@ class MeetingView(QFrame):
         self._update_header()
         spec = meeting_labels.build_meeting_state_pill(detail)
         self.pill.set_state(spec.text, spec.tone, spec.sign)
-        self.rail.set_steps(meeting_labels.build_meeting_steps(detail, is_club=self._is_club))
+        self.rail.set_steps(build_meeting_steps(detail, is_club=self._is_club))
 
         self.agenda.show_detail(detail)
         is_coming = _is_coming(detail)
@@ -604,7 +207,7 @@ class MeetingView(QFrame):
         self.rules.show_detail(detail, plan if is_coming else None, has_children=has_children)
         self.quorum.roll.setVisible(detail.kind in ASSEMBLIES)
         self._show_optional_cards()
-        self.right.setVisible(self.side.isHidden() and not detail.is_informal)
+        self.summary_panel.setVisible(self.side.isHidden() and not detail.is_informal)
         self._update_main_button(detail)
 
     def _show_optional_cards(self) -> None:
@@ -655,7 +258,7 @@ class MeetingView(QFrame):
         self.statutes_offer.setVisible(offers_statutes)
 
         names = list(minors_without_guardian.values())
-        self._minor_id = next(iter(minors_without_guardian), 0)
+        self._minor_id = next(iter(minors_without_guardian), None)
         title = ngettext("{count} minor has no legal guardian", "{count} minors have no legal guardian", len(names))
         if names:
             advice = _("Enter the legal guardian before convening: {names}.", names=format_truncated_names(names))
@@ -716,7 +319,7 @@ class MeetingView(QFrame):
 
         self.side.setVisible(widget is not None)
         self._edge.setVisible(widget is not None)
-        self.right.setVisible(widget is None and not (self.detail is not None and self.detail.is_informal))
+        self.summary_panel.setVisible(widget is None and not (self.detail is not None and self.detail.is_informal))
         self._update_side_layout()
 
     @property
@@ -753,5 +356,5 @@ class MeetingView(QFrame):
         wanted = QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight
         if self._columns.direction() != wanted:
             self._columns.setDirection(wanted)
-            self.right.setMinimumWidth(0 if is_narrow else RIGHT_WIDTH)
-            self.right.setMaximumWidth(_UNLIMITED_WIDTH if is_narrow else RIGHT_WIDTH)
+            self.summary_panel.setMinimumWidth(0 if is_narrow else RIGHT_WIDTH)
+            self.summary_panel.setMaximumWidth(_UNLIMITED_WIDTH if is_narrow else RIGHT_WIDTH)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QPoint
@@ -137,7 +136,8 @@ class MinuteBookView(MeetingSubview):
         self.table = RowTableView(self.model, row_height=46, name=_("Register of minutes"))
         self.table.column_layout.set_shown("fingerprint", context.member_kind.has_organisations)
         empty_state = EmptyState("lock", _("The minute book is empty"), _("Finished notes and minutes appear here."))
-        self._stack = make_stack(self.table, make_centred_panel(empty_state))
+        self._empty_panel = make_centred_panel(empty_state)
+        self._stack = make_stack(self.table, self._empty_panel)
         card = wrap_in_card(self._stack)
 
         self.open_button = button(_("Open the archived PDF"), icon="file", on=self.open_pdf)
@@ -208,7 +208,7 @@ class MinuteBookView(MeetingSubview):
         if rows and self.table.current_row() is None:
             self.table.select_id(rows[-1].id)
 
-        self._stack.setCurrentIndex(0 if rows else 1)
+        self._stack.setCurrentWidget(self.table if rows else self._empty_panel)
         self.print_button.setEnabled(bool(rows))
         self.open_button.setEnabled(self.table.current_row() is not None)
         self.header.set_texts(
@@ -244,7 +244,8 @@ class MinuteBookView(MeetingSubview):
             "Do this only if you know the cause, such as a backup restored on purpose. This computer will not show "
             "the warning again, but documents already sent will still show the difference."
         )
-        if self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Ignore")):
+        is_confirmed = self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Ignore"))
+        if is_confirmed:
             minute_book = self._app.minute_book
             act(
                 self._context,
@@ -259,10 +260,10 @@ class MinuteBookView(MeetingSubview):
         for key in ("sealed", "kind"):
             self.table.column_layout.set_shown(key, self.width() >= _ALL_COLUMNS_WIDTH)
 
-    def _show_context_menu(self, position: QPoint, lines: Any) -> None:
-        if not lines:
+    def _show_context_menu(self, position: QPoint, seals: Sequence[SealRow]) -> None:
+        if not seals:
             return
-        seal: SealRow = lines[0]
+        seal = seals[0]
         menu = PlainMenu(self)
         menu.addAction(_("Open the archived PDF"), self.open_pdf)
         menu.addAction(_("Copy the fingerprint"), lambda: QGuiApplication.clipboard().setText(seal.printed))

@@ -36,7 +36,8 @@ from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, Mee
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
 from secretariat.features.meetings.ui.meeting_labels import is_held_today
-from secretariat.features.meetings.ui.meeting_list import MeetingList, build_meeting_list_columns
+from secretariat.features.meetings.ui.meeting_list import MeetingList
+from secretariat.features.meetings.ui.meeting_list_columns import build_meeting_list_columns
 from secretariat.features.meetings.ui.meeting_menus import MeetingMenus
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change

@@ -22,8 +22,9 @@ from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.ui.meeting_labels import build_list_pill, build_meeting_steps
-from secretariat.features.meetings.ui.meeting_list import MeetingDelegate
+from secretariat.features.meetings.ui.meeting_labels import build_list_pill
+from secretariat.features.meetings.ui.meeting_list_model import MeetingDelegate
+from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.commands import AddMember, ChangeState
 from secretariat.features.members.rules.members import Channel, State

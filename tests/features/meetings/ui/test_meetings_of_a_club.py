@@ -23,7 +23,7 @@ from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.agenda_item_editor import AgendaItemEditor
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps
+from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
 from secretariat.features.meetings.ui.statute_checks_card import _evaluate_rules

@@ -19,7 +19,7 @@ from secretariat.features.meetings.commands import RecordPresence, SaveAgendaIte
 from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectSendingDates
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
-from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps
+from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.rules.members import Channel
 from secretariat.startup.ui.main_window import MainWindow

@@ -21,7 +21,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, NewMeetingRoute
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
-from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps, format_short_title
+from secretariat.features.meetings.ui.meeting_labels import format_short_title
+from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
