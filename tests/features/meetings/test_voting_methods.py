@@ -12,8 +12,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.commands import RecordRound, SaveCandidate
-from secretariat.features.meetings.voting.service.election_results import InvalidSlateError
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
+from secretariat.features.meetings.voting.service.slate_votes import InvalidSlateError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.minutes_votes import written

@@ -63,11 +63,11 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import (
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.features.meetings.voting.seat_checks import check_seats_allowed
-from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution
-from secretariat.features.meetings.voting.service.election_rounds import save_round_count
-from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
+from secretariat.features.meetings.voting.service.resolution_records import delete_placeholder_resolutions
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import check_no_excess_votes
+from secretariat.features.meetings.voting.service.round_counts import save_round_count
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
+from secretariat.features.meetings.voting.service.slate_votes import delete_slate_resolution
 from secretariat.features.meetings.voting.unrenewed_terms import (
     is_replaced,
     load_departed_ids,

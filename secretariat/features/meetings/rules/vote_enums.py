@@ -37,6 +37,9 @@ class ResolutionState(TextChoices):
     NOT_PUT = "not_put", N_("Not put to the vote")  # the quorum was lost, or time ran out
 
 
+UNDECIDED_RESOLUTION_STATES = (ResolutionState.PENDING, ResolutionState.OPEN)
+
+
 class BallotChoice(TextChoices):
     FOR = "for", N_("For")
     AGAINST = "against", N_("Against")

@@ -49,7 +49,7 @@ class AgendaActions(MeetingsServiceBase):
 
     def remove_agenda_item(self, item_id: int, version: int | None = None) -> None:
         """Delete an agenda item and its prepared votes. Raises ``UserError`` if it was already voted on."""
-        from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
+        from secretariat.features.meetings.voting.service.resolution_records import delete_votes
 
         with self._store.write() as unit:
             item = unit.load(MeetingAgendaItem, item_id, version)

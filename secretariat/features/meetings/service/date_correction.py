@@ -42,7 +42,7 @@ from secretariat.features.meetings.service.postponement import record_postponeme
 from secretariat.features.meetings.text.meeting_phrases import format_default_meeting_title
 from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
-from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
+from secretariat.features.meetings.voting.service.resolution_records import set_majority_rule
 
 
 @contextmanager

@@ -294,7 +294,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
 
     def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
         """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
-        from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
+        from secretariat.features.meetings.voting.service.resolution_records import delete_votes
 
         with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)

@@ -27,7 +27,7 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
         if not before:
             continue
 
-        from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
+        from secretariat.features.meetings.voting.service.resolution_records import set_majority_rule
         from secretariat.features.meetings.voting.service.vote_recalculation import decide_typed_up_vote_again
 
         item = unit.get(MeetingAgendaItem, item_id)

@@ -35,7 +35,7 @@ from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, S
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
 from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
-from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
+from secretariat.features.meetings.voting.service.resolution_records import set_majority_rule
 from secretariat.pdf.enclosures import extract_page_texts, sanitize_pdf
 
 

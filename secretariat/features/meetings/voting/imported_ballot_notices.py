@@ -18,7 +18,7 @@ from secretariat.features.meetings.models.voting import (
     Resolution,
 )
 from secretariat.features.meetings.queries.proxies import load_proxy_holders
-from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import UNDECIDED_RESOLUTION_STATES, ResolutionState
 from secretariat.features.meetings.voting.agenda_sync import load_pending_resolutions
 from secretariat.features.meetings.voting.changed_rows import list_inserted_rows
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, map_givers_to_holders
@@ -86,7 +86,7 @@ def _iter_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:
 
 
 def _load_undecided_boxes(session: Session, meeting_id: int) -> Iterable[OnlineBox]:
-    is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
+    is_waiting = Resolution.state.in_(UNDECIDED_RESOLUTION_STATES)
     resolution_ids = select(Resolution.id).where(Resolution.meeting_id == meeting_id, is_waiting)
     elections = select(Election).where(Election.meeting_id == meeting_id)
     election_ids = [election.id for election in session.scalars(elections) if not election.is_closed]

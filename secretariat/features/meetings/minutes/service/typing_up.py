@@ -32,7 +32,7 @@ from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.service.agenda_items import move_item, store_agenda_item
 from secretariat.features.meetings.service_base import check_agenda_not_fixed
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
-from secretariat.features.meetings.voting.service.resolution_setup import delete_resolution
+from secretariat.features.meetings.voting.service.resolution_records import delete_resolution
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
 
 

@@ -46,19 +46,18 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.features.meetings.voting.rules.result_snapshots import RoundFigures, VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service import vote_recalculation
-from secretariat.features.meetings.voting.service.election_results import apply_slate_result
-from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
-from secretariat.features.meetings.voting.service.resolution_setup import (
+from secretariat.features.meetings.voting.service.resolution_records import (
     add_resolution,
     find_item_resolution,
     set_majority_rule,
-    settle_vote_subject,
 )
+from secretariat.features.meetings.voting.service.round_counts import check_only_candidates_counted, save_round_count
 from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VoteStateError,
     build_not_a_voter_error,
 )
+from secretariat.features.meetings.voting.service.slate_votes import apply_slate_result
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
 from secretariat.features.meetings.voting.service.vote_recalculation import (
     WINNERS_DIFFER_MESSAGE,
@@ -67,6 +66,7 @@ from secretariat.features.meetings.voting.service.vote_recalculation import (
     compute_vote_figures_at,
     save_corrected_result,
 )
+from secretariat.features.meetings.voting.service.vote_subject import settle_vote_subject
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
 _STATES_WITHOUT_CORRECTION = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)

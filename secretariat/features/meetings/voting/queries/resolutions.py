@@ -31,7 +31,11 @@ from secretariat.features.meetings.queries.meetings import (
 )
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.rules.vote_enums import (
+    UNDECIDED_RESOLUTION_STATES,
+    BallotChoice,
+    VoteChannel,
+)
 from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rows import RecusalRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.electorate import Electorate, build_electorate
@@ -70,7 +74,7 @@ def get_resolution_rule(resolution: Resolution) -> MajorityRule:
 
 def find_slate_resolution(session: Session, election_id: int) -> Resolution | None:
     """Find the pending or open resolution that elects all of an election's candidates at once."""
-    is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
+    is_waiting = Resolution.state.in_(UNDECIDED_RESOLUTION_STATES)
     return session.scalar(select(Resolution).where(Resolution.election_id == election_id, is_waiting))
 
 

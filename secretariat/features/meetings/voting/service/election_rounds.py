@@ -12,20 +12,18 @@ from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.models.voting import Candidate, CandidateVotes, Election, ElectionRound
+from secretariat.features.meetings.models.voting import Candidate, Election, ElectionRound
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState
-from secretariat.features.meetings.voting.commands import RecordRound, RoundCountKey, RoundCountKind
+from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows
 from secretariat.features.meetings.voting.queries.resolutions import load_ballot_marks, load_electorate
 from secretariat.features.meetings.voting.queries.vote_end_times import compute_round_end_time
 from secretariat.features.meetings.voting.rows import VoterRow
-from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_numbers
 from secretariat.features.meetings.voting.rules.election_winners import (
-    InconsistentCountsError,
     RoundCount,
     RoundOutcome,
     check_round_count,
@@ -42,6 +40,12 @@ from secretariat.features.meetings.voting.service.imported_election_ballots impo
     check_count_includes_online_votes,
 )
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import AnotherVoteOpenError
+from secretariat.features.meetings.voting.service.round_counts import (
+    check_only_candidates_counted,
+    load_round_count,
+    merge_concurrent_counts,
+    save_round_count,
+)
 from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VoteStateError,
@@ -108,7 +112,7 @@ class RoundActions(VotingServiceBase):
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
 
             if command.before is not None:
-                command = _merge_concurrent_counts(command, command.before, _load_round_count(unit, round_))
+                command = merge_concurrent_counts(command, command.before, load_round_count(unit, round_))
             count = command.to_count()
             self._check_round(unit, meeting, election, round_, count, unit.now)
             save_round_count(unit, round_, count)
@@ -171,11 +175,11 @@ class RoundActions(VotingServiceBase):
         leaves_tie: bool = False,
     ) -> RoundFigures:
         voters = load_electorate(unit.session, meeting, attendance, round_id=round_.id)
-        self._check_round(unit, meeting, election, round_, _load_round_count(unit, round_), when)
+        self._check_round(unit, meeting, election, round_, load_round_count(unit, round_), when)
         outcome = self._compute_round_outcome(unit, meeting, election, round_)
         tied_ids = outcome.tie.contender_ids if outcome.tie is not None else ()
         if outcome.tie is not None and not (leaves_tie and outcome.tie.may_wait):
-            names = [unit.get(Candidate, id_).name for id_ in tied_ids]
+            names = [unit.get(Candidate, candidate_id).name for candidate_id in tied_ids]
             raise LotRequiredError(N_("{names} are tied for the last seats. Draw lots."), names=", ".join(names))
 
         figures = RoundFigures(
@@ -184,7 +188,7 @@ class RoundActions(VotingServiceBase):
             ways=compute_turnout_by_channel(voters),
             votes_present=voters.votes,
             quorum=record_vote_quorum(unit, meeting, attendance.quorum),
-            expressed=_load_round_count(unit, round_).expressed,
+            expressed=load_round_count(unit, round_).expressed,
             needed=outcome.needed,
             is_absolute=outcome.is_absolute,
             seats=len(outcome.elected) + outcome.vacant,
@@ -288,7 +292,7 @@ class RoundActions(VotingServiceBase):
         statutes = load_meeting_statutes(unit.session, meeting)
         outcome = compute_round_outcome(
             election_queries.list_contenders(candidates),
-            _load_round_count(unit, round_),
+            load_round_count(unit, round_),
             kind=election.kind,
             seats=count_vacant_seats(election.seats, candidates),
             number=round_.number,
@@ -321,58 +325,3 @@ class RoundActions(VotingServiceBase):
         at = compute_round_end_time(unit.session, meeting, round_, count.ballot_count, at, self._today(unit))
         present = self._load_round_voters(unit, meeting, round_, at).votes
         check_round_count(count, election.kind, count_vacant_seats(election.seats, candidates), votes_present=present)
-
-
-def check_only_candidates_counted(count: RoundCount, candidate_ids: set[int]) -> None:
-    """Raise ``InconsistentCountsError`` if votes are counted for an id outside ``candidate_ids``."""
-    if not {*count.votes, *count.against} <= candidate_ids:
-        raise InconsistentCountsError(
-            N_("Votes were entered for someone who is not a candidate in this round. Correct them.")
-        )
-
-
-def save_round_count(unit: WriteUnit, round_: ElectionRound, count: RoundCount) -> None:
-    """Replace the stored counts of an election round."""
-    former = {row.candidate_id: row for row in election_queries.load_candidate_votes(unit.session, round_.id)}
-    round_.ballot_count = count.ballot_count
-    round_.blank_count = count.blank_count
-    round_.null_count = count.null_count
-
-    for candidate_id in {**count.votes, **count.against}:
-        row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
-        row.votes = count.votes.get(candidate_id, 0)
-        row.against = count.against.get(candidate_id, 0)
-        unit.add(row)
-
-    for row in former.values():
-        unit.delete(row)
-    unit.touch(round_)
-
-
-def _load_round_count(unit: ReadUnit, round_: ElectionRound) -> RoundCount:
-    counted = election_queries.load_candidate_votes(unit.session, round_.id)
-    return RoundCount(
-        ballot_count=round_.ballot_count,
-        blank_count=round_.blank_count,
-        null_count=round_.null_count,
-        votes={row.candidate_id: row.votes for row in counted},
-        against={row.candidate_id: row.against for row in counted if row.against},
-    )
-
-
-def _merge_concurrent_counts(edited: RecordRound, before: RecordRound, count: RoundCount) -> RecordRound:
-    """Merge the numbers edited by the user with those saved meanwhile from another window."""
-    current = RecordRound.from_count(edited.round_id, count)
-    merged = merge_edited_numbers(before.flatten_counts(), edited.flatten_counts(), current.flatten_counts())
-
-    def get_numbers(kind: RoundCountKind) -> dict[int, int]:
-        return {key.candidate_id: votes for key, votes in merged.items() if key.kind is kind}
-
-    return replace(
-        edited,
-        ballot_count=merged[RoundCountKey(RoundCountKind.BALLOTS)],
-        blank_count=merged[RoundCountKey(RoundCountKind.BLANK)],
-        null_count=merged[RoundCountKey(RoundCountKind.NULL)],
-        votes=get_numbers(RoundCountKind.FOR),
-        against=get_numbers(RoundCountKind.AGAINST),
-    )

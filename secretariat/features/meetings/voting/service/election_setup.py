@@ -30,9 +30,9 @@ from secretariat.features.meetings.voting.queries.eligibility import (
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rows import ElectionRow
-from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution, sync_slate_resolution
-from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
+from secretariat.features.meetings.voting.service.resolution_records import delete_placeholder_resolutions
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
+from secretariat.features.meetings.voting.service.slate_votes import delete_slate_resolution, sync_slate_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     IMPORTED_OPENLY_MESSAGE,
@@ -84,18 +84,19 @@ class ElectionSetupActions(VotingServiceBase):
             else:
                 meeting, existing = self._lock_unstarted_election(unit, command.election_id)
                 is_other_ballot = (command.kind or existing.kind, command.seats) != (existing.kind, existing.seats)
-                if is_other_ballot and load_round_ballot_boxes(unit.session, existing.id, 1):
+                if is_other_ballot and load_round_ballot_boxes(unit.session, existing.id, number=1):
                     raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
                 has_public_ballots = not existing.is_secret and has_imported_ballots(
                     unit.session, OnlineBox.election_id, existing.id
                 )
 
             statutes = load_meeting_statutes(unit.session, meeting)
-            is_secret = statutes.elections_are_secret
+            is_secret_by_default = statutes.elections_are_secret
             if command.agenda_item_id is not None:
-                is_item_secret = unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
-                is_secret = is_secret or is_item_secret
+                if unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET:
+                    is_secret_by_default = True
                 delete_placeholder_resolutions(unit, meeting.id, command.agenda_item_id)
+
             default_kind = ElectionKind.APPROVAL if statutes.candidates_approved else ElectionKind.SEVERAL
             election = unit.save(
                 Election,
@@ -104,7 +105,7 @@ class ElectionSetupActions(VotingServiceBase):
                 body_id=body.id,
                 title=title,
                 tie_break=command.tie_break or statutes.tie_break,
-                is_secret=is_secret if command.is_secret is None else command.is_secret,
+                is_secret=is_secret_by_default if command.is_secret is None else command.is_secret,
             )
 
             if has_public_ballots and election.is_secret:

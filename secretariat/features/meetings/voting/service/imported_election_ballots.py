@@ -84,12 +84,12 @@ def check_count_includes_online_votes(unit: WriteUnit, round_: ElectionRound, co
         )
 
 
-def delete_poll_boxes(unit: WriteUnit, owner: InstrumentedAttribute[int | None], id_: int) -> None:
+def delete_poll_boxes(unit: WriteUnit, owner: InstrumentedAttribute[int | None], poll_id: int) -> None:
     """Delete the imported ballot boxes of a resolution or an election.
 
-    ``owner`` is the resolution or election column that ``id_`` refers to.
+    ``owner`` is the resolution or election column that ``poll_id`` refers to.
     """
-    delete_imported_boxes(unit, load_records_by(unit.session, owner, id_, OnlineBox.id))
+    delete_imported_boxes(unit, load_records_by(unit.session, owner, poll_id, OnlineBox.id))
 
 
 def delete_imported_boxes(unit: WriteUnit, boxes: Iterable[OnlineBox]) -> None:

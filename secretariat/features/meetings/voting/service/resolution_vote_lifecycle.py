@@ -14,7 +14,7 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
-from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.rules.vote_enums import UNDECIDED_RESOLUTION_STATES, BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.mutations import set_vote_result
 from secretariat.features.meetings.voting.queries.count_differences import find_count_mismatch, find_excess_votes
 from secretariat.features.meetings.voting.queries.elections import find_open_round
@@ -46,7 +46,6 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
     compute_turnout_by_channel,
 )
 from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
-from secretariat.features.meetings.voting.service.election_results import apply_slate_result, check_slate
 from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VotingServiceBase,
@@ -54,9 +53,8 @@ from secretariat.features.meetings.voting.service.service_base import (
     build_not_a_voter_error,
     record_vote_quorum,
 )
+from secretariat.features.meetings.voting.service.slate_votes import apply_slate_result, check_slate
 from secretariat.features.members.models import Party
-
-_UNDECIDED_STATES = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
 class AnotherVoteOpenError(UserError):
@@ -133,7 +131,7 @@ class ResolutionVotingActions(VotingServiceBase):
         is decided.
         """
         with self._store.write() as unit:
-            meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *UNDECIDED_RESOLUTION_STATES)
             party = unit.get(Party, party_id)
             unit.label(N_("{name} takes no part in resolution {number}"), name=party.name, number=resolution.number)
 
@@ -154,7 +152,7 @@ class ResolutionVotingActions(VotingServiceBase):
         Raises ``NotAVoterError`` if the voter is not recused, and ``VoteStateError`` once the vote is decided.
         """
         with self._store.write() as unit:
-            _meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
+            _meeting, resolution = self._lock_resolution(unit, resolution_id, *UNDECIDED_RESOLUTION_STATES)
             party = unit.get(Party, party_id)
             unit.label(N_("{name} takes part in resolution {number}"), name=party.name, number=resolution.number)
             recusal = find_recusal(unit.session, resolution_id, party_id)

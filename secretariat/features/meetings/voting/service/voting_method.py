@@ -11,9 +11,9 @@ from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundSt
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
-from secretariat.features.meetings.voting.service.election_results import sync_slate_resolution
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_poll_boxes
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
+from secretariat.features.meetings.voting.service.slate_votes import sync_slate_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     VotesAlreadyCountedError,
