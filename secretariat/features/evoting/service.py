@@ -53,6 +53,7 @@ from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, VoteChannel, VoteProcedure
 from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll
+from secretariat.features.meetings.voting.advance_vote_text import format_late_count_note
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
@@ -78,7 +79,6 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     check_resolution_votable,
 )
 from secretariat.features.meetings.voting.service.service_base import VotingNotAllowedError, check_quorum_reached
-from secretariat.features.meetings.voting.text import format_late_count_note
 from secretariat.formats.table_writer import escape_csv_cell, write_table
 
 

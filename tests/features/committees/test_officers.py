@@ -16,7 +16,7 @@ from secretariat.features.meetings.queries import live_meeting as live_meeting_q
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordNamedVotes
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict
-from secretariat.features.meetings.voting.vote_times import LaterVoteConflictError
+from secretariat.features.meetings.voting.undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session

@@ -16,7 +16,7 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, 
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.rules.vote_enums import VoteProcedure
-from secretariat.features.meetings.voting.vote_times import LaterVoteConflictError
+from secretariat.features.meetings.voting.undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.voting_sample import add_resolution, set_rule

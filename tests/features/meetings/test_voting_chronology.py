@@ -20,7 +20,7 @@ from secretariat.features.meetings.live_meeting.service.proxies import InvalidPr
 from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.voting.vote_times import LaterVoteConflictError
+from secretariat.features.meetings.voting.undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import prepare

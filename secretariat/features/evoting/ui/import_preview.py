@@ -33,14 +33,12 @@ from secretariat.features.meetings.ui.shared.vote_text import (
     format_tally,
     translate_reason,
 )
+from secretariat.features.meetings.voting.advance_vote_text import format_vote_import_summary
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import AGAINST, FOR, VoteImportSummary
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteDecision
-from secretariat.features.meetings.voting.text import (
-    format_turnout,
-    format_vote_import_summary,
-)
+from secretariat.features.meetings.voting.text import format_turnout
 from secretariat.formats.table_types import VoteFile
 from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (

@@ -46,6 +46,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.features.meetings.voting.rules.result_snapshots import RoundFigures, VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service import vote_recalculation
+from secretariat.features.meetings.voting.service.resolution_counts import recount_named_votes, replace_counts
 from secretariat.features.meetings.voting.service.resolution_records import (
     add_resolution,
     find_item_resolution,
@@ -58,7 +59,6 @@ from secretariat.features.meetings.voting.service.service_base import (
     build_not_a_voter_error,
 )
 from secretariat.features.meetings.voting.service.slate_votes import apply_slate_result
-from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
 from secretariat.features.meetings.voting.service.vote_recalculation import (
     WINNERS_DIFFER_MESSAGE,
     ResultWouldChangeError,

@@ -8,8 +8,8 @@ from secretariat.core.i18n import _
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting.agenda_points import AgendaPoint
+from secretariat.features.meetings.voting.advance_vote_text import format_advance_vote_issue
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
-from secretariat.features.meetings.voting.text import format_advance_vote_issue
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,

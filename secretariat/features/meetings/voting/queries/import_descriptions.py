@@ -13,13 +13,13 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
 from secretariat.features.meetings.queries.advance_voters import load_imported_boxes, load_vote_imports
 from secretariat.features.meetings.rules.vote_enums import VoteChannel
-from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
-from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
-from secretariat.features.meetings.voting.text import (
+from secretariat.features.meetings.voting.advance_vote_text import (
     format_advance_ballot_count,
     format_late_count_note,
     format_vote_import_summary,
 )
+from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
+from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 
 
 def build_import_summary(file: OnlineVote, *, polls: frozenset[str], waiting: Mapping[int, int]) -> VoteImportSummary:

@@ -10,6 +10,7 @@ from secretariat.features.meetings.models.live_meeting import LiveMeetingNote
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election, OnlineBox, OnlineVote, Resolution
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.voting.advance_vote_text import format_chair_ruling
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import imported_ballots as advance_vote_queries
 from secretariat.features.meetings.voting.queries.advance_vote_issues import (
@@ -25,7 +26,6 @@ from secretariat.features.meetings.voting.rules.result_snapshots import NO_COLLE
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_imported_boxes
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.vote_reset import clear_resolution_votes
-from secretariat.features.meetings.voting.text import format_chair_ruling
 
 
 class ChairRulingRequiredError(UserError):

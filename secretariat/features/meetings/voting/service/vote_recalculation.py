@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
@@ -63,7 +62,7 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
     for election in load_records_by(session, Election.meeting_id, meeting.id):
         for round_ in election_queries.load_rounds(session, election.id):
             if round_.closed_at is not None and round_.closed_at >= since:
-                _check_round_ballots(unit, meeting, election, round_, round_.closed_at)
+                _check_round_ballots_possible(unit, meeting, election, round_, round_.closed_at)
 
 
 def _update_figures(unit: WriteUnit, meeting: Meeting, resolution: Resolution, stored: VoteFigures) -> None:
@@ -77,7 +76,7 @@ def _update_figures(unit: WriteUnit, meeting: Meeting, resolution: Resolution, s
         resolution.figures = figures.to_json()
 
 
-def _check_round_ballots(
+def _check_round_ballots_possible(
     unit: WriteUnit, meeting: Meeting, election: Election, round_: ElectionRound, closed_at: datetime
 ) -> None:
     attendance = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, closed_at, meeting.held_on)
@@ -148,21 +147,22 @@ def recompute_vote(unit: WriteUnit, meeting: Meeting, resolution: Resolution, st
     return _keep_entered_values(resolution, figures, stored)
 
 
-def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> Iterator[str]:
-    """Apply the current attendance and majority to a typed-up vote, and yield a notice if its result changes.
+def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> list[str]:
+    """Apply the current attendance and majority to a typed-up vote, and return a notice if its result changes.
 
     A list is corrected one tick at a time, so an excess of votes is left to the checks of the minutes.
     """
     if resolution.stated is None or resolution.figures is None or resolution.result_text or resolution.election_id:
-        return
+        return []
 
     stored = VoteFigures.from_json(resolution.figures)
     voters, quorum = _load_voters_and_quorum(unit, meeting, resolution, stored.at)
     figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, stored.at, stored.casting)
     figures = _keep_entered_values(resolution, figures, stored)
     set_vote_result(resolution, figures)
-    if figures.is_adopted != stored.is_adopted:
-        yield _("Resolution {number} is now {result}.", number=resolution.number, result=_(resolution.state.label))
+    if figures.is_adopted == stored.is_adopted:
+        return []
+    return [_("Resolution {number} is now {result}.", number=resolution.number, result=_(resolution.state.label))]
 
 
 def refresh_typed_up_votes(unit: WriteUnit, meeting: Meeting) -> None:
