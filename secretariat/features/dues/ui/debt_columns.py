@@ -16,7 +16,7 @@ from secretariat.core.tones import Tone
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.features.dues.text.payment_phrases import format_debt_names
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn

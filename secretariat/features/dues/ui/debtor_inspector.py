@@ -30,11 +30,12 @@ from secretariat.features.dues.rules.expected_payments import compute_overdue_am
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts, format_means
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.debt_columns import (
     format_next_letter,
     format_remind_action,
 )
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext, describe_payment_reversals
+from secretariat.features.dues.ui.payment_columns import describe_payment_reversals
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow

@@ -13,7 +13,7 @@ from secretariat.features.dues.rules.headcount_corrections import (
 )
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text.dues_phrases import format_signed_money
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.ui.widgets.table_column import TableColumn
 
 if TYPE_CHECKING:

@@ -30,6 +30,7 @@ from secretariat.features.dues.rules.headcount_corrections import (
 )
 from secretariat.features.dues.text.dues_phrases import format_signed_money
 from secretariat.features.dues.text.income_forecast import format_members_count
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.headcount_columns import build_headcount_columns
 from secretariat.features.dues.ui.headcount_correction_panel import (
     CORRECTION_PANEL_WIDTH,
@@ -37,7 +38,6 @@ from secretariat.features.dues.ui.headcount_correction_panel import (
     format_correct_calls_label,
 )
 from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -5,17 +5,13 @@ The suggestions overlay the screen and never take the focus, so that no keystrok
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Mapping, Sequence
-from dataclasses import dataclass, field
-from datetime import date
+from collections.abc import Container, Sequence
 from heapq import nsmallest
-from typing import Any
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QPainter
 from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
-from secretariat.application import Application
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
@@ -28,10 +24,13 @@ from secretariat.core.text_normalization import (
     search_key,
     split_words,
 )
-from secretariat.db.change_feed import Changes
-from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey, PaymentDestinations, get_payer_key
-from secretariat.features.dues.service.payments import PAYMENT_TABLES
-from secretariat.features.dues.text.payment_phrases import format_debt_names
+from secretariat.features.dues.ui.payer_cache import (
+    PayerCache,
+    PayerChoice,
+    format_account_debts,
+    format_no_dues_reason,
+    get_record_id,
+)
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import format_payer_label
@@ -43,70 +42,7 @@ from secretariat.ui.widgets.text_list import TextList
 _MAX_SUGGESTIONS = 5
 _POPUP_WIDTH = 440
 _ROW_HEIGHT = 44
-_MAX_PARTIAL_RELOAD = 100
-_EMPTY_ACCOUNT = PayerAccount()
-
-
-@dataclass(kw_only=True)
-class PayerCache:
-    """Cache the possible payers and their debts; ``accounts`` is None until loaded."""
-
-    payers: Sequence[PayerRow] = ()
-    accounts: Mapping[PayerKey, PayerAccount] | None = None
-    destinations: PaymentDestinations = field(default_factory=PaymentDestinations)
-    late_on: date | None = None  # the payment's date, if it is before the running season
-
-    @property
-    def currency(self) -> str:
-        return self.destinations.currency
-
-    def get_partial_reload(self, changes: Changes) -> Callable[[Application], Any] | None:
-        """Return a query that reloads only the payers affected by a few payments; None for a full reload."""
-        accounts = self.accounts
-        payments = changes.tables.get("payment", frozenset())
-        dues = changes.tables.get("due", frozenset())
-        if accounts is None or changes.tables.keys() - PAYMENT_TABLES:
-            return None
-        if not 0 < len(payments | dues) <= _MAX_PARTIAL_RELOAD:
-            return None
-        return lambda app: {**accounts, **app.dues.reload_payer_accounts(payments, dues, self.late_on)}
-
-    def get_account(self, payer: PayerChoice | PayerRow | None) -> PayerAccount:
-        """Return a payer's open debts and payment habits; an empty account for an unknown payer."""
-        if payer is None or self.accounts is None:
-            return _EMPTY_ACCOUNT
-        return self.accounts.get(get_payer_key(payer.party_id, payer.name), _EMPTY_ACCOUNT)
-
-    def list_payers(self) -> list[PayerRow]:
-        """List the members, then the others who owe or have paid something; without a record, the party id is 0."""
-        others = (
-            PayerRow(
-                party_id=key if isinstance(key, int) else 0,
-                number="",
-                name=account.name,
-                sort_key="",
-                search_key=search_key(account.name),
-            )
-            for key, account in (self.accounts or {}).items()
-            if account.name
-        )
-        return [*self.payers, *others]
-
-    def build_choice(self, party_id: int | None, name: str) -> PayerChoice:
-        for payer in self.payers:
-            if payer.party_id == party_id:
-                return PayerChoice(party_id=party_id, name=payer.name, display_text=format_payer_label(payer))
-        return PayerChoice(party_id=party_id, name=name, display_text=name)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PayerChoice:
-    """Identify a member, or a payer who is not in the database; ``display_text`` is shown in the field."""
-
-    party_id: int | None
-    name: str
-    display_text: str
-    debt_ids: tuple[int, ...] = ()  # to pay first, such as those of the invoice whose number was typed
+_NO_ROW = -1
 
 
 _NO_PAYER = PayerChoice(party_id=None, name="", display_text="")
@@ -233,7 +169,7 @@ class PayerNameEdit(QLineEdit):
         """Take a name that was typed without choosing: the only payer who bears it, or else somebody unknown."""
         text = collapse_spaces(self.text())
         if self.choice is None and text:
-            ids = [payer.party_id or None for payer in self._cache.list_payers() if is_same_name(payer.name, text)]
+            ids = [get_record_id(payer) for payer in self._cache.list_payers() if is_same_name(payer.name, text)]
             self.set_choice(self._cache.build_choice(ids[0] if len(ids) == 1 else None, text))
 
     def _find_invoiced(self, payer: PayerRow) -> tuple[int, ...]:
@@ -254,8 +190,8 @@ class PayerNameEdit(QLineEdit):
             return
 
         candidates = [payer for payer in cache.list_payers() if payer.party_id != self._main_payer.party_id]
-        if self._payer is not None:
-            candidates = [payer for payer in candidates if payer.party_id]
+        if self._is_for_other_member:
+            candidates = [payer for payer in candidates if get_record_id(payer) is not None]
         matches = [
             payer
             for payer in candidates
@@ -271,22 +207,28 @@ class PayerNameEdit(QLineEdit):
 
         self._matches = [self._build_match(payer) for payer in payers]
         lines = [self._format_suggestion(payer, is_near=payer.name in similar_names) for payer in payers]
-        if not matches and self._payer is None:
+        if not matches and not self._is_for_other_member:
             self._matches.append(PayerChoice(party_id=None, name=text, display_text=text))
             lines.append(_join_suggestion(_("Record without a member"), text, ""))
 
         self.setAccessibleDescription("")
         self.proposals.set_texts(lines)
-        self.proposals.setCurrentRow(0 if matches or not payers else -1)
+        # A name that is only similar is never preselected, so that Enter does not choose the wrong payer.
+        is_preselected = matches or not payers
+        self.proposals.setCurrentRow(0 if is_preselected else _NO_ROW)
         self._position_popup(len(lines))
 
     def _build_match(self, payer: PayerRow) -> PayerChoice:
         return PayerChoice(
-            party_id=payer.party_id or None,
+            party_id=get_record_id(payer),
             name=payer.name,
             display_text=format_payer_label(payer),
             debt_ids=self._find_invoiced(payer),
         )
+
+    @property
+    def _is_for_other_member(self) -> bool:
+        return self._payer is not None
 
     @property
     def _main_payer(self) -> PayerChoice:
@@ -387,13 +329,3 @@ def _list_near_matches(
         for payer in payers
         if payer.name in similar_names or all(word in payer.search_key or word in payer.details for word in words)
     ]
-
-
-def format_account_debts(account: PayerAccount, ids: Container[int]) -> str:
-    """Name some of a payer's debts, such as « Cotisation 2027, Concert »."""
-    return format_debt_names((account.labels[due.id], due.is_due) for due in account.dues if due.id in ids)
-
-
-def format_no_dues_reason(account: PayerAccount) -> str:
-    """Return the text explaining why a payer has nothing left to pay."""
-    return _("A deferred cheque is already recorded for these dues") if account.owed else _("Owes nothing")

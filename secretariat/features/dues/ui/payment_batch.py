@@ -16,15 +16,11 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import CorrectPayment, RecordPayment
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, PaymentBatchLine
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
-from secretariat.features.dues.ui.payment_batch_summary import (
-    PaymentBatchSummary,
-    batch_columns,
-    number_batch_lines,
-    sum_batch_lines,
-)
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.dues.ui.payment_batch_columns import batch_columns, number_batch_lines
+from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary, sum_batch_lines
 from secretariat.features.dues.ui.payment_entry import PaymentEntry, build_correction_entry, can_correct_in_row
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -66,8 +62,8 @@ class PaymentBatchView(QWidget):
         self.column_context = DuesColumnContext()
 
         self._detail: PaymentBatchDetail | None = None
-        self._ids = set[int]()
-        self._added_ids = set[int]()
+        self._ids = set[int]()  # of all the payments of the batch
+        self._added_ids = set[int]()  # of the cheques among them that were recorded earlier
         self._deferred: list[_DeferredEntry] = []
         self._pending_saves = 0
         self._is_print_pending = False
@@ -99,7 +95,8 @@ class PaymentBatchView(QWidget):
         self.footer = StatusFooter()
         self.footer.setFixedHeight(32)
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
-        self._lists = make_stack(make_centred_panel(self.empty), self.table)
+        self._empty_page = make_centred_panel(self.empty)
+        self._lists = make_stack(self._empty_page, self.table)
         self._foot = wrap_layout(column(divider_line(), self.footer, spacing=0))
         self._lists.setMinimumHeight(48)
 
@@ -188,7 +185,7 @@ class PaymentBatchView(QWidget):
         else:
             prompt = _("Type the start of the first payer’s name")
             count = ngettext("{count} payment", "{count} payments", len(lines))
-        self._lists.setCurrentIndex(1 if lines else 0)
+        self._lists.setCurrentWidget(self.table if lines else self._empty_page)
         self.empty.set_texts(self._context.find_lasting_refusal(Permission.MONEY) or prompt)
 
         keys = _("↓: go to the list · Del: delete the line · F2: edit it") if lines else ""

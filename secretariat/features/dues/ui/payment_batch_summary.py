@@ -4,21 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import date
 from decimal import Decimal
 from functools import partial
-from itertools import accumulate
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
-    format_list,
     format_money,
     format_short_day_month,
-    format_short_money,
     join_details,
 )
 from secretariat.core.money import get_currency
@@ -32,13 +27,12 @@ from secretariat.features.dues.rows.deposits import (
     UndepositedCheques,
 )
 from secretariat.features.dues.rules.control_total import ControlTotalStatus, compare_control_total
-from secretariat.features.dues.text.payment_phrases import describe_payment_parts, format_held_cheque
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.dues.text.payment_phrases import format_held_cheque
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui import theme
 from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.icons import set_icon
-from secretariat.ui.indicator_painting import BarPart, PillSpec
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -59,27 +53,10 @@ from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
-from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NumberedBatchLine:
-    """Hold a batch payment with its position and the running total."""
-
-    id: int
-    rank: int
-    line: PaymentBatchLine
-    so_far: Decimal
-
-
-def number_batch_lines(lines: Sequence[PaymentBatchLine]) -> list[NumberedBatchLine]:
-    """Return the payments of a batch with their ranks and running totals, latest first."""
-    totals = accumulate(line.amount for line in lines)
-    numbered = [
-        NumberedBatchLine(id=line.id, rank=rank, line=line, so_far=next(totals)) for rank, line in enumerate(lines, 1)
-    ]
-    return numbered[::-1]
+_MAX_HELD_CHEQUES = 5
+_STATE_TONES: dict[str, OptionalTone] = {"ok": "ok", "warning": "warn", "error": "bad"}
 
 
 def sum_batch_lines(lines: Sequence[PaymentBatchLine]) -> Decimal:
@@ -113,102 +90,6 @@ def get_control_total_hint(
         case ControlTotalStatus.GAP:
             return "warning", _("Difference of {amount}", amount=gap)
     return "", ""
-
-
-def _format_purpose(line: PaymentBatchLine, currency_code: str) -> str:
-    of_others = (share for share in line.shares if share.party_id not in (line.party_id, None))
-    if others := [*dict.fromkeys(share.name for share in of_others)]:
-        return _("also for {names}", names=format_list(others))
-    return ", ".join(describe_payment_parts(line, currency_code))
-
-
-def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSpec:
-    if line.kept_until is not None:
-        return PillSpec(
-            text=_("Deferred to {day}", day=format_short_day_month(line.kept_until, today)), tone="info", sign="wait"
-        )
-    if line.credit:
-        text = _("{amount} as credit", amount=format_short_money(line.credit, code))
-        return PillSpec(text=text if line.party_id else _("To be matched"), tone="warn", sign="part")
-    if left := sum((share.left for share in line.shares), ZERO):
-        return PillSpec(text=_("Left: {amount}", amount=format_short_money(left, code)), tone="warn", sign="part")
-
-    count = sum(part.is_due for part in line.parts)
-    if count > 1:
-        return PillSpec(text=ngettext("{count} settled", "{count} settled", count), tone="ok", sign="done")
-    return PillSpec(text=pgettext("dues", "Paid") if count else pgettext("dues", "Received"), tone="ok", sign="done")
-
-
-def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
-    """Build the columns of the payment batch table; none is sortable, to keep the order of entry."""
-
-    def outcome(row: NumberedBatchLine) -> PillSpec:
-        return _build_status_pill(row.line, context.today, context.currency)
-
-    return (
-        TableColumn(
-            key="rank",
-            title=lambda: _("No."),
-            text=lambda row: str(row.rank),
-            value=lambda row: row.rank,
-            width=52,
-            kind="muted",
-            is_sortable=False,
-        ),
-        TableColumn(
-            key="name",
-            title=lambda: _("Paid by"),
-            text=lambda row: row.line.name,
-            kind="two_lines",
-            width=240,
-            second=lambda row: _format_purpose(row.line, context.currency),
-            min_width=150,
-            stretch=1,
-            is_sortable=False,
-        ),
-        TableColumn(
-            key="number",
-            title=lambda: _("N° and bank, or reference"),
-            kind="two_lines",
-            width=180,
-            text=lambda row: row.line.cheque_number or row.line.reference,
-            second=lambda row: row.line.bank,
-            is_sortable=False,
-        ),
-        TableColumn(
-            key="outcome",
-            title=lambda: pgettext("payment", "State"),
-            text=lambda row: outcome(row).text,
-            tone=lambda row: outcome(row).tone,
-            sign=lambda row: outcome(row).sign,
-            kind="pill",
-            width=200,
-            is_sortable=False,
-        ),
-        TableColumn(
-            key="amount",
-            title=lambda: pgettext("payment", "Amount"),
-            value=lambda row: row.line.amount,
-            text=lambda row: format_short_money(row.line.amount, context.currency),
-            kind="amount",
-            width=100,
-            is_sortable=False,
-        ),
-        TableColumn(
-            key="so_far",
-            title=lambda: _("Running total"),
-            value=lambda row: row.so_far,
-            tone=lambda _row: "text2",
-            text=lambda row: format_short_money(row.so_far, context.currency),
-            kind="amount",
-            width=108,
-            is_sortable=False,
-        ),
-    )
-
-
-_MAX_HELD_CHEQUES = 5
-_STATE_TONES: dict[str, OptionalTone] = {"ok": "ok", "warning": "warn", "error": "bad"}
 
 
 class PaymentBatchSummary(QObject):
@@ -257,8 +138,8 @@ class PaymentBatchSummary(QObject):
     def _build_panel(self) -> SidePanel:
         panel = SidePanel(SIDE_PANEL_WIDTH)
         self._title = label("", "sub")
-        self.number = label("", "small")
-        panel.set_head(4, self._title, None, self.number, 4, can_close=False)
+        self.number_label = label("", "small")
+        panel.set_head(4, self._title, None, self.number_label, 4, can_close=False)
         panel.head.setContentsMargins(12, 12, 12, 8)
 
         top = self._build_control_total_section()
@@ -300,7 +181,7 @@ class PaymentBatchSummary(QObject):
 
     def _build_deposit_section(self) -> SidePanelSection:
         self.to_bank = label("", "fig")
-        self.count = label("", "medium")
+        self.count_label = label("", "medium")
         self.held_label = label(wrap=True)
         self._held_total = label()
         self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), (self.held_label, 1), self._held_total))
@@ -308,12 +189,15 @@ class PaymentBatchSummary(QObject):
 
         section = SidePanelSection()
         section.add(
-            label(_("To deposit"), "small"), row(self.to_bank, None, self.count), self._held_row, self.checks_label
+            label(_("To deposit"), "small"),
+            row(self.to_bank, None, self.count_label),
+            self._held_row,
+            self.checks_label,
         )
         return section
 
     def _build_waiting_section(self) -> SidePanelSection:
-        self.waiting = label("", "medium", wrap=True)
+        self.waiting_label = label("", "medium", wrap=True)
         self._waiting_total = label("", "small")
         self.add_waiting_button = button(
             _("Join"), compact=True, on=self.add_waiting_requested.emit, needs=Permission.MONEY
@@ -323,7 +207,7 @@ class PaymentBatchSummary(QObject):
         section.add(
             row(
                 IconTile("cheque", "warn", 32),
-                (column(self.waiting, self._waiting_total, spacing=0), 1),
+                (column(self.waiting_label, self._waiting_total, spacing=0), 1),
                 self.add_waiting_button,
             )
         )
@@ -380,7 +264,7 @@ class PaymentBatchSummary(QObject):
             self._bar_total_edit.set_currency(get_currency(code))
         self._batch = batch
         self._title.setText(_("Cheque deposit") if is_cheques else _("Payments entered"))
-        self.number.setText(batch.number if is_cheques else "")
+        self.number_label.setText(batch.number if is_cheques else "")
 
         total = self.control_total()
         state, text = get_control_total_hint(total, counted, pending, code)
@@ -429,7 +313,7 @@ class PaymentBatchSummary(QObject):
         """Show the totals of the batch's cheques to deposit, and of its held ones."""
         to_deposit = [payment for payment in lines if not payment.kept_until]
         self.to_bank.setText(format_money(sum_batch_lines(to_deposit), batch.currency))
-        self.count.setText(ngettext("{count} cheque", "{count} cheques", len(to_deposit)))
+        self.count_label.setText(ngettext("{count} cheque", "{count} cheques", len(to_deposit)))
 
         held = [payment for payment in lines if payment.kept_until]
         first = min((payment.kept_until for payment in held if payment.kept_until), default=batch.on)
@@ -466,10 +350,10 @@ class PaymentBatchSummary(QObject):
     def _show_other_cheques(self, batch: PaymentBatchDetail, *, is_cheques: bool) -> None:
         """Show the cheques that wait outside the batch, and hide the sections that have nothing to show."""
         waiting = batch.waiting
-        self.waiting.setText(_format_waiting_cheques(waiting, batch))
+        self.waiting_label.setText(_format_waiting_cheques(waiting, batch))
         self._waiting_total.setText(_("{amount}, not banked yet", amount=format_money(waiting.total, batch.currency)))
         self._bar_add_button.setText(ngettext("Add {count} cheque", "Add {count} cheques", len(waiting.ids)))
-        self._bar_add_button.setToolTip(self.waiting.text())
+        self._bar_add_button.setToolTip(self.waiting_label.text())
         self._bar_add_button.setVisible(is_cheques and bool(waiting.ids))
 
         self._parts[self._deposit_section].setVisible(is_cheques)

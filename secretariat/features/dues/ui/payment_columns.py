@@ -1,8 +1,7 @@
-"""Define the table columns and status texts of payments, and what the list of dues shares with them."""
+"""Define the table columns and status texts of payments."""
 
 from __future__ import annotations
 
-from datetime import date
 from decimal import Decimal
 
 from secretariat.core.i18n import _, pgettext
@@ -21,22 +20,10 @@ from secretariat.features.dues.text.payment_phrases import (
     format_means,
     format_payment_reversal,
 )
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.ledger.rules.kinds import PaymentReversal
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn
-
-
-def format_nonzero_amount(amount: Decimal, currency: str) -> str:
-    """Format an amount; zero gives an empty string, which tables show as a dash."""
-    return format_short_money(amount, currency) if amount else ""
-
-
-class DuesColumnContext:
-    """Hold the currency and current date that columns use; set when the rows are loaded."""
-
-    def __init__(self) -> None:
-        self.currency = "EUR"
-        self.today = date.min
 
 
 def get_displayed_amount(row: PaymentRow) -> Decimal:

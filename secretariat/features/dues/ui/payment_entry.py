@@ -1,4 +1,4 @@
-"""Work out from the values of the payment form what they pay, the hints to show and the command to send."""
+"""Work out from the values of the payment form what they pay, and the command to send."""
 
 from __future__ import annotations
 
@@ -10,22 +10,13 @@ from pathlib import Path
 from uuid import uuid4
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list, format_money, join_details
 from secretariat.features.dues.commands import Cheque, RecordPayment
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.rows.payment_entry import PayerAccount
 from secretariat.features.dues.rows.payments import OpenDue
 from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, apply_allocations, split_payment
-from secretariat.features.dues.ui.payer_field import (
-    PayerCache,
-    PayerChoice,
-    format_account_debts,
-    format_no_dues_reason,
-)
+from secretariat.features.dues.ui.payer_cache import PayerCache, PayerChoice
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-
-FieldHint = tuple[str, str]
-"""The (state, text) shown under a field."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -167,8 +158,9 @@ class PaymentEntry:
 
         parts = self.split_own_amount(cache).parts
         debts = self.get_account(cache).dues
-        paid_year = max((debt.year for debt in debts if debt.is_due and debt.id in parts), default=0)
-        return [debt for debt in debts if debt.id not in parts and (not debt.is_due or debt.year < paid_year)]
+        paid_years = {debt.year for debt in debts if debt.is_due and debt.id in parts}
+        unpaid = [debt for debt in debts if debt.id not in parts]
+        return [debt for debt in unpaid if not debt.is_due or any(debt.year < year for year in paid_years)]
 
     def list_owing_housemates(self, cache: PayerCache) -> list[tuple[PayerChoice, Decimal]]:
         """List the payer's housemates who are not paid for yet, with what is expected; a shared due counts once."""
@@ -220,50 +212,6 @@ class PaymentEntry:
             is_another=is_another,
         )
 
-    def get_amount_hint(self, cache: PayerCache) -> FieldHint:
-        """Return the hint comparing the amount with the dues, such as « Reste 300,00 € »."""
-        account = self.get_account(cache)
-        split = self.split_own_amount(cache)
-        if self.is_whole:
-            return "", ""
-        if not self.amount or not (self.party_id or account.dues) or (self.category_id and not split.parts):
-            return "", ""
-
-        if excess := self.compute_excess(cache):
-            amount = format_money(excess, cache.currency)
-            if self.is_excess_kept(cache):
-                return "ok", _("{amount} as credit").format(amount=amount)
-            return "warning", _("{amount} too much").format(amount=amount)
-
-        # A payment for a place says nothing of the dues, and the reverse.
-        is_for_dues = not split.parts or any(due.is_due for due in account.dues if due.id in split.parts)
-        concerned = (due for due in account.dues if due.id in split.parts or (due.is_due and is_for_dues))
-        left = sum((due.balance - split.parts.get(due.id, ZERO) for due in concerned), ZERO)
-        if left <= 0 or self.own_amount == account.expected_amount:
-            return "ok", "" if split.rest else _("What is owed")
-        return "warning", _("Left: {amount}", amount=format_money(left, cache.currency))
-
-    def get_payer_hint(self, cache: PayerCache) -> FieldHint:
-        """Return the hint naming what is paid or, for other income, a debt that it may really be the payment of."""
-        if self.is_whole:
-            return self._get_debt_warning(cache)
-        parts = self.split_own_amount(cache).parts
-        is_listed = self.ticked is not None and not any(due.held for due in self.ticked.dues)
-        if is_listed or (self.category_id is not None and not parts):
-            name = self.payer_name or cache.get_account(self.payer).guardian
-            return ("help", _("Payer: {name}", name=name)) if name else ("", "")
-        return get_member_hint(cache, self.payer, parts)
-
-    def _get_debt_warning(self, cache: PayerCache) -> FieldHint:
-        accounts = [cache.get_account(self.payer)] if self.payer else list((cache.accounts or {}).values())
-        for account in accounts:
-            for debt in account.dues:
-                if debt.is_stored and (self.payer or (debt.balance == self.amount and not debt.is_due)):
-                    amount = format_money(debt.balance, cache.currency)
-                    name = join_details(format_account_debts(account, {debt.id}), account.name)
-                    return "warning", _("A payment of {amount} is expected: {name}", amount=amount, name=name)
-        return "", ""
-
     def find_payer_problem(self) -> str:
         """Return why a payer must be named, or an empty string; other income needs one only on a cheque."""
         if self.payer is not None:
@@ -271,39 +219,6 @@ class PaymentEntry:
         if not self.is_whole:
             return _("Choose the member who paid.")
         return _("Enter the name on the cheque, for the deposit slip.") if self.method is PaymentMethod.CHEQUE else ""
-
-    def get_income_hint(self, cache: PayerCache) -> FieldHint:
-        """Return the amount that goes to the category, unless it is the whole payment."""
-        rest = self.split_own_amount(cache).rest
-        if self.is_whole:
-            return "", ""
-        return "ok" if rest else "", format_money(rest, cache.currency)
-
-    def get_bank_hint(self, cache: PayerCache) -> FieldHint:
-        """Return a hint if the bank is that of the payer's last cheque."""
-        account = self.get_account(cache)
-        return ("ok", _("Same as last time")) if self.bank and self.bank == account.bank else ("", "")
-
-
-def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mapping[int, Decimal]) -> FieldHint:
-    """Return the hint naming the debts that amounts by id pay, such as « Cotisation 2027 : sera réglée »."""
-    if member is None:
-        return "", ""
-    account = cache.get_account(member)
-    if not account.dues:
-        return "warning", _("Member to identify later") if member.party_id is None else format_no_dues_reason(account)
-
-    paid = [due for due in account.dues if due.id in (parts or account.expected)]
-    owed = sum((due.balance for due in paid), ZERO)
-    amount = format_money(owed, cache.currency)
-    if not all(due.is_due for due in paid):
-        names = format_account_debts(account, {due.id for due in paid})
-        return "ok", _("{name}: {amount}", name=names, amount=amount)
-
-    years = format_list(list(dict.fromkeys(account.labels[due.id] for due in paid)))
-    if sum(parts.values()) == owed:
-        return "ok", _("Dues {year}: will be settled", year=years)
-    return "ok", _("Dues {year}: {amount}", year=years, amount=amount)
 
 
 def can_correct_in_row(line: PaymentBatchLine) -> bool:
@@ -315,25 +230,23 @@ def can_correct_in_row(line: PaymentBatchLine) -> bool:
 def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> PaymentEntry:
     """Convert a recorded batch payment back into an entry, so that it can be corrected."""
     others: dict[PayerChoice, Decimal] = {}
-    payer_shares = []
+    payer_debts: list[tuple[int, bool]] = []  # (receivable id, is a due)
     for share in line.shares:
         if not share.receivable_id:
             continue
         if share.party_id in (line.party_id, None):
-            payer_shares.append(share)
+            payer_debts.append((share.receivable_id, share.part.is_due))
         else:
             other = cache.build_choice(share.party_id, share.name)
             others[other] = others.get(other, ZERO) + share.part.amount
 
     category_id = next((share.category_id for share in line.shares if share.category_id), None)
     # A place or a sale comes first, or a due that was paid in part would take its share.
-    paid_ids = tuple(
-        share.receivable_id or 0 for share in sorted(payer_shares, key=lambda share: share.part.is_due)[:1]
-    )
+    paid_ids = [id_ for id_, is_due in payer_debts if not is_due] or [id_ for id_, _is_due in payer_debts]
     return PaymentEntry(
         method=line.method,
         paid_on=line.paid_on,
-        payer=replace(cache.build_choice(line.party_id, line.name), debt_ids=paid_ids),
+        payer=replace(cache.build_choice(line.party_id, line.name), debt_ids=tuple(paid_ids[:1])),
         payer_name=line.payer_name if line.guardian_id is None else "",
         amount=line.amount,
         number=line.cheque_number,
@@ -343,7 +256,7 @@ def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> Payment
         kept_until=line.kept_until,
         keeps_credit=bool(line.credit),
         category_id=category_id,
-        is_whole=category_id is not None and not payer_shares,
+        is_whole=category_id is not None and not payer_debts,
         description=line.description,
         account_id=None if line.method is PaymentMethod.CHEQUE else line.account_id,
         corrected=line,

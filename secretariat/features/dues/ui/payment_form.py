@@ -27,12 +27,9 @@ from secretariat.features.dues.rows.payments import PaymentDraft
 from secretariat.features.dues.rules.payer_names import is_relative_name
 from secretariat.features.dues.rules.settlement import PaymentSplit, apply_allocations
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist
-from secretariat.features.dues.ui.payer_field import (
-    PayerCache,
-    PayerNameEdit,
-    format_account_debts,
-)
-from secretariat.features.dues.ui.payment_entry import PaymentEntry, get_member_hint, split_account_amount
+from secretariat.features.dues.ui.payer_cache import PayerCache, format_account_debts
+from secretariat.features.dues.ui.payer_field import PayerNameEdit
+from secretariat.features.dues.ui.payment_entry import PaymentEntry, split_account_amount
 from secretariat.features.dues.ui.payment_form_lines import (
     ALIGN_TOP,
     ChequeLine,
@@ -42,6 +39,13 @@ from secretariat.features.dues.ui.payment_form_lines import (
     OtherMemberLine,
     PaymentAccountComboBox,
     align_with_fields,
+)
+from secretariat.features.dues.ui.payment_hints import (
+    get_amount_hint,
+    get_bank_hint,
+    get_income_hint,
+    get_member_hint,
+    get_payer_hint,
 )
 from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
@@ -439,15 +443,15 @@ class PaymentForm(CardPanel):
         self.debts.setVisible(entry.ticked is not None and not entry.is_whole)
         self.debts.show_split(split)
 
-        self.income.field.set_state(*entry.get_income_hint(cache))
+        self.income.field.set_state(*get_income_hint(entry, cache))
         # The book edits one transaction at a time, and neither dues nor held cheques.
         self.income.split_link.setVisible(entry.is_whole and not (entry.cheques or entry.kept_until))
         self.income.is_whole.setVisible(bool(entry.get_account(cache).dues))
 
-        self.fields[self.name].set_state(*entry.get_payer_hint(cache))
-        self.fields[self.amount].set_state(*entry.get_amount_hint(cache))
+        self.fields[self.name].set_state(*get_payer_hint(entry, cache))
+        self.fields[self.amount].set_state(*get_amount_hint(entry, cache))
         self.fields[self.number].set_state("")
-        self.fields[self.bank].set_state(*entry.get_bank_hint(cache))
+        self.fields[self.bank].set_state(*get_bank_hint(entry, cache))
         self.later.field.set_state("")
 
         self.other_member_link.setVisible(not entry.is_whole)

@@ -6,7 +6,8 @@ from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.draft_storage import Draft
 from secretariat.features.dues.commands import Cheque
-from secretariat.features.dues.ui.payer_field import PayerChoice, PayerNameEdit
+from secretariat.features.dues.ui.payer_cache import PayerChoice
+from secretariat.features.dues.ui.payer_field import PayerNameEdit
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.ledger.rules.kinds import ZERO
 

@@ -14,10 +14,8 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.rows.payment_entry import PaymentDestinations
-from secretariat.features.dues.ui.payer_field import (
-    PayerCache,
-    PayerNameEdit,
-)
+from secretariat.features.dues.ui.payer_cache import PayerCache
+from secretariat.features.dues.ui.payer_field import PayerNameEdit
 from secretariat.features.ledger.rows.book import FinanceCategoryRow
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKind, PaymentMethod
 from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox

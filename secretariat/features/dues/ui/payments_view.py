@@ -21,9 +21,9 @@ from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.payment_columns import (
-    DuesColumnContext,
     build_payment_columns,
     describe_payment_reversals,
     format_payment_status,

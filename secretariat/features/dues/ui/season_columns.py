@@ -22,7 +22,7 @@ from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rows.season_list import SeasonMemberRow
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import DuesStatus
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext, format_nonzero_amount
+from secretariat.features.dues.ui.column_context import DuesColumnContext, format_nonzero_amount
 from secretariat.features.members.text import format_discount
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.filtered_list_card import Filter

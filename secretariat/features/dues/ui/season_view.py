@@ -36,7 +36,7 @@ from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullP
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
-from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.season_card import SeasonCard
 from secretariat.features.dues.ui.season_columns import (

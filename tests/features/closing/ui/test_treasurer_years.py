@@ -102,7 +102,7 @@ def enter_deposit_slip(treasurer: Treasurer, total: int, *cheques: tuple[str, st
             treasurer.enter(amount)
         treasurer.enter(number)
     assert batch.total.field.message == "Le total est exact"
-    summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count)
+    summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count_label)
     assert summary.startswith(f"{total} · {total} · {len(cheques)} chèque")
     treasurer.press("Ctrl+P")
     assert preview_shown().preview.page_count

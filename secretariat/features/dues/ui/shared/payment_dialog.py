@@ -24,7 +24,7 @@ from secretariat.features.dues.rows.payment_entry import PaymentDestinations
 from secretariat.features.dues.rows.payments import PaymentDraft
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.service.payment_checks import build_balance_changed_error
-from secretariat.features.dues.ui.payer_field import PayerChoice
+from secretariat.features.dues.ui.payer_cache import PayerChoice
 from secretariat.features.dues.ui.payment_entry import PaymentEntry
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.payment_form_draft import read_draft, restore_draft
