@@ -49,12 +49,8 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
-from secretariat.features.mail.ui.outbox_actions import (
-    MarkSentDialog,
-    ReturnedLetterDialog,
-    open_mark_sent_dialog,
-    open_returned_letter_dialog,
-)
+from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
+from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
 from secretariat.features.mail.ui.shared.message_dialogs import (
     MessageListDialog,
     SentMessageDialog,

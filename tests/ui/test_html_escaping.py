@@ -25,7 +25,7 @@ from PySide6.QtWidgets import (
 )
 from sqlalchemy import String, Text
 
-import secretariat.features.mail.ui.composer.preview
+import secretariat.features.mail.ui.composer.email_body_view
 import secretariat.startup.ui.help_window
 import secretariat.startup.ui.main_window_menus
 import secretariat.startup.ui.missing_actions_dialog
@@ -213,7 +213,7 @@ def test_only_the_listed_screens_write_html() -> None:
     """Painted widgets build their own tooltips, which the walk through the screens does not reach."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
     assert find_modules(markup, UI) == {
-        secretariat.features.mail.ui.composer.preview,  # reads its own marks of bold
+        secretariat.features.mail.ui.composer.email_body_view,  # reads its own marks of bold
         secretariat.startup.ui.help_window,  # gives the guide to a browser of HTML
         secretariat.startup.ui.missing_actions_dialog,  # gives escaped text to a browser of HTML
     }

@@ -14,9 +14,10 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.mail.addressees import build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.correspondence import ObstacleSource
 from secretariat.features.mail.queries.messages import load_previous_messages
-from secretariat.features.mail.rows import Addressee, Enclosure, MemberAddressee
+from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
+from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.press import queries
 from secretariat.features.press.documents import (
     RELEASE_PDF_KEY,

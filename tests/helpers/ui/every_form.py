@@ -65,7 +65,7 @@ from secretariat.features.ledger.routes import NewTransactionRoute
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.mail.routes import FailedDeliveriesRoute
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
+from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting

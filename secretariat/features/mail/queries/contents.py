@@ -22,6 +22,8 @@ TEXT_MEDIA_TYPE = "text/plain"
 
 HTML_MEDIA_TYPE = "text/html"
 
+_PartRow = Row[*tuple[Any, ...]]
+"""A row with the columns of ``MessageFile``."""
 _FILE = MessageFile.__table__.c
 
 _PARTS = (
@@ -31,7 +33,7 @@ _PARTS = (
 )
 
 
-def load_message_files(session: Session, message: Message) -> Sequence[Row[Any]]:
+def load_message_files(session: Session, message: Message) -> Sequence[_PartRow]:
     """Load the stored parts of a message.
 
     Older versions stored all parts of a shared e-mail with its first message, which is the fallback.
@@ -56,10 +58,10 @@ class MessagePartsCache:
 
     def __init__(self, count: int) -> None:
         self._count = count
-        self._rows: dict[int, list[Row[Any]]] = {}
+        self._rows: dict[int, list[_PartRow]] = {}
         self._pieces: dict[str, bytes] = {}
 
-    def load_parts(self, session: Session, message: Message) -> list[tuple[Row[Any], bytes]]:
+    def load_parts(self, session: Session, message: Message) -> list[tuple[_PartRow, bytes]]:
         """Return (part row, content) for each part of a message, prefetching the next messages."""
         if message.id not in self._rows:
             prefetched = session.execute(_PARTS, {"first": message.id, "last": message.id + self._count - 1}).all()

@@ -55,7 +55,11 @@ class OutboxBase(BaseService):
         unit.is_undoable = False
 
     def _find_stale_reason(
-        self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Message | Row[Any]], at: datetime | None = None
+        self,
+        unit: ReadUnit,
+        mailing: Mailing,
+        messages: Sequence[Message | Row[*tuple[Any, ...]]],
+        at: datetime | None = None,
     ) -> StaleReason | None:
         """Return why the messages of one letter or e-mail must no longer be sent, now or ``at`` a time, or None.
 

@@ -19,7 +19,8 @@ from secretariat.features.mail.ui.account_button import MailAccountButton
 from secretariat.features.mail.ui.account_dialog import open_saved_account_dialog
 from secretariat.features.mail.ui.composer.drafts_menu import LetterDraftsMenu
 from secretariat.features.mail.ui.mailing_detail_panel import WIDTH, MailingPanel
-from secretariat.features.mail.ui.outbox_actions import MailingActions, open_mark_sent_dialog
+from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
+from secretariat.features.mail.ui.outbox_actions import MailingActions
 from secretariat.features.mail.ui.sending_progress_card import SendingProgressCard
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
@@ -41,6 +42,7 @@ from secretariat.ui.widgets.table_view import RowTableView
 
 _DEBOUNCE_MS = 150
 _MIN_LIST_HEIGHT = 64
+_TABLE_PAGE, _EMPTY_PAGE = range(2)
 _FILTERS = {
     "all": lambda _row: True,
     "redo": lambda row: row.count(NEEDS_REVIEW_STATES) > 0,
@@ -187,16 +189,20 @@ class MailPage(Page):
 
     # Loading and display
 
+    @property
+    def _search_text(self) -> str:
+        return self.search.text().strip()
+
     def _get_sending_date(self, row: MailingRow) -> date:
         return self.context.to_local_time(row.created_at).date()
 
     def _load_mailings(self, app: Application) -> tuple[MailingRow, ...]:
-        return app.outbox.mailings(self.search.text().strip())
+        return app.outbox.mailings(self._search_text)
 
     def _show(self, rows: Sequence[MailingRow]) -> None:
         """Show the mailings; unless a search is active, one in progress also appears on the card."""
         unsent = []
-        if not self.search.text().strip():
+        if not self._search_text:
             unsent = [row for row in reversed(rows) if mailing_text.has_unsent_messages(row)]
         self.card.show_mailing(min(unsent, key=_rank_for_card, default=None))
 
@@ -211,7 +217,7 @@ class MailPage(Page):
             self._open(mailing_id)
         elif self.split.is_panel_shown and (not rows or (self.search.text() and self.table.current_row() is None)):
             self.split.hide_panel()
-        elif self.split.is_panel_shown and self.panel.search != self.search.text().strip():
+        elif self.split.is_panel_shown and self.panel.search != self._search_text:
             self._open_row(self.table.current_row())
         elif self._is_first_load and not self.split.is_narrow:
             self.table.step(1)
@@ -219,11 +225,11 @@ class MailPage(Page):
 
     def _update_empty_state(self) -> None:
         is_empty = not self.model.rowCount()
-        self._lists.setCurrentIndex(1 if is_empty else 0)
+        self._lists.setCurrentIndex(_EMPTY_PAGE if is_empty else _TABLE_PAGE)
         if not is_empty:
             return
 
-        text = self.search.text().strip()
+        text = self._search_text
         is_filtered = self.chips.current() != "all"
         if text:
             self.empty.set_texts(_("No mailing matches “{text}”", text=text))
@@ -254,7 +260,7 @@ class MailPage(Page):
     def _open(self, mailing_id: int, *, select: bool = True) -> None:
         if select and self.table.select_id(mailing_id):
             return  # selecting the row opens the panel
-        self.panel.show_mailing(mailing_id, self.search.text().strip())
+        self.panel.show_mailing(mailing_id, self._search_text)
         self.split.show_panel(WIDTH)
 
     def _open_menu(self, position: QPoint, rows: Sequence[MailingRow]) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from PySide6.QtCore import QPoint, Qt, QTimer, Signal
+from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
@@ -18,18 +18,16 @@ from secretariat.features.mail.rules.message_states import (
     MessageState,
     SendingHaltReason,
 )
+from secretariat.features.mail.ui.mark_sent_button import MarkSentButton
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender, Resumption
-from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.icons import set_icon
 from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     ThemedIcon,
     button,
-    icon_button,
     label,
     row,
     set_shown,
@@ -52,26 +50,6 @@ _CREDENTIAL_HALTS = (
 def _is_deferred(mailing: MailingRow) -> bool:
     """Return whether all that is left of a mailing waits for another attempt."""
     return bool(mailing.count((MessageState.LATER,))) and not mailing.count(mailing_text.OUTGOING_STATES)
-
-
-class MarkSentButton(QWidget):
-    """Mark all messages as sent today; the arrow's menu offers another date or a selection."""
-
-    all_requested = Signal()
-    some_requested = Signal()
-
-    def __init__(self, text: str, kind: ButtonKind = "link", parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.all = button(text, kind, on=self.all_requested.emit, compact=True)
-        self.more = icon_button("down", _("Choose the date or the messages sent"), on=self._open_menu, compact=True)
-        self.setLayout(row(self.all, self.more, spacing=0))
-
-    @needs(Permission.COMMON)
-    def _open_menu(self) -> None:
-        menu = PlainMenu(self)
-        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        menu.addAction(_("Choose the date or the messages sent…"), self.some_requested.emit)
-        menu.popup(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
 
 
 class SendingProgressCard(CardPanel):
@@ -163,7 +141,8 @@ class SendingProgressCard(CardPanel):
         mark_button.some_requested.connect(lambda: self.mark_some_sent_requested.emit(self._mailing_id(), state))
 
     def _mailing_id(self) -> int:
-        return self._row.id if self._row is not None else 0
+        assert self._row is not None  # without a mailing, the card and its buttons are hidden
+        return self._row.id
 
     def _refresh(self) -> None:
         mailing = self._row
@@ -173,50 +152,56 @@ class SendingProgressCard(CardPanel):
 
         now = self._mail_sender.now()
         delay = mailing.held_until - now if mailing.held_until is not None else timedelta()
-        is_held = delay > timedelta() and not (mailing.is_paused or mailing.hold)
-        if is_held:
+        is_counting_down = delay > timedelta() and not (mailing.is_paused or mailing.hold)
+        if is_counting_down:
             self._countdown_timer.start()
         else:
             self._countdown_timer.stop()
 
         self.title.setText(mailing.title)
-        is_mine = mailing.seat == self._workstation or mailing.sender in self._mail_sender.senders()
+        is_sent_from_here = self._is_sent_from_here(mailing)
+        self._update_status(mailing, round(delay.total_seconds()) if is_counting_down else 0, is_sent_from_here)
+        self._update_buttons(mailing, is_sent_from_here)
+        self._update_progress(mailing, is_sent_from_here)
+        self._update_problem_strip(mailing, is_sent_from_here)
+
+    def _is_sent_from_here(self, mailing: MailingRow) -> bool:
+        """Return whether it falls to this computer to send the mailing."""
+        if mailing.seat == self._workstation or mailing.sender in self._mail_sender.senders():
+            return True
         # E-mails that were taken over may need an account that this computer lacks.
-        is_mine = is_mine or (mailing.hold is None and self._mail_sender.halt is SendingHaltReason.ACCOUNT)
+        return mailing.hold is None and self._mail_sender.halt is SendingHaltReason.ACCOUNT
 
-        self._update_status(mailing, round(delay.total_seconds()) if is_held else 0, is_mine)
-        self._update_buttons(mailing, is_mine)
-        self._update_progress(mailing, is_mine)
-        self._update_problem_strip(mailing, is_mine)
-
-    def _update_buttons(self, mailing: MailingRow, is_mine: bool) -> None:
+    def _update_buttons(self, mailing: MailingRow, is_sent_from_here: bool) -> None:
         is_sending = bool(mailing.count(IN_PROGRESS_STATES))
         self.pause_button.setText(_("Resume") if mailing.is_paused else _("Suspend"))
         set_icon(self.pause_button, "play" if mailing.is_paused else "pause")
-        self.pause_button.setVisible(is_mine and is_sending and mailing.hold is None)
-        self.cancel_button.setVisible(is_mine and is_sending and (mailing.is_paused or mailing.hold is HoldReason.DATE))
+        self.pause_button.setVisible(is_sent_from_here and is_sending and mailing.hold is None)
+        self.cancel_button.setVisible(
+            is_sent_from_here and is_sending and (mailing.is_paused or mailing.hold is HoldReason.DATE)
+        )
         self.release_button.setVisible(mailing.hold is not None)
-        self.sent.setVisible(is_mine and not is_sending)
+        self.sent.setVisible(is_sent_from_here and not is_sending)
 
     def _is_sender_stopped(self) -> bool:
         return self._mail_sender.halt is not None or self._mail_sender.is_read_only
 
-    def _update_status(self, mailing: MailingRow, held_s: int, is_mine: bool) -> None:
+    def _update_status(self, mailing: MailingRow, countdown_s: int, is_sent_from_here: bool) -> None:
         drafted = mailing.emails.get(MessageState.DRAFTED, 0)
         if not mailing.count(IN_PROGRESS_STATES):
             text = ngettext("{count} draft to send", "{count} drafts to send", drafted)
             self.pill.set_state(text, "warn", "part")
-        elif held_s:
-            self.pill.set_state(_("Sending in {count} s", count=held_s), "info", "wait")
-        elif not mailing.is_paused and is_mine and self._mail_sender.halt is SendingHaltReason.NETWORK:
+        elif countdown_s:
+            self.pill.set_state(_("Sending in {count} s", count=countdown_s), "info", "wait")
+        elif not mailing.is_paused and is_sent_from_here and self._mail_sender.halt is SendingHaltReason.NETWORK:
             self.pill.set_state(_("Waiting for the network"), "warn", "part")
-        elif not mailing.is_paused and ((is_mine and self._is_sender_stopped()) or _is_deferred(mailing)):
+        elif not mailing.is_paused and ((is_sent_from_here and self._is_sender_stopped()) or _is_deferred(mailing)):
             self.pill.set_state(_("Waiting"), "warn", "part")
         else:
             state = mailing_text.build_sending_pill(mailing)
             self.pill.set_state(state.text, state.tone, state.sign)
 
-    def _update_progress(self, mailing: MailingRow, is_mine: bool) -> None:
+    def _update_progress(self, mailing: MailingRow, is_sent_from_here: bool) -> None:
         total = mailing_text.count_not_withdrawn(mailing.emails)
         done = sum(mailing.emails.get(state, 0) for state in SENT_STATES)
         text = ngettext("{count} e-mail sent of {total}", "{count} e-mails sent of {total}", done, total=total)
@@ -228,7 +213,7 @@ class SendingProgressCard(CardPanel):
         details = []
         if refused:
             details.append(ngettext("{count} e-mail refused", "{count} e-mails refused", refused))
-        if not is_mine or (mailing.hold is HoldReason.ELSEWHERE and mailing.seat != self._workstation):
+        if not is_sent_from_here or (mailing.hold is HoldReason.ELSEWHERE and mailing.seat != self._workstation):
             details.append(_("from the computer of {name}", name=mailing.created_by))
         elif waiting and not (mailing.is_paused or mailing.hold or self._is_sender_stopped()):
             details.append(mailing_text.format_time_left(waiting * self._mail_sender.get_pace_s(mailing.sender)))
@@ -239,11 +224,11 @@ class SendingProgressCard(CardPanel):
         self.printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
         self._letters.setVisible(bool(printed))
 
-    def _update_problem_strip(self, mailing: MailingRow, is_mine: bool) -> None:
+    def _update_problem_strip(self, mailing: MailingRow, is_sent_from_here: bool) -> None:
         """Show what blocks sending and how to fix it, or that sending resumed without duplicates."""
         mail_sender = self._mail_sender
         uncertain = mailing.emails.get(MessageState.UNCERTAIN, 0)
-        waiting = mailing.count(IN_PROGRESS_STATES) if is_mine else 0
+        waiting = mailing.count(IN_PROGRESS_STATES) if is_sent_from_here else 0
         halt = mail_sender.halt if waiting else None
         count = ngettext("{count} e-mail is waiting.", "{count} e-mails are waiting.", waiting)
 
@@ -267,7 +252,7 @@ class SendingProgressCard(CardPanel):
             )
             self.strip.set_result("warn", text, _("Sending was interrupted. Nothing is resent unless you ask."))
             verb = _("See")
-        elif is_mine and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed.at:
+        elif is_sent_from_here and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed.at:
             self.strip.set_result("info", self._format_resumed(mail_sender.resumed), _("No e-mail was sent twice."))
         else:
             self.strip.set_result("info", "")

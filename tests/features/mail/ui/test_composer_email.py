@@ -5,8 +5,9 @@ from __future__ import annotations
 from PySide6.QtCore import QCoreApplication
 from pytestqt.qtbot import QtBot
 
+from secretariat.features.mail.ui.composer.email_preview import EmailPreview, MailAttachmentTile
 from secretariat.features.mail.ui.composer.page import PREVIEW_WIDTH
-from secretariat.features.mail.ui.composer.preview import AttachmentPreview, EmailPreview, MailAttachmentTile
+from secretariat.features.mail.ui.composer.rendering import AttachmentPreview
 
 
 def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:

@@ -11,8 +11,8 @@ from secretariat.core.routes import Route
 from secretariat.features.association.commands import CompleteSender, SaveSignatory
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
+from secretariat.features.mail.ui.composer.email_preview import MailAttachmentTile
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.composer.preview import MailAttachmentTile
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.startup.ui.main_window import MainWindow

@@ -19,7 +19,7 @@ from secretariat.features.mail.sender import MailSender
 from secretariat.features.mail.ui import account_dialog as account_module
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
 from secretariat.features.mail.ui.bounce_watcher import _AFTER_SENDING_MS
-from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
+from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.net import graph_client, imap_mailbox_reader

@@ -24,9 +24,10 @@ from secretariat.features.mail.models import Message
 from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import MessageState, ReturnReason, StaleReason
-from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
-from secretariat.features.mail.ui.outbox_actions import MarkSentDialog, ReturnedLetterDialog
+from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
+from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog
 from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.message_dialogs import (
     MessageListDialog,

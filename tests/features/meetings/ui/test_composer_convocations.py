@@ -14,8 +14,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.ui.composer.email_body_view import EmailBodyView
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.composer.preview import EmailBodyView
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.mail.ui.shared.recipients import format_exclusion_reason
 from secretariat.features.meetings.commands import SaveAgendaItem

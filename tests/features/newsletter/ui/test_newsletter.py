@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.mail.ui.composer.preview import MailAttachmentTile
+from secretariat.features.mail.ui.composer.email_preview import MailAttachmentTile
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.rows import TenderRow

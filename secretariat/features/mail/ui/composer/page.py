@@ -44,12 +44,9 @@ from secretariat.features.mail.ui.composer.drafts import (
 from secretariat.features.mail.ui.composer.edit_mode import ComposerEditMode
 from secretariat.features.mail.ui.composer.header import ComposerHeader
 from secretariat.features.mail.ui.composer.options_panel import OPTIONS_WIDTH, ComposerOptionsPanel
-from secretariat.features.mail.ui.composer.preview import (
-    PREVIEW_HEADER_HEIGHT,
-    MailPreviewRequest,
-    list_enclosures,
-)
+from secretariat.features.mail.ui.composer.preview import PREVIEW_HEADER_HEIGHT
 from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
+from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest, list_enclosures
 from secretariat.features.mail.ui.shared.composer_page import (
     NARROW_COMPOSER_WIDTH,
     BaseComposerPage,

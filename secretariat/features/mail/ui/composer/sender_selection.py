@@ -106,7 +106,7 @@ class SenderSettings:
         """Return why the chosen account cannot send an e-mail of this many bytes, or an empty string."""
         if size <= MICROSOFT_MAX_BYTES:
             return ""
-        microsoft_addresses = [saved.address for saved in self._storage.list_confirmed() if saved.client_id]
+        microsoft_addresses = [saved.address for saved in self._storage.list_confirmed() if saved.uses_microsoft]
         return _(TOO_LARGE_FOR_MICROSOFT) if self.current_key() in microsoft_addresses else ""
 
     def format_sending_time(self, emails: int, now: datetime) -> str:

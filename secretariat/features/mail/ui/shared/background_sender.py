@@ -232,8 +232,8 @@ def find_interrupted_mailing(app: Application) -> tuple[MailingRow, int] | None:
     """Return (mailing, e-mails remaining) for a mailing cut short by closing the program here, or None."""
     now = app.clock.now()
     for row in app.outbox.mailings():
-        is_held = row.held_until is not None and row.held_until > now
+        is_delayed = row.held_until is not None and row.held_until > now
         count = row.emails.get(MessageState.WAITING, 0)
-        if count and row.seat == app.store.workstation and not (row.is_paused or row.hold or is_held):
+        if count and row.seat == app.store.workstation and not (row.is_paused or row.hold or is_delayed):
             return row, count
     return None

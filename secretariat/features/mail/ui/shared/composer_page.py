@@ -30,12 +30,8 @@ from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.sender_details import SenderDetail, format_missing_sender_details
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
-from secretariat.features.mail.ui.composer.preview import (
-    MailPreviewPane,
-    MailPreviewRequest,
-    count_letter_pages,
-    find_longer_letters,
-)
+from secretariat.features.mail.ui.composer.preview import MailPreviewPane
+from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest, count_letter_pages, find_longer_letters
 from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
 from secretariat.features.mail.ui.shared.delivery_status_text import (

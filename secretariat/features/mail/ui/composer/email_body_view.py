@@ -1,0 +1,258 @@
+"""Show the content of a letter as the body of an e-mail."""
+
+from __future__ import annotations
+
+import re
+from math import ceil
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import (
+    QImage,
+    QKeyEvent,
+    QMouseEvent,
+    QResizeEvent,
+    QTextBlockFormat,
+    QTextCharFormat,
+    QTextCursor,
+    QTextFrameFormat,
+    QTextLength,
+    QTextOption,
+    QTextTableFormat,
+)
+from PySide6.QtWidgets import QFrame, QSizePolicy, QTextBrowser
+
+from secretariat.core.i18n import _
+from secretariat.pdf.letter_content import (
+    Letter,
+    LetterImage,
+    LetterLink,
+    LetterList,
+    LetterNews,
+    LetterParagraphs,
+    LetterPart,
+    LetterTable,
+    PaymentInstructions,
+    ReplyCoupon,
+)
+from secretariat.ui import theme
+
+_LINE_HEIGHT = 130  # per cent
+
+_MAX_IMAGE_WIDTH = 480
+
+_GAP = 10
+
+_INDENT = 28
+
+_LABEL_WIDTH = 144
+
+_DATE_WIDTH = 100
+
+_BOLD = re.compile(r"<b>(.*?)</b>", re.S)
+
+_SCROLL_KEYS = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown)
+
+_NARROW_WIDTH = 420
+
+_MAX_NARROW_COLUMNS = 3
+
+
+class EmailBodyView(QTextBrowser):
+    """Show selectable e-mail text at its full height; emit ``clicked`` for a click that selects nothing."""
+
+    clicked = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._letter: Letter | None = None
+        self._is_narrow = False
+        self.setProperty("bare", True)
+        self.setFrameShape(QFrame.Shape.NoFrame)
+        self.setOpenLinks(False)
+        self.setAccessibleName(_("Text of the message"))
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self.document().setDocumentMargin(0)
+        theme.current().changed.connect(self._render)
+
+    def show_letter(self, letter: Letter) -> None:
+        """Display a letter's content as the e-mail body."""
+        self._letter = letter
+        self._render()
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Emit `clicked` on a left click, unless text is selected."""
+        super().mouseReleaseEvent(event)
+        if event.button() == Qt.MouseButton.LeftButton and not self.textCursor().hasSelection():
+            self.clicked.emit()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Pass the scrolling keys on to the enclosing scroll area."""
+        if event.key() in _SCROLL_KEYS and not event.modifiers():
+            event.ignore()
+        else:
+            super().keyPressEvent(event)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the height to the text, rendering it again when switching between narrow and wide."""
+        super().resizeEvent(event)
+        if self._is_narrow != (self.width() < _NARROW_WIDTH):
+            self._is_narrow = not self._is_narrow
+            self._render()
+        self._fit_height()
+
+    def _fit_height(self) -> None:
+        self.setFixedHeight(max(20, ceil(self.document().size().height()) + 2))
+
+    def _render(self) -> None:
+        if self._letter is None:
+            return
+
+        self.clear()
+        cursor = QTextCursor(self.document())
+        above, coupons = self._letter.split_coupons()
+        for part in above:
+            self._insert_part(cursor, part)
+        for signatory in self._letter.signatories:
+            self._insert_paragraph(cursor, signatory.name, strong=True, gap=0)
+            if signatory.role:
+                self._insert_paragraph(cursor, signatory.role)
+        for coupon in coupons:
+            self._insert_part(cursor, coupon)
+        self._fit_height()
+
+    def _insert_part(self, cursor: QTextCursor, part: LetterPart) -> None:
+        if isinstance(part, LetterParagraphs):
+            for paragraph in part.paragraphs:
+                self._insert_paragraph(cursor, paragraph)
+        elif isinstance(part, LetterList):
+            self._insert_list(cursor, part)
+        elif isinstance(part, LetterTable):
+            if self._is_narrow and len(part.titles) > _MAX_NARROW_COLUMNS:
+                self._insert_table_as_lines(cursor, part)
+            else:
+                self._insert_table(cursor, part)
+        elif isinstance(part, PaymentInstructions):
+            if part.link is not None:
+                self._insert_part(cursor, part.link)
+            self._insert_paragraph(cursor, part.title, strong=True, gap=2)
+            for name, value in part.lines:
+                self._insert_paragraph(cursor, f"{name}\t<b>{value}</b>", gap=0, indent=_LABEL_WIDTH)
+            self._insert_paragraph(cursor, "", gap=0)
+        elif isinstance(part, LetterLink):
+            self._insert_paragraph(cursor, part.label, gap=0)
+            self._insert_paragraph(cursor, part.address)
+        elif isinstance(part, LetterNews):
+            self._insert_news(cursor, part)
+        elif isinstance(part, LetterImage):
+            self._insert_paragraph(cursor, "")
+            picture = QImage.fromData(part.content)
+            cursor.insertImage(picture.scaledToWidth(min(_MAX_IMAGE_WIDTH, picture.width())))
+        elif isinstance(part, ReplyCoupon):
+            self._insert_paragraph(cursor, part.title, strong=True, gap=2)
+            for name in part.labels:
+                self._insert_paragraph(cursor, f"{name} …", gap=0)
+            self._insert_paragraph(cursor, part.return_text)
+
+    def _insert_list(self, cursor: QTextCursor, part: LetterList) -> None:
+        self._insert_paragraph(cursor, part.title, strong=True, gap=2)
+        for number, point in enumerate(part.points, start=1):
+            if point.heading:
+                self._insert_paragraph(cursor, point.heading, strong=True, gap=2)
+            lines = [f"{number}.\t{point.title}", *(f"\t{detail}" for detail in point.details)]
+            for rank, line in enumerate(lines, start=1):
+                is_last = number == len(part.points) and rank == len(lines)
+                self._insert_paragraph(cursor, line, gap=_GAP if is_last else 0, indent=_INDENT)
+
+    def _insert_news(self, cursor: QTextCursor, part: LetterNews) -> None:
+        if part.title:
+            self._insert_paragraph(cursor, part.title, strong=True, gap=2)
+        for rank, item in enumerate(part.items, start=1):
+            continues = item.detail or (item.day and rank < len(part.items))
+            _start_paragraph(cursor, gap=0 if continues else _GAP, indent=_DATE_WIDTH if item.day and item.text else 0)
+
+            if item.day:
+                cursor.insertText(item.day + ("\t" if item.text else " "), _build_char_format(token="text2"))
+
+            for index, (text, address) in enumerate(item.pieces):
+                if address:
+                    token = "accent_text"
+                elif text == item.note:
+                    token = "ok"
+                else:
+                    token = "text"
+                cursor.insertText(" · " if index else "", _build_char_format(token="text2"))
+                cursor.insertText(text, _build_char_format(token=token, strong=bool(item.detail)))
+
+            if item.detail:
+                _start_paragraph(cursor, gap=_GAP)
+                cursor.insertText(item.detail, _build_char_format(token="text2"))
+
+    def _insert_paragraph(
+        self, cursor: QTextCursor, text: str, *, strong: bool = False, gap: int = _GAP, indent: int = 0
+    ) -> None:
+        """Insert a paragraph, with ``<b>…</b>`` in bold."""
+        _start_paragraph(cursor, gap=gap, indent=indent)
+        for rank, piece in enumerate(_BOLD.split(text)):
+            if piece:
+                is_bold = rank % 2 == 1  # the pattern's group gives every second piece
+                cursor.insertText(piece, _build_char_format(strong=strong or is_bold))
+
+    def _insert_table_as_lines(self, cursor: QTextCursor, part: LetterTable) -> None:
+        """Insert each row as a title above one labelled line per cell, where a table would not fit."""
+        for title, *cells in _list_body_rows(part):
+            labelled_cells = zip(part.titles[1:], cells, strict=True)
+            lines = tuple((name, value) for name, value in labelled_cells if name and value)
+            self._insert_part(cursor, PaymentInstructions(title=title, lines=lines))
+
+    def _insert_table(self, cursor: QTextCursor, part: LetterTable) -> None:
+        table_format = QTextTableFormat()
+        table_format.setWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
+        table_format.setBorder(0)
+        table_format.setBorderStyle(QTextFrameFormat.BorderStyle.BorderStyle_None)
+        table_format.setCellPadding(3)
+        table_format.setCellSpacing(0)
+        table_format.setBottomMargin(_GAP)
+
+        rows = [part.titles, *_list_body_rows(part)]
+        table = cursor.insertTable(len(rows), len(part.titles), table_format)
+        for line, texts in enumerate(rows):
+            for index, text in enumerate(texts):
+                cell = table.cellAt(line, index).firstCursorPosition()
+                block = QTextBlockFormat()
+                is_figure = index in part.figures
+                block.setAlignment(Qt.AlignmentFlag.AlignRight if is_figure else Qt.AlignmentFlag.AlignLeft)
+                cell.setBlockFormat(block)
+                is_total = bool(part.total) and line == len(rows) - 1
+                cell.insertText(text, _build_char_format(strong=is_total, token="text" if line else "text2"))
+        cursor.movePosition(QTextCursor.MoveOperation.End)
+
+
+def _list_body_rows(table: LetterTable) -> list[tuple[str, ...]]:
+    """Return a table's rows, followed by its total if it has one."""
+    return [*table.rows, table.total] if table.total else list(table.rows)
+
+
+def _start_paragraph(cursor: QTextCursor, *, gap: int, indent: int = 0) -> None:
+    """Start a paragraph; ``indent`` sets a hanging indent and a tab stop, in pixels."""
+    block = QTextBlockFormat()
+    block.setLineHeight(_LINE_HEIGHT, int(QTextBlockFormat.LineHeightTypes.ProportionalHeight.value))
+    block.setBottomMargin(gap)
+    if indent:
+        block.setLeftMargin(indent)
+        block.setTextIndent(-indent)
+        block.setTabPositions([QTextOption.Tab(indent, QTextOption.TabType.LeftTab)])
+
+    if cursor.position():
+        cursor.insertBlock(block)
+    else:
+        cursor.setBlockFormat(block)
+
+
+def _build_char_format(*, strong: bool = False, token: str = "text") -> QTextCharFormat:
+    look = theme.current()
+    char_format = QTextCharFormat()
+    char_format.setFont(look.font("bodyb" if strong else "body"))
+    char_format.setForeground(look.color(token))
+    return char_format
