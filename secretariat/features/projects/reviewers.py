@@ -11,9 +11,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.projects.conflicts import ProjectConflict
 from secretariat.features.projects.models import Project, Review
 from secretariat.features.projects.rows import ProjectRow
-from secretariat.features.projects.rules import ProjectStage
-
-_UNJUDGED_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+from secretariat.features.projects.rules import UNJUDGED_STAGES
 
 
 def check_new_reviewers(
@@ -49,7 +47,7 @@ def replace_reviews(unit: WriteUnit, project: Project, row: ProjectRow, person_i
 
 def check_reviewer_conflicts(before: ProjectRow, conflicts: Mapping[int, ProjectConflict]) -> None:
     """Raise ``ValidationError`` if a reviewer's organisation joins a project that is still to be judged."""
-    if before.stage not in _UNJUDGED_STAGES:
+    if before.stage not in UNJUDGED_STAGES:
         return
 
     for review in before.reviews:

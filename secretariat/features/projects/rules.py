@@ -125,6 +125,10 @@ class ProjectStage(TextChoices):
     CLOSED = "closed", N_("Project closed")
 
 
+# The stages of an admitted project that awaits the committee's vote, and may still be scored.
+UNJUDGED_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProjectLeadTimes:
     """Hold lead times in calendar days: committee before closing; marks and file before committee."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QPoint
@@ -15,6 +16,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.members.rows import PayerRow
 from secretariat.features.projects.routes import (
     LabelRulesRoute,
     NewProjectRoute,
@@ -23,12 +25,17 @@ from secretariat.features.projects.routes import (
     RequestProjectNewsRoute,
 )
 from secretariat.features.projects.rows import FollowUpRow, ProjectRow, ReviewRow
-from secretariat.features.projects.rules import ProjectStage
+from secretariat.features.projects.rules import UNJUDGED_STAGES, ProjectStage
 from secretariat.features.projects.service import ProjectsService
-from secretariat.features.projects.ui import workflow_display
 from secretariat.features.projects.ui.detail_view import ProjectsPageData, ProjectView
+from secretariat.features.projects.ui.project_list import (
+    build_project_list_column,
+    build_project_search_key,
+    get_project_group,
+)
+from secretariat.features.projects.ui.schedule_form import ScheduleChoices
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
-from secretariat.features.projects.ui.workflow_step_forms import ProjectForms, ScheduleChoices
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.master_detail_page import MasterDetailPage
 from secretariat.ui.kit.menus import popup_under_button
@@ -43,7 +50,6 @@ from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_SCORABLE_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
 _ALWAYS_POSSIBLE_ACTIONS = (
     ProjectPageAction.EDIT,
     ProjectPageAction.AGAIN,
@@ -87,14 +93,15 @@ class ProjectsPage(MasterDetailPage):
         header.add_main_action(self.add)
 
         self.model = RowTableModel(
-            (workflow_display.build_project_list_column(),),
-            search=workflow_display.build_project_search_key,
-            group=workflow_display.get_project_group,
+            (build_project_list_column(),),
+            search=build_project_search_key,
+            group=get_project_group,
         )
         self.table = RowTableView(self.model, row_height=48, name=_("Labelled projects"))
         self.view = ProjectView()
         self.empty = EmptyState("tag", "")
-        self._stack = make_stack(make_centred_panel(self.empty, "window"), self.view)
+        self._empty_page = make_centred_panel(self.empty, "window")
+        self._stack = make_stack(self._empty_page, self.view)
 
         top = Panel("surface", margins=(12,), spacing=0)
         top.add(self.search)
@@ -197,14 +204,14 @@ class ProjectsPage(MasterDetailPage):
                 _("Add a project that is applying for your label, or that already has it."),
             )
             self.empty.set_actions([button(_("New project"), on=self.new_record)])
-        self._stack.setCurrentIndex(0 if project is None else 1)
+        self._stack.setCurrentWidget(self._empty_page if project is None else self.view)
 
     def _show_context_menu(self, position: QPoint, rows: Sequence[ProjectRow]) -> None:
         if rows:
             self.build_actions_menu().popup(position)
 
     def _get_shown_project(self) -> ProjectRow | None:
-        return self.view.project if self._stack.currentIndex() else None
+        return self.view.project if self._stack.currentWidget() is self.view else None
 
     def _create_forms(self) -> ProjectForms:
         assert self._loaded is not None
@@ -219,7 +226,7 @@ class ProjectsPage(MasterDetailPage):
         if project is None or not self.context.check_permission(action.permission):
             return
 
-        current = project.current_opinion
+        opinion = project.current_opinion
         forms = self._create_forms()
         if obstacle := _find_obstacle(project, action):
             self.context.notify(obstacle, kind="refused")
@@ -242,19 +249,19 @@ class ProjectsPage(MasterDetailPage):
             forms.open_opinion_form(project)
         elif action is ProjectPageAction.NEWS:
             forms.open_follow_up_form(project, target)
-        elif action is ProjectPageAction.MAILING and current is not None and current.mailing_id is not None:
-            self.context.go_to(MailingRoute(current.mailing_id))
-        elif action is ProjectPageAction.NOTIFY and current is not None:
-            self._compose_notifications(current.meeting_id, project.id)
+        elif action is ProjectPageAction.MAILING and opinion is not None and opinion.mailing_id is not None:
+            self.context.go_to(MailingRoute(opinion.mailing_id))
+        elif action is ProjectPageAction.NOTIFY and opinion is not None:
+            self._compose_notifications(opinion.meeting_id, project.id)
         elif project.opinions:
-            meeting_id = (current or project.opinions[-1]).meeting_id
+            meeting_id = (opinion or project.opinions[-1]).meeting_id
             route = LiveMeetingRoute(meeting_id) if action is ProjectPageAction.SITTING else MeetingRoute(meeting_id)
             self.context.go_to(route)
 
     def _edit_application(self, project: ProjectRow | None, *, is_copy: bool = False) -> None:
         app = self.app
 
-        def open_form(choices: Any) -> None:
+        def open_form(choices: tuple[Sequence[PayerRow], str]) -> None:
             self._create_forms().open_application_form(project, choices, self._show_project, is_copy=is_copy)
 
         self._live.call_when_loaded(
@@ -340,7 +347,7 @@ class ProjectsPage(MasterDetailPage):
         if project is None:
             return menu
 
-        def add_document(title: str, name: str, write: Callable[[Any], Any], *, is_available: bool = True) -> None:
+        def add_document(title: str, name: str, write: Callable[[Path], object], *, is_available: bool = True) -> None:
             action = menu.addAction(title, lambda: self._preview_document(title, name, write))
             action.setVisible(is_available)
 
@@ -350,21 +357,24 @@ class ProjectsPage(MasterDetailPage):
         add_document(_("Label certificate"), project.title, print_certificate, is_available=has_certificate)
         add_document(_("Grid for the committee"), project.title, partial(service.print_grid, project.id))
 
-        current = project.current_opinion
-        meeting_id = current.meeting_id if current is not None else 0
-        add_document(
-            _("Confidentiality agreement"),
-            current.given_on.isoformat() if current else "",
-            partial(service.print_undertaking, meeting_id),
-            is_available=current is not None,
-        )
-        minutes = menu.addAction(
-            _("Minutes"), lambda: self.context.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
-        )
-        minutes.setEnabled(current is not None and current.figures is not None)
+        opinion = project.current_opinion
+
+        # Without an opinion there is no meeting, and the two entries below are hidden or disabled.
+        def print_undertaking(target: Path) -> None:
+            assert opinion is not None
+            service.print_undertaking(opinion.meeting_id, target)
+
+        def open_minutes() -> None:
+            assert opinion is not None
+            self.context.go_to(MeetingRoute(opinion.meeting_id, MeetingStep.MINUTES))
+
+        day = opinion.given_on.isoformat() if opinion else ""
+        add_document(_("Confidentiality agreement"), day, print_undertaking, is_available=opinion is not None)
+        minutes_action = menu.addAction(_("Minutes"), open_minutes)
+        minutes_action.setEnabled(opinion is not None and opinion.figures is not None)
         return menu
 
-    def _preview_document(self, title: str, name: str, write: Callable[[Any], Any]) -> None:
+    def _preview_document(self, title: str, name: str, write: Callable[[Path], object]) -> None:
         preview_print(
             self.context,
             self,
@@ -378,7 +388,7 @@ class ProjectsPage(MasterDetailPage):
 def _find_obstacle(project: ProjectRow, action: ProjectPageAction) -> str:
     """Return why an action is not possible now, or an empty string."""
     stage = project.stage
-    current = project.current_opinion
+    opinion = project.current_opinion
     if action in _ALWAYS_POSSIBLE_ACTIONS:
         return ""
 
@@ -387,9 +397,9 @@ def _find_obstacle(project: ProjectRow, action: ProjectPageAction) -> str:
     if stage is ProjectStage.RECEIVED:
         return _("First decide whether the application for “{title}” is admissible.", title=project.title)
 
-    if action in (ProjectPageAction.RAPPORTEURS, ProjectPageAction.MARKS) and stage not in _SCORABLE_STAGES:
+    if action in (ProjectPageAction.RAPPORTEURS, ProjectPageAction.MARKS) and stage not in UNJUDGED_STAGES:
         return _("The committee has voted, so the scores can no longer be changed.")
-    if action is ProjectPageAction.OPINION and (current is None or stage is ProjectStage.READY):
+    if action is ProjectPageAction.OPINION and (opinion is None or stage is ProjectStage.READY):
         return _("“{title}” is not on any agenda. Submit it to the committee first.", title=project.title)
     if action is ProjectPageAction.NEWS and project.labelled_on is None:
         return _("“{title}” is not labelled: there is nothing to follow up.", title=project.title)

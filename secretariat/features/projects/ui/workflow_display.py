@@ -1,4 +1,4 @@
-"""Derive a project's status pill, workflow steps, next action and list columns."""
+"""Derive a project's status pill, workflow steps and next action."""
 
 from __future__ import annotations
 
@@ -8,9 +8,8 @@ from datetime import date
 from typing import NamedTuple
 
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_short_date, format_short_day_month
+from secretariat.core.locale_formatting import format_short_day_month
 from secretariat.core.roles import Permission
-from secretariat.core.text_normalization import search_key
 from secretariat.core.tones import Tone
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
@@ -18,7 +17,6 @@ from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import OpinionRow, ProjectRow
 from secretariat.features.projects.rules import RAPPORTEUR_COUNT, Opinion, ProjectStage
 from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
-from secretariat.ui.widgets.table_column import TableColumn
 
 
 class ProjectPageAction(enum.StrEnum):
@@ -62,31 +60,6 @@ _OPINION_STYLES: dict[Opinion, tuple[Tone, str]] = {
     Opinion.ADJOURNED: ("warn", "wait"),
     Opinion.REFUSED: ("neutral", "none"),
 }
-_GROUPS = {
-    ProjectStage.TO_NOTIFY: (0, N_("Opinion to send")),
-    ProjectStage.RECEIVED: (1, N_("Being examined")),
-    ProjectStage.REVIEW: (1, N_("Being examined")),
-    ProjectStage.READY: (1, N_("Being examined")),
-    ProjectStage.SCHEDULED: (2, N_("On the agenda")),
-    ProjectStage.FOLLOWED: (3, N_("Labelled projects")),
-    ProjectStage.CLOSED: (4, N_("Closed projects")),
-}
-
-
-def get_project_group(project: ProjectRow) -> tuple[int, str]:
-    """Return the (sort rank, title) of the list group for a project's stage."""
-    rank, title = _GROUPS[project.stage]
-    return rank, _(title)
-
-
-def build_project_search_key(project: ProjectRow) -> str:
-    """Build a project's search key from its title, carrier, call, label number and partners."""
-    return search_key(project.title, project.carrier, project.call_title, _get_label_number(project), *project.partners)
-
-
-def _get_label_number(project: ProjectRow) -> str:
-    label = project.label
-    return label.number if label is not None and label.number else ""
 
 
 def get_opinion_pill(opinion: Opinion) -> ProjectPillStyle:
@@ -96,7 +69,7 @@ def get_opinion_pill(opinion: Opinion) -> ProjectPillStyle:
 
 def get_project_state_pill(project: ProjectRow) -> ProjectPillStyle:
     stage = project.stage
-    current = project.current_opinion
+    opinion = project.current_opinion
     text = projects_text.format_project_state(project)
     if stage is ProjectStage.CLOSED:
         return ProjectPillStyle(text, "neutral", "none")
@@ -104,8 +77,8 @@ def get_project_state_pill(project: ProjectRow) -> ProjectPillStyle:
         return ProjectPillStyle(text, "bad", "act")
     if project.granted_on is not None:
         return get_opinion_pill(Opinion.LABELLED)
-    if stage in (ProjectStage.FOLLOWED, ProjectStage.READY) and current is not None and current.opinion is not None:
-        return get_opinion_pill(current.opinion)
+    if stage in (ProjectStage.FOLLOWED, ProjectStage.READY) and opinion is not None and opinion.opinion is not None:
+        return get_opinion_pill(opinion.opinion)
     return ProjectPillStyle(text, "info", "wait")
 
 
@@ -125,33 +98,33 @@ def get_opinion_vote_pill(opinion: OpinionRow) -> ProjectPillStyle:
 def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageAction:
     """Return the next workflow action for a project, as offered by the main button."""
     stage = project.stage
-    current = project.current_opinion
+    opinion = project.current_opinion
     if project.stop is not None:
         return ProjectPageAction.RESUME
 
-    if stage is ProjectStage.TO_NOTIFY and current is not None:
-        if current.is_written:
+    if stage is ProjectStage.TO_NOTIFY and opinion is not None:
+        if opinion.is_written:
             return ProjectPageAction.MAILING
-        if current.is_complete:
+        if opinion.is_complete:
             return ProjectPageAction.NOTIFY
         return ProjectPageAction.OPINION
 
-    if stage is ProjectStage.SCHEDULED and current is not None:
-        if current.state is ResolutionState.REJECTED:
+    if stage is ProjectStage.SCHEDULED and opinion is not None:
+        if opinion.state is ResolutionState.REJECTED:
             return ProjectPageAction.OPINION
-        if current.meeting_state is MeetingState.OPEN:
+        if opinion.meeting_state is MeetingState.OPEN:
             return ProjectPageAction.SITTING
         if project.note is not None:
-            if not current.reasons:
+            if not opinion.reasons:
                 return ProjectPageAction.OPINION
-            if current.given_on == today:
+            if opinion.given_on == today:
                 return ProjectPageAction.SITTING
             return ProjectPageAction.MEETING
 
     if stage in (ProjectStage.REVIEW, ProjectStage.SCHEDULED):
         return ProjectPageAction.MARKS if len(project.reviews) >= RAPPORTEUR_COUNT else ProjectPageAction.RAPPORTEURS
 
-    is_adjourned = stage is ProjectStage.READY and current is not None and current.is_voted
+    is_adjourned = stage is ProjectStage.READY and opinion is not None and opinion.is_voted
     if is_adjourned and project.closes_on is not None and project.closes_on < today:
         return ProjectPageAction.AGAIN
     return {
@@ -259,36 +232,3 @@ def _build_progress_steps(specs: Sequence[_StepSpec], first: int, stage: Project
         detail = spec.detail if spec.is_done or current_index is not None else ""
         steps.append(ProgressStep(key=spec.action.name, name=spec.name, detail=detail, state=state))
     return steps
-
-
-def build_project_list_column() -> TableColumn:
-    """Build the single two-line column of the project list."""
-    return TableColumn(
-        key="title",
-        title=lambda: _("Project"),
-        kind="two_lines",
-        width=160,
-        stretch=1,
-        second=lambda row: f"{projects_text.format_project_state(row)} · {row.carrier}",
-        tip=lambda row: f"{row.title}\n{row.carrier}",
-        export_columns=_build_export_columns(),
-    )
-
-
-def _build_export_columns() -> tuple[TableColumn, ...]:
-    """Build the export columns, without the marks, which are confidential to the committee."""
-    return (
-        TableColumn(key="title", title=lambda: _("Project"), width=220),
-        TableColumn(key="carrier", title=lambda: _("Project leader"), width=160),
-        TableColumn(key="partners", title=lambda: _("Partners"), text=lambda row: ", ".join(row.partners), width=180),
-        TableColumn(key="call_title", title=lambda: _("Call for projects"), width=160),
-        TableColumn(
-            key="closes_on",
-            title=lambda: _("Call closing date"),
-            width=90,
-            text=lambda row: format_short_date(row.closes_on) if row.closes_on else "",
-            value=lambda row: row.closes_on,
-        ),
-        TableColumn(key="state", title=lambda: _("State"), text=projects_text.format_project_state, width=130),
-        TableColumn(key="number", title=lambda: _("Number"), text=_get_label_number),
-    )

@@ -3,24 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import date, time
+from datetime import date
 from decimal import Decimal
-from typing import Any, NamedTuple
+from typing import Any
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, for_document, get_choice_labels
-from secretariat.core.locale_formatting import format_date, format_long_date, format_number, format_short_date
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, get_choice_labels
+from secretariat.core.locale_formatting import format_date, format_long_date, format_number
 from secretariat.core.money import get_currency
 from secretariat.core.name_matching import NameChoice
-from secretariat.core.text_normalization import is_same_name
-from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
-from secretariat.features.committees.rules import JOINABLE_KINDS
-from secretariat.features.committees.ui.shared.person_choices import (
-    build_person_picker,
-)
+from secretariat.features.committees.rows import CommitteePersonChoice
+from secretariat.features.committees.ui.shared.person_choices import build_person_picker
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker
 from secretariat.features.projects import text as projects_text
@@ -31,11 +27,10 @@ from secretariat.features.projects.commands import (
     SaveLabelRules,
     SaveProject,
     SaveReviewScores,
-    ScheduleProjectReview,
     StopProject,
     WriteOpinion,
 )
-from secretariat.features.projects.rows import CommitteeMeetingChoice, FollowUpRow, OpinionRow, ProjectRow, ReviewRow
+from secretariat.features.projects.rows import FollowUpRow, OpinionRow, ProjectRow, ReviewRow
 from secretariat.features.projects.rules import (
     MAX_CRITERIA,
     MAX_MARK,
@@ -46,12 +41,13 @@ from secretariat.features.projects.rules import (
 )
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.detail_view import ProjectsPageData
+from secretariat.features.projects.ui.schedule_form import ProjectScheduleForm, ScheduleChoices
 from secretariat.ui.kit.master_detail_page import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
-from secretariat.ui.widgets.name_picker import Outsiders, build_text_picker
+from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.tags_edit import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit, ValueEdit
@@ -73,110 +69,9 @@ class ScoreEdit(ValueEdit[Decimal]):
         return format_number(value)
 
 
-class ScheduleChoices(NamedTuple):
-    """Hold what the form that puts a project on an agenda offers. ``meetings`` are those that have not ended."""
-
-    meetings: Sequence[CommitteeMeetingChoice]
-    committees: Sequence[CommitteeRow]
-    last_committee_id: int | None
-    people: Sequence[CommitteePersonChoice]
-
-
 def _format_adjournment(project: ProjectRow, adjournment: OpinionRow) -> str:
     message = N_("Adjourned on {date}, for the call “{call}”.") if project.call_title else N_("Adjourned on {date}.")
     return _(message, date=format_date(adjournment.given_on), call=project.call_title)
-
-
-def _format_meeting_deadline(project: ProjectRow) -> str:
-    if project.closes_on is None or project.days is None:
-        return ""
-    return _(
-        "The call closes on {closing}. The committee must meet by {date}.",
-        closing=format_date(project.closes_on),
-        date=format_long_date(project.days.committee_on),
-    )
-
-
-def _list_committee_options(choices: ScheduleChoices) -> list[tuple[int | None, str]]:
-    """List the committees that may examine a project. Until one has, offer to create the labelling committee."""
-    options: list[tuple[int | None, str]] = [
-        (committee.id, committee.name) for committee in choices.committees if committee.kind in JOINABLE_KINDS
-    ]
-    if choices.last_committee_id is None and for_document(_("Labelling committee")) not in dict(options).values():
-        options.insert(0, (None, _("Labelling committee, to be created")))
-    return options
-
-
-class _ScheduleForm(FormWidget):
-    """Choose a meeting for a project, or describe a new one. An empty committee also needs its members."""
-
-    def __init__(self, project: ProjectRow, choices: ScheduleChoices, day_edit: DateEdit) -> None:
-        super().__init__()
-        self._project = project
-        self._choices = choices
-        self._meetings = [choice for choice in choices.meetings if choice.held_on <= (project.closes_on or date.max)]
-
-        options = [(choice.id, f"{format_short_date(choice.held_on)} · {choice.title}") for choice in self._meetings]
-        self._meeting_combo = ComboField([*options, (None, _("A new meeting"))])
-        self._committee_combo = ComboField(_list_committee_options(choices))
-        self.add("meeting_id", _("Meeting"), self._meeting_combo, help=_format_meeting_deadline(project))
-        self._new_meeting_fields = (
-            self.add("body_id", _("Body"), self._committee_combo, 6),
-            self.add("held_on", _("Day"), day_edit, 3),
-            self.add("starts", _("Time"), TimeEdit(), 3),
-        )
-
-        self._person_picker = build_person_picker(choices.people, Outsiders.ADDED)
-        self._members_field = self.add(
-            "members",
-            _("Committee members"),
-            NamesEdit(self._person_picker, name=_("Committee members")),
-            help=_("This committee has no member yet. Choose people in the list, or type the name of an outsider."),
-        )
-
-        self._meeting_combo.currentIndexChanged.connect(lambda _index: self.update_visibility())
-        self._committee_combo.currentIndexChanged.connect(lambda _index: self.update_visibility())
-
-    def propose_meeting(self, today: date) -> dict[str, Any]:
-        """Select the last committee's next meeting if it is in time, and return the values for a new meeting."""
-        last_id = self._choices.last_committee_id
-        deadline = self._project.days.committee_on if self._project.days else None
-        suitable_ids = [
-            choice.id
-            for choice in self._meetings
-            if choice.body_id == last_id and today <= choice.held_on <= (deadline or date.max)
-        ]
-        combo = self._meeting_combo
-        combo.setCurrentIndex(combo.findData(suitable_ids[0]) if suitable_ids else combo.count() - 1)
-
-        day = max(deadline, today) if deadline else None
-        is_taken = any(choice.body_id == last_id and choice.held_on == day for choice in self._choices.meetings)
-        return {"body_id": last_id, "held_on": None if is_taken else day, "starts": time(10), "members": ()}
-
-    def update_visibility(self) -> None:
-        for field in self._new_meeting_fields:
-            field.setVisible(self._meeting_combo.value() is None)
-        self._members_field.setVisible(self._is_committee_empty())
-
-    def build_command(self, typed: dict[str, Any]) -> ScheduleProjectReview:
-        """Build the command. Raises ``ValidationError`` if the committee would have no member."""
-        members: tuple[CommitteePersonChoice | str, ...] = ()
-        if self._is_committee_empty():
-            members = tuple(self._find_person(text) for text in typed["members"])
-            if not members:
-                raise ValidationError({"members": UserError(N_("Name at least one member of the committee."))})
-        return ScheduleProjectReview(project_id=self._project.id, **typed | {"members": members})
-
-    def _is_committee_empty(self) -> bool:
-        body_ids = {choice.id: choice.body_id for choice in self._meetings}
-        body_id = body_ids.get(self._meeting_combo.value(), self._committee_combo.value())
-        return not any(committee.id == body_id and committee.sitting_count for committee in self._choices.committees)
-
-    def _find_person(self, text: str) -> CommitteePersonChoice | str:
-        """Return the person whom a text names, or the text itself for an outsider."""
-        if text in self._person_picker.choices:
-            return self._person_picker.choices[text].value
-        return next((person for person in self._choices.people if is_same_name(person.name, text)), text)
 
 
 class ProjectForms:
@@ -238,8 +133,11 @@ class ProjectForms:
 
         existing = None if is_copy else project
         follows = project if is_copy else None
-        values = {key: getattr(project, key, None) for key in form.fields}
-        values["partners"] = values["partners"] or ()
+        values: dict[str, Any]
+        if project is None:
+            values = dict.fromkeys(form.fields) | {"partners": ()}
+        else:
+            values = {key: getattr(project, key) for key in form.fields}
         if existing is None:
             values |= {"received_on": self._loaded.today, "call_title": "", "closes_on": None, "granted_on": None}
         if follows and follows.adjournment:
@@ -272,7 +170,7 @@ class ProjectForms:
         closing = self._build_date_edit(DateTense.COMING)
         self._suggest_open_calls(call, closing, project)
 
-        def build_deadline_hint(day: Any) -> tuple[str, str]:
+        def build_deadline_hint(day: date) -> tuple[str, str]:
             committee_on = compute_project_deadlines(day, self._loaded.rules.delays, territory).committee_on
             return "ok", _("Committee by {date}", date=format_long_date(committee_on))
 
@@ -378,7 +276,7 @@ class ProjectForms:
 
         For a committee without members, the form also asks who sits on it.
         """
-        form = _ScheduleForm(project, choices, self._build_date_edit(DateTense.COMING))
+        form = ProjectScheduleForm(project, choices, self._build_date_edit(DateTense.COMING))
         values = form.propose_meeting(self._loaded.today)
         self._page.open_editor(
             form,
@@ -393,46 +291,46 @@ class ProjectForms:
 
     def open_opinion_form(self, project: ProjectRow) -> None:
         """Open the form of the committee's opinion; texts already adopted are read-only."""
-        current = project.current_opinion
+        examination = project.current_opinion
         form = FormWidget()
-        assert current is not None
-        if current.is_amended or (current.is_voted and not current.is_given):
-            form.add_widget(label(_("{title}: {text}", title=_("Resolution"), text=current.voted_text), wrap=True))
+        assert examination is not None
+        if examination.is_amended or (examination.is_voted and not examination.is_given):
+            form.add_widget(label(_("{title}: {text}", title=_("Resolution"), text=examination.voted_text), wrap=True))
 
         choice = ComboField([(None, "—"), *((opinion, _(opinion.label)) for opinion in Opinion)])
-        choice.setEnabled(not current.is_given)
+        choice.setEnabled(not examination.is_given)
         form.add(
             "opinion",
-            _("Opinion") if current.is_voted else _("Opinion to put to the vote"),
+            _("Opinion") if examination.is_voted else _("Opinion to put to the vote"),
             choice,
             required=True,
             help=projects_text.format_grid_proposal(project) if project.proposal else "",
         )
 
-        settled = projects_text.get_adopted_parts(current)
+        adopted = projects_text.get_adopted_parts(examination)
         for key, title in (("reasons", _("Reasons")), ("advice", _("Reservations or improvements"))):
             form.add(
                 key,
                 title,
-                QPlainTextEdit(readOnly=key in settled),
+                QPlainTextEdit(readOnly=key in adopted),
                 required=key == "reasons",
-                help=_("The committee voted on this text, so it can no longer be changed.") if key in settled else "",
+                help=_("The committee voted on this text, so it can no longer be changed.") if key in adopted else "",
             )
 
-        values = {key: getattr(current, key) for key in form.fields} | settled
-        if current.is_amended:  # the carrier is notified of the text as voted
-            values |= projects_text.parse_opinion_resolution(current.voted_text)
-        if not current.is_given and (current.figures is not None or current.is_amended):
+        values = {key: getattr(examination, key) for key in form.fields} | adopted
+        if examination.is_amended:  # the carrier is notified of the text as voted
+            values |= projects_text.parse_opinion_resolution(examination.voted_text)
+        if not examination.is_given and (examination.figures is not None or examination.is_amended):
             values["opinion"] = None  # the drafted opinion is not the one that was voted
 
         self._page.open_editor(
             form,
             values,
-            lambda typed: WriteOpinion(project_id=project.id, version=current.version, **typed),
+            lambda typed: WriteOpinion(project_id=project.id, version=examination.version, **typed),
             self._service.write_opinion,
             title=_("Opinion of the committee"),
             subtitle=project.title,
-            draft=f"project-opinion:{current.id}",
+            draft=f"project-opinion:{examination.id}",
         )
 
     def open_follow_up_form(self, project: ProjectRow, existing: FollowUpRow | None) -> None:
