@@ -29,9 +29,9 @@ from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
-from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.suggestion_list import MinutesSuggestionList
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext

@@ -20,7 +20,7 @@ PAUSE_MS = 500
 class MinutesAutosaver(QObject):
     """Synchronize the minutes of one meeting between the editor and the database.
 
-    Text that cannot be saved is stored as a local draft. ``changed`` fires when ``text`` differs from the editor's or
+    Text that cannot be saved is stored as a local draft. ``changed`` fires when the text differs from the editor's or
     was saved. ``has_conflict`` is true while a colleague's change prevents saving.
     """
 
@@ -49,9 +49,11 @@ class MinutesAutosaver(QObject):
         self._last_request_id = 0
         self._save_timer = make_debounce_timer(self, PAUSE_MS, self.save_now)
 
-    @property
-    def text(self) -> str:
-        """Return the current text, including unsaved edits."""
+    def collect_text(self) -> str:
+        """Take over what was typed in the editor since the last call, and return the text with its unsaved edits.
+
+        Sets ``needs_save`` if the typing changed the text.
+        """
         if self._is_edited:
             typed = self._get_editor_text()
             self._is_edited = False
@@ -87,7 +89,7 @@ class MinutesAutosaver(QObject):
         """Take the text read from the database, unless there are unsaved edits. The first call restores a draft."""
         draft = self._context.drafts.get(self._draft_name) if self.saved_text is None else None
         self.saved_text = saved_text
-        typed = self.text  # also updates ``needs_save``
+        typed = self.collect_text()
 
         if draft is not None:
             self._base = draft.get(ORIGINAL_VALUES_KEY, {}).get("body", saved_text)
@@ -115,7 +117,7 @@ class MinutesAutosaver(QObject):
     def save_now(self) -> None:
         """Start saving the unsaved edits in the background, unless a save is already running."""
         self._save_timer.stop()
-        sent = self.text
+        sent = self.collect_text()
         before = self._base
         if self.saved_text is None or self._job is not None:
             return
@@ -145,7 +147,7 @@ class MinutesAutosaver(QObject):
         self.save_now()
 
     def _store_draft(self) -> None:
-        text = self.text
+        text = self.collect_text()
         if self.saved_text is not None and self.is_busy:
             self._context.drafts.save(self._draft_name, {"body": text, ORIGINAL_VALUES_KEY: {"body": self._base}})
 
@@ -159,7 +161,7 @@ class MinutesAutosaver(QObject):
         self.saved_text = sent
         self._base = sent
 
-        self.needs_save = self.text != sent
+        self.needs_save = self.collect_text() != sent
         if not self.needs_save:
             self._context.drafts.discard(self._draft_name)
         elif self._context.drafts.get(self._draft_name) is not None:

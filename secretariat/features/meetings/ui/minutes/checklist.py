@@ -18,8 +18,8 @@ from PySide6.QtWidgets import (
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
-from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestion, MinutesSuggestionList
 from secretariat.features.meetings.ui.minutes.background_painting import BADGE_SIZE, paint_badge
+from secretariat.features.meetings.ui.minutes.suggestion_list import MinutesSuggestion, MinutesSuggestionList
 from secretariat.ui import theme
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import (
@@ -133,11 +133,11 @@ class MissingItemsPanel(Panel):
             layout.addWidget(self._additions_box)
         self._additions_box.setVisible(bool(suggestions))
 
-    def show_checks(self, checks: Sequence[MinutesCheck], current: int) -> None:
-        """Show the failed and passed checks, expanding the failed one at index ``current``."""
-        if self._shown == (checks, current):
+    def show_checks(self, checks: Sequence[MinutesCheck], expanded_index: int) -> None:
+        """Show the failed and passed checks, expanding the failed one at ``expanded_index``."""
+        if self._shown == (checks, expanded_index):
             return
-        self._shown = (checks, current)
+        self._shown = (checks, expanded_index)
         self.first_button = None
         missing = [check for check in checks if not check.is_met]
         met = [check for check in checks if check.is_met]
@@ -145,7 +145,7 @@ class MissingItemsPanel(Panel):
 
         clear_layout(self._missing_layout)
         for index, check in enumerate(missing):
-            if index == current:
+            if index == expanded_index:
                 self._missing_layout.addWidget(self._build_card(index + 1, check))
             else:
                 item_button = _MissingItemButton(index + 1, check)

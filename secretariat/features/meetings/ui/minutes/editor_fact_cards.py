@@ -134,9 +134,10 @@ def _is_list_item(part: MarkdownLine | MarkdownTable | None) -> bool:
 
 
 def _add_padding(lines: StyledLines) -> StyledLines:
-    """Add the margins of a card above the first line and below the last one, in place."""
-    first, first_style = lines[0]
-    lines[0] = first, first_style._replace(top=_CARD_PADDING)
-    last, last_style = lines[-1]
-    lines[-1] = last, last_style._replace(bottom=_CARD_PADDING)
-    return lines
+    """Return the lines with the margins of a card above the first and below the last."""
+    padded = list(lines)
+    first, first_style = padded[0]
+    padded[0] = first, first_style._replace(top=_CARD_PADDING)
+    last, last_style = padded[-1]
+    padded[-1] = last, last_style._replace(bottom=_CARD_PADDING)
+    return padded

@@ -5,23 +5,16 @@ from __future__ import annotations
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QHideEvent, QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
-from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.core.routes import MemberRoute, OfficerDetailsRoute
 from secretariat.db.change_feed import Changes
-from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
-from secretariat.features.meetings.minutes.rules.completeness_checks import (
-    MinutesCheck,
-    MinutesFixTarget,
-    compute_minutes_checks,
-)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     apply_rewordings,
     format_fact_reference,
@@ -35,7 +28,6 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import is_lin
 from secretariat.features.meetings.minutes.rules.paragraphs import (
     split_paragraphs,
 )
-from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
@@ -45,8 +37,8 @@ from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactAct
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
+from secretariat.features.meetings.ui.minutes.missing_item_navigator import MissingItemNavigator
 from secretariat.features.meetings.ui.minutes.outline import MinutesOutline
-from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
 from secretariat.ui import theme
@@ -61,7 +53,6 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     column,
     divider_line,
-    icon_button,
     make_stack,
     row,
     set_shown,
@@ -73,15 +64,6 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 _OUTLINE_WIDTH = 220
 _SIDE_WIDTH = 304
 _BOTH_PANELS_WIDTH = 1270
-_TEXT_PAGE = 0
-_EMPTY_PAGE = 1
-_GOALS_IN_TEXT = (MinutesFixTarget.TEXT, MinutesFixTarget.REWORDING, MinutesFixTarget.ALTERED_RESULT)
-_GOALS_OUTSIDE_EDITOR = (
-    MinutesFixTarget.ASSOCIATION,
-    MinutesFixTarget.ATTENDANCE,
-    MinutesFixTarget.SITTING,
-    MinutesFixTarget.PERSON,
-)
 
 
 def is_minutes_only_change(changes: Changes) -> bool:
@@ -117,7 +99,7 @@ class MinutesView(Panel):
         self.signed = FinishedMinutesPanel(context, self.workflow)
         self.outline = MinutesOutline(self.text)
         self.missing = MissingItemsPanel()
-        self.guide = MissingItemNavigator(context, self)
+        self.guide = MissingItemNavigator(context, self, self.text, self.missing, self.outline, self.actions_)
 
         self.outline_button = button(
             _("Plan"), icon="list", on=lambda: self.show_side_panel(self.outline, may_close=True)
@@ -138,7 +120,8 @@ class MinutesView(Panel):
         self.conflict_strip = TextConflictStrip(context, self.text)
         self.conflict_strip.resolved.connect(self._resolve_conflict)
 
-        self._middle = make_stack(self.text, make_centred_panel(empty, "window"))
+        self._empty_panel = make_centred_panel(empty, "window")
+        self._middle = make_stack(self.text, self._empty_panel)
         self._left = wrap_layout(row((self.outline, 1), divider_line(vertical=True), spacing=0))
         self._side = wrap_layout(row(divider_line(vertical=True), (self.missing, 1), (self.signed, 1), spacing=0))
         middle = column(self.detached_strip, self.conflict_strip, (self._middle, 1), spacing=0)
@@ -147,6 +130,15 @@ class MinutesView(Panel):
         self._facts_query = LiveQuery(self, context)
         self._text_query = LiveQuery(self, context)
         self._facts_query.is_already_shown = is_minutes_only_change
+        self._connect_signals()
+
+    def _connect_signals(self) -> None:
+        self.guide.restore_requested.connect(self.restore_wording)
+        self.guide.keep_requested.connect(self.keep_wording)
+        self.guide.side_panel_requested.connect(lambda panel: self.show_side_panel(panel))
+        self.guide.step_requested.connect(self.step_requested)
+        self.guide.attendee_requested.connect(self.attendee_requested)
+
         self.top.left.connect(self.left)
         self.top.missing_requested.connect(self.guide.go_first)
         self.outline.section_activated.connect(self.show_side_panel)
@@ -163,6 +155,7 @@ class MinutesView(Panel):
         is_other_meeting = self.detail is None or self.detail.id != detail.id
         self.detail = detail
         self.workflow.detail = detail
+        self.guide.meeting_id = detail.id
         self.top.open_meeting(detail)
         self.signed.open_meeting(detail)
 
@@ -187,6 +180,15 @@ class MinutesView(Panel):
         """Return the state of the minutes as last loaded."""
         detail = self._page.live_meeting.meeting if self._page is not None else self.detail
         return detail.minutes_state if detail is not None else MinutesState.NONE
+
+    @property
+    def _is_signed(self) -> bool:
+        return self.minutes_state in LOCKED_MINUTES
+
+    @property
+    def _is_begun(self) -> bool:
+        """Return whether the text is shown, rather than the offer to begin it."""
+        return self._middle.currentWidget() is self.text
 
     def save_now(self) -> None:
         """Save the typed text without waiting for the autosave delay."""
@@ -246,9 +248,9 @@ class MinutesView(Panel):
             return
 
         meeting = page.live_meeting.meeting
-        is_signed = self.minutes_state in LOCKED_MINUTES
+        is_signed = self._is_signed
         is_locked = is_signed or not self._app.store.can_write(Permission.SECRETARIAT)
-        body = autosaver.saved_text if is_signed else autosaver.text
+        body = autosaver.saved_text if is_signed else autosaver.collect_text()
         has_fact_links = is_linked_to_facts(page.facts, body)
         if has_fact_links:
             displayed_body = sync_fact_references(body, page.entries)
@@ -265,8 +267,8 @@ class MinutesView(Panel):
         autosaver.set_displayed_text(self.text.body())
 
         is_empty = not displayed_body.strip() and self.minutes_state is MinutesState.NONE
-        was_empty = self._middle.currentIndex() == _EMPTY_PAGE
-        self._middle.setCurrentIndex(_EMPTY_PAGE if is_empty else _TEXT_PAGE)
+        was_empty = not self._is_begun
+        self._middle.setCurrentWidget(self._empty_panel if is_empty else self.text)
         self.begin.setEnabled(not is_locked)
         if was_empty != is_empty:
             self.take_focus()
@@ -349,7 +351,7 @@ class MinutesView(Panel):
 
     def take_focus(self) -> None:
         """Focus the text, or the « Begin » button if the minutes are empty."""
-        target = self.begin if self._middle.currentIndex() == _EMPTY_PAGE else self.text
+        target = self.text if self._is_begun else self.begin
         target.setFocus()
 
     def show_side_panel(self, part: QWidget | None = None, *, may_close: bool = False) -> None:
@@ -370,9 +372,9 @@ class MinutesView(Panel):
 
     def _lay_out(self) -> None:
         look = theme.current()
-        is_signed = self.minutes_state in LOCKED_MINUTES
+        is_signed = self._is_signed
         is_wide = self.width() >= look.px(_BOTH_PANELS_WIDTH)
-        is_begun = self._middle.currentIndex() == _TEXT_PAGE
+        is_begun = self._is_begun
 
         self._left.setFixedWidth(look.px(_OUTLINE_WIDTH) + 1)
         self._side.setFixedWidth(look.px(_SIDE_WIDTH) + 1)
@@ -413,187 +415,3 @@ class MinutesView(Panel):
             self.take_focus()
         else:
             self.left.emit()
-
-
-class MissingItemNavigator(QObject):
-    """Lead the user through the items missing from minutes, numbered alike in the list, outline and text."""
-
-    def __init__(self, context: UiContext, view: MinutesView) -> None:
-        super().__init__(view)
-        self._context = context
-        self._view = view
-        self._checks: tuple[MinutesCheck, ...] = ()
-        self._checked: tuple[MinutesEditorData, str, bool] | None = None
-        self.missing: list[MinutesCheck] = []
-        self._current: MinutesCheck | None = None
-        self._return_position: CursorPosition | None = None
-        self._was_writing = False
-        self.bar: ResultStrip | None = None
-
-        for key, call in (("F4", self.go_next), ("Alt+Left", self.go_back)):
-            QShortcut(QKeySequence(key), view).activated.connect(call)
-        view.missing.item_selected.connect(self._open_item)
-        view.missing.fix_requested.connect(self.open_fix)
-        view.missing.default_accepted.connect(self._apply_default)
-
-    def reset(self) -> None:
-        """Clear the missing items and the return position before other minutes are shown."""
-        self._current = None
-        self._return_position = None
-        self._checked = None
-        self.missing = []
-
-    def show_page(self, page: MinutesEditorData, body: str, *, is_checked: bool) -> None:
-        """Check the text against the meeting's facts and display the missing items.
-
-        ``is_checked`` is false for signed or empty minutes, which are not checked.
-        """
-        if self._checked is not None:
-            last_page, last_body, was_checked = self._checked
-            if page is last_page and body == last_body and is_checked == was_checked:
-                return
-
-        self._checked = page, body, is_checked
-        self._checks = compute_minutes_checks(page.facts, body, page.check_context, page.entries) if is_checked else ()
-        order = {entry.key: rank for rank, entry in enumerate(page.entries)}
-        self._checks = tuple(sorted(self._checks, key=lambda check: order.get(check.key, 0)))
-        self.missing = [check for check in self._checks if not check.is_met]
-
-        numbers: dict[str, tuple[int, ...]] = {}
-        for number, check in enumerate(self.missing, start=1):
-            numbers[check.key] = (*numbers.get(check.key, ()), number)
-        self._view.text.show_numbers(numbers)
-        self._view.outline.show_numbers(numbers)
-        self._view.missing.show_checks(self._checks, max(0, self._find_current_index()))
-
-    def _find_current_index(self) -> int:
-        reason = self._current.reason if self._current is not None else None
-        return next((index for index, check in enumerate(self.missing) if check.reason == reason), -1)
-
-    def go_first(self) -> None:
-        """Go to the first missing item that is required, or else to the first optional one."""
-        if self.missing:
-            self.go_to_item(next((index for index, check in enumerate(self.missing) if check.is_required), 0))
-
-    def go_next(self) -> None:
-        """Go to the next missing item, or to the first one if the current item has been fixed."""
-        if self.missing:
-            self.go_to_item((self._find_current_index() + 1) % len(self.missing))
-
-    def _open_item(self, index: int) -> None:
-        """Open a clicked item, unless its card has a choice or a warning to read first."""
-        check = self.missing[index]
-        self.go_to_item(index)
-        if not (check.suggestion or check.goal in _GOALS_IN_TEXT or self._view.text.isReadOnly()):
-            self.open_fix(check)
-
-    def go_to_item(self, index: int) -> None:
-        """Show a missing item and focus the control that fixes it."""
-        view = self._view
-        check = self.missing[index]
-        self._remember_position()
-        self._current = check
-        view.missing.show_checks(self._checks, index)
-        view.text.go_to_fact(check.key)
-        view.show_side_panel(view.missing)
-        if check.goal is MinutesFixTarget.TEXT and not view.text.isReadOnly():  # missing text can be typed right away
-            self.open_fix(check)
-        else:
-            view.missing.focus_fix_button()
-
-    @needs(Permission.SECRETARIAT)
-    def open_fix(self, check: MinutesCheck) -> None:
-        """Go to the paragraph, dialog or page where a missing item can be fixed."""
-        view = self._view
-        detail = self._view.detail
-        if detail is None or view.text.isReadOnly():
-            return
-
-        self._remember_position()
-        self._current = check
-        view.text.setFocus()
-        if check.goal is MinutesFixTarget.REWORDING:
-            view.restore_wording(check.key)
-        elif check.goal is MinutesFixTarget.ALTERED_RESULT:
-            view.restore_wording(check.key)
-            view.text.go_to_fact(check.key)
-            view.actions_.correct_current_fact()
-        elif check.goal not in _GOALS_OUTSIDE_EDITOR:
-            view.text.go_to_fact(check.key, to_write=check.goal is MinutesFixTarget.TEXT)
-            if check.goal is not MinutesFixTarget.TEXT:
-                view.actions_.open_fix(check)
-        elif check.goal is MinutesFixTarget.ASSOCIATION:  # opens a dialog over the page
-            self._context.go_to(IdentitySettingsRoute())
-        elif check.goal is MinutesFixTarget.ATTENDANCE:
-            view.actions_.correct_attendance(partial(self._show_attendance_list, check))
-        else:
-            if check.person_id is not None:
-                self._context.go_to(OfficerDetailsRoute(check.subject_id, check.person_id))
-            elif check.goal is MinutesFixTarget.PERSON:
-                self._context.go_to(MemberRoute(check.subject_id))
-            else:
-                self._context.go_to(LiveMeetingRoute(detail.id))
-            self._show_return_bar(check)
-
-    def _show_attendance_list(self, check: MinutesCheck) -> None:
-        self._view.step_requested.emit(MeetingStep.ATTEND)
-        if check.subject_id:
-            self._view.attendee_requested.emit(check.subject_id)
-        self._show_return_bar(check)
-
-    @needs(Permission.SECRETARIAT)
-    def _apply_default(self, check: MinutesCheck) -> None:
-        if not self._view.text.isReadOnly():
-            self._view.text.setFocus()
-            if check.goal is MinutesFixTarget.REWORDING:
-                self._view.keep_wording(check.key)
-            else:
-                self._view.actions_.apply_default(check)
-
-    def _remember_position(self) -> None:
-        """Store the line being edited. Moving from one missing item to the next keeps the stored line."""
-        text = self._view.text
-        is_at_missing_text = self._current is not None and self._current.goal is MinutesFixTarget.TEXT
-        was_led_here = self._was_writing and is_at_missing_text
-        if self._return_position is None or (text.is_in_free_text() and not was_led_here):
-            self._return_position = text.capture_position()
-            self._was_writing = text.is_in_free_text()
-
-    def go_back(self) -> None:
-        """Return to the line of the minutes that was being edited."""
-        view = self._view
-        if view.detail is not None and not view.isVisible():
-            self._context.go_to(MeetingRoute(view.detail.id, MeetingStep.MINUTES))
-        if self._return_position is not None:
-            view.show_side_panel()
-            view.text.restore_position(self._return_position)
-        self._return_position = None
-
-    def hide_return_bar(self) -> None:
-        """Hide the « Back to the minutes » bar."""
-        if self.bar is not None:
-            self.bar.hide()
-
-    def _show_return_bar(self, check: MinutesCheck) -> None:
-        """Show a « Back to the minutes » bar above the current page while the minutes are hidden."""
-        if self.bar is None:
-            bar = ResultStrip("info", "")
-            self.bar = bar
-            self.back = button(_("Back to the minutes"), icon="back", compact=True, on=self.go_back)
-            for widget in (self.back, KeyCap("Alt+←"), icon_button("x", _("Close"), on=bar.hide, compact=True)):
-                bar.add_action(widget)
-            QShortcut(QKeySequence("Alt+Left"), bar).activated.connect(self.go_back)
-            _insert_above_pages(self._view, bar)
-            self._view.destroyed.connect(bar.deleteLater)
-
-        # For a person's missing details, the hint names that person.
-        message = f"{check.text} · {check.hint}" if check.goal is MinutesFixTarget.PERSON else check.text
-        self.bar.set_result("info", "" if self._view.isVisible() else message)
-
-
-def _insert_above_pages(view: QWidget, bar: QWidget) -> None:
-    window = view.window()
-    central_widget = window.centralWidget() if isinstance(window, QMainWindow) else None
-    layout = (central_widget or window).layout()
-    assert isinstance(layout, QBoxLayout)
-    layout.insertWidget(layout.count() - 1, bar)

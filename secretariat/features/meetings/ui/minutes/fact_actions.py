@@ -40,8 +40,9 @@ from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
 from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
 from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
-from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter, MinutesSuggestion
+from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
+from secretariat.features.meetings.ui.minutes.suggestion_list import MinutesSuggestion
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.ui.actions import act
