@@ -22,7 +22,7 @@ import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.import_context
 import secretariat.features.member_import.dues_options
 import secretariat.features.member_import.imported_lines
-import secretariat.features.member_import.member_builder
+import secretariat.features.member_import.line_names
 import secretariat.features.member_import.ui.import_columns_step
 import secretariat.features.members.mutations.bulk_insert
 import secretariat.features.members.mutations.edit_member
@@ -85,7 +85,7 @@ ALLOWED = {
     secretariat.features.members.service.saved_lists: 1,
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_import.ui.import_columns_step: 1,
-    secretariat.features.member_import.member_builder: 1,  # words that stand in the place of a name
+    secretariat.features.member_import.line_names: 1,  # words that stand in the place of a name
     secretariat.features.evoting.rules.import_context: 1,  # an exact name, or the user is asked
 }
 

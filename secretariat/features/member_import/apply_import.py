@@ -14,7 +14,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.import_groups import ImportGroupIds
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.member_comparison import MemberImportUpdate
+from secretariat.features.member_import.member_update import MemberImportUpdate
 from secretariat.features.members.commands import EditMember, NewAddress, NewContact
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns
@@ -93,7 +93,7 @@ def apply_member_change(
 
     Raises ``ValidationError``, or an error if the member number is taken or the record was changed meanwhile.
     """
-    stored = change.current
+    stored = change.member
     values = change.values
 
     edited_values = {key: value for key, value in values.items() if key in _EDITABLE_FIELDS}

@@ -12,10 +12,11 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
+from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEditsByParty
-from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS, MOBILE_PREFIXES
+from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
 from secretariat.features.member_import.repeated_lines import (
     ALL_DISTINGUISHING_KEYS,
     DISTINGUISHING_KEYS,

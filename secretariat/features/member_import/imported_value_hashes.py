@@ -15,8 +15,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
+from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import ImportMapping
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS

@@ -28,6 +28,7 @@ from secretariat.features.member_import.apply_import import apply_member_change,
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
+from secretariat.features.member_import.column_summary import has_contact_detail_columns
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.duplicate_detection import match_drafts
@@ -65,15 +66,14 @@ from secretariat.features.member_import.known_member_warnings import (
 )
 from secretariat.features.member_import.line_prices import LinePriceReader
 from secretariat.features.member_import.manual_edits import load_manual_edits
-from secretariat.features.member_import.member_builder import has_contact_detail_columns
+from secretariat.features.member_import.match_evidence import iter_match_evidence
 from secretariat.features.member_import.member_comparison import (
-    MemberImportUpdate,
     compare_with_member,
     describe_new_member,
-    iter_match_evidence,
     warn_about_ignored_history,
 )
 from secretariat.features.member_import.member_refs import build_unsaved_ref
+from secretariat.features.member_import.member_update import MemberImportUpdate
 from secretariat.features.member_import.new_custom_fields import guess_custom_fields
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.member_import.opt_out_list import match_opt_out_lines
@@ -720,7 +720,7 @@ class MemberImporter:
     def _complete_update(self, index: int, change: MemberImportUpdate, stored_consents: str) -> None:
         """Add a line's consents and its own warnings to the update of its member."""
         draft = self._drafts[index]
-        party_id = change.current.party_id
+        party_id = change.member.party_id
         self._compare_newsletter(draft, change)
         change.differences += self._image_consents.describe(party_id, draft.values.get(IMAGE_KEY))
         change.warnings += self._image_consents.list_warnings(party_id, draft.values.get(IMAGE_KEY))
@@ -737,11 +737,11 @@ class MemberImporter:
     def _compare_newsletter(self, draft: MemberImportDraft, change: MemberImportUpdate) -> None:
         if (answer := draft.values.get(NEWSLETTER_KEY)) is None:
             return
-        if self._consents.list_changed_parties(change.current.party_id, answer):
+        if self._consents.list_changed_parties(change.member.party_id, answer):
             change.differences += self._describe_newsletter(draft)
-        elif self._consents.has_later_consent(change.current.party_id, answer):
+        elif self._consents.has_later_consent(change.member.party_id, answer):
             change.warnings.append(_("The list says that the newsletter is refused, but it was accepted since."))
-        elif self._consents.has_later_refusal(change.current.party_id, answer):
+        elif self._consents.has_later_refusal(change.member.party_id, answer):
             change.warnings.append(
                 _("The list says that the newsletter is accepted. The refusal on the record is kept.")
             )

@@ -14,9 +14,9 @@ from secretariat.core.i18n import _
 from secretariat.core.name_recognition import LEGAL_FORMS
 from secretariat.core.postcode_lookup import matches_any_town
 from secretariat.core.text_normalization import is_same_name, name_key_from_normalized, normalize, split_words
+from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.image_answers import IMAGE_KEY
 from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
-from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY
 from secretariat.features.member_import.rows import ImportDuplicateCandidate
 from secretariat.features.members.commands import NewContact

@@ -1,0 +1,74 @@
+"""Summarize which fields the columns of a list hold."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
+from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged
+from secretariat.features.members.rules.members import (
+    State,
+)
+from secretariat.features.members.rules.name_parsing import (
+    FullName,
+    NameOrder,
+)
+
+CONTACT_DETAIL_KEYS = list_fields_tagged(CONTACT_DETAIL)
+
+PERSON_ONLY_KEYS = ("born_on", "nationality")
+
+_PERSON_KEYS = frozenset((*FullName._fields, *PERSON_ONLY_KEYS, "profession", *WHOLE_NAME_KEYS))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportColumnSummary:
+    """Summarize which fields a file's columns hold, so that absent ones are not looked for on each line."""
+
+    has_siren: bool
+    has_kind: bool
+    has_postcode: bool
+    has_country: bool
+    has_end: bool
+    has_order: bool
+    has_order_day: bool
+    phones: tuple[str, ...]
+    has_people: bool
+    has_addresses: bool
+    role_keys: frozenset[str]
+    name_orders: Mapping[str, NameOrder]
+    ending: State
+    """The state that a past leaving date gives."""
+    has_contact_details: bool
+    is_mixed: bool = False
+    """Whether the only name column holds both persons and organisations."""
+    has_only_persons: bool = False
+
+    @classmethod
+    def from_keys(
+        cls, keys: Iterable[str], name_orders: Mapping[str, NameOrder], ending: State = State.RESIGNED
+    ) -> ImportColumnSummary:
+        """Summarize the mapped field keys. ``name_orders`` holds the order of each column of whole names."""
+        key_set = frozenset(keys)
+        return cls(
+            has_siren=bool(key_set & {"siren", "nic"}),
+            has_kind="kind" in key_set,
+            has_postcode="postcode" in key_set,
+            has_country="country" in key_set,
+            has_end="left_on" in key_set,
+            has_order="order_status" in key_set,
+            has_order_day="ordered_on" in key_set,
+            phones=tuple(key for key in ("phone", "mobile") if key in key_set or "phone" in key_set),
+            has_people=any(key.startswith("contact.") or key in _PERSON_KEYS for key in key_set),
+            has_addresses=any(key.startswith(("postal.", "billing.")) for key in key_set),
+            role_keys=frozenset(key for key in key_set if key.endswith(".roles")),
+            name_orders=name_orders,
+            ending=ending,
+            has_contact_details=has_contact_detail_columns(key_set),
+        )
+
+
+def has_contact_detail_columns(keys: Iterable[str]) -> bool:
+    """Return whether a list has columns for contacts' e-mails or phones, separate from the organisation's."""
+    return any(key.startswith("contact.") and key.endswith(CONTACT_DETAIL_KEYS) for key in keys)

@@ -1,0 +1,228 @@
+"""Compare the contacts of an imported line with those of its existing member."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import product
+from typing import Any
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import is_named_in, is_same_name, name_key, normalize, split_words
+from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
+from secretariat.features.member_import.imported_value_hashes import CONTACT_VALUE_KEYS
+from secretariat.features.member_import.member_update import (
+    MemberImportUpdate,
+    list_field_versions,
+)
+from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
+from secretariat.features.member_import.repeated_lines import is_same_value
+from secretariat.features.member_import.rows import Difference
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.fields.existing_member_values import (
+    format_field_value,
+)
+from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rules.members import (
+    ROLE_LABELS,
+    ContactRoleKind,
+)
+from secretariat.features.members.rules.name_parsing import is_personal_email
+
+_USUAL_ROLES = frozenset((ContactRoleKind.REPRESENTATIVE, ContactRoleKind.INVOICING))
+
+
+def move_details_to_contact(values: dict[str, Any], change: MemberImportUpdate) -> dict[str, Any]:
+    """Return a line's values with e-mail and phones moved to its first contact if they seem personal.
+
+    A value that differs from the record is personal if the contact is new, if it is a mobile number or if the e-mail
+    contains the contact's name.
+    """
+    member = change.member
+    contact, *other_contacts = values["contacts"]
+    stored = member.values
+    row = _find_contact(contact, member.contacts)
+
+    values = dict(values)
+    personal = {}
+    for key in CONTACT_DETAIL_KEYS:
+        value = values.get(key)
+        before = stored.get(key)
+        if not value or not before or is_same_value(key, value, before):
+            continue
+        if change.was_imported(key, value):
+            del values[key]
+        elif (
+            row is None
+            or value.startswith(MOBILE_PREFIXES)
+            or (key == "email" and is_personal_email(value, contact.first_name, contact.last_name))
+        ):
+            personal[key] = value
+            if row is None or getattr(row, key) != before:  # else the organisation is reached through that person
+                del values[key]
+    return values | {"contacts": (replace(contact, **personal), *other_contacts)}
+
+
+def _add_contact(change: MemberImportUpdate, contact: NewContact, with_roles: bool) -> None:
+    """Add a contact that the record lacks, unless it was erased or the import only fills empty fields."""
+    people = change.member.contacts
+    if change.was_imported(contact.name):
+        warning = _(
+            "{field}: “{after}” is not imported, because it was erased from the record.",
+            field=_("Contact"),
+            after=contact.name,
+        )
+        change.warnings.append(warning)
+        return
+    if change.only_fills and people:
+        return
+
+    if not with_roles and _find_representative(people):
+        contact = replace(contact, roles=tuple(role for role in contact.roles if role is ContactRoleKind.INVOICING))
+    change.new_contacts.append(contact)
+
+    change.differences += _describe_new_contact(contact)
+
+
+def _describe_new_contact(contact: NewContact) -> list[Difference]:
+    """List a new contact for the preview: one entry for its name and main details, then one per other field."""
+    names = f"{contact.first_name or '—'} / {contact.last_name}"
+    parts = (
+        names,
+        contact.function,
+        _("receives the invoices") if ContactRoleKind.INVOICING in contact.roles else "",
+        contact.email,
+        locale_formatting.format_phone(contact.phone),
+        locale_formatting.format_phone(contact.mobile),
+    )
+    label = _("Contact (first name / family name)")
+    differences = [Difference(label=label, before="", after=" – ".join(filter(None, parts)))]
+
+    for key in CONTACT_VALUE_KEYS:
+        value = getattr(contact, key)
+        is_shown = key in ("function", *CONTACT_DETAIL_KEYS) or (key == "roles" and _USUAL_ROLES.issuperset(value))
+        if value and not is_shown:
+            label = _format_contact_label(key, contact.name)
+            differences.append(Difference(label=label, before="", after=format_field_value(key, value)))
+    return differences
+
+
+def _format_contact_label(key: str, name: str) -> str:
+    title = {"roles": _("Roles"), "since": _("Since")}.get(key) or BY_KEY[key].label
+    return _("{field} of {name}", field=title, name=name)
+
+
+def _compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles: bool) -> None:
+    """Add a new contact, or the edits to an existing one, to ``change``. Removed contacts are not re-added."""
+    people = change.member.contacts
+    row = _find_contact(contact, people) or _find_renamed_contact(change, contact)
+    may_be_renamed = row is None and not change.was_imported(contact.name) and not change.only_fills
+    if may_be_renamed and contact.email and contact.first_name:  # corrected or married name
+        same = (contact.email.lower(), name_key(contact.first_name))
+        row = next((person for person in people if (person.email.lower(), name_key(person.first_name)) == same), None)
+    if row is None:
+        _add_contact(change, contact, with_roles)
+        return
+
+    keys = [key for key in CONTACT_VALUE_KEYS if with_roles or key != "roles"]
+    if may_be_renamed:
+        keys.append("last_name")
+    _compare_contact_fields(change, contact, row, keys)
+
+
+def _compare_contact_fields(
+    change: MemberImportUpdate, contact: NewContact, row: ContactRow, keys: Sequence[str]
+) -> None:
+    """Add to ``change`` the edits that an imported contact makes to the given fields of a stored one."""
+    edits: dict[str, Any] = {}
+    for key in keys:
+        after = getattr(contact, key)
+        before = getattr(row, key)
+        is_same = set(after) == set(before) if key == "roles" else normalize(str(after)) == normalize(str(before or ""))
+        if not after or is_same or (change.only_fills and before) or change.was_imported(contact.name, key, after):
+            continue
+
+        label = _format_contact_label(key, row.name)
+        if change.hold_for_manual_edit(change.get_manual_edits(row.person_id, key), key, label, before, after):
+            continue
+        if change.hold_for_newer_value(row.person_id, key, label, before, after):
+            continue
+
+        edits[key] = after
+        change.differences.append(
+            Difference(label=label, before=format_field_value(key, before), after=format_field_value(key, after))
+        )
+
+    if edits:
+        change.contacts.append((row, edits))
+
+
+def _find_contact(contact: NewContact, people: Sequence[ContactRow]) -> ContactRow | None:
+    row = next((row for row in people if is_same_name(contact.name, row.name)), None)
+    return row or _find_by_short_name(contact.name, people)
+
+
+def _find_renamed_contact(change: MemberImportUpdate, contact: NewContact) -> ContactRow | None:
+    """Return the contact that had this name before a correction or a merge, or None."""
+    for row in change.member.contacts:
+        if any(is_same_name(contact.name, name) for name in change.list_former_names(row.person_id)):
+            return row
+
+        first_edits = change.get_manual_edits(row.person_id, "first_name")
+        last_edits = change.get_manual_edits(row.person_id, "last_name")
+        if first_edits is None and last_edits is None:
+            continue
+        names = product(
+            list_field_versions(row.first_name, first_edits), list_field_versions(row.last_name, last_edits)
+        )
+        if any(is_same_name(contact.name, " ".join(name)) for name in names):
+            return row
+    return None
+
+
+def _find_by_short_name(name: str, people: Sequence[ContactRow]) -> ContactRow | None:
+    """Return the only contact that matches a short name such as « Guérin P. » or « M. Guérin », or None."""
+    matches = [row for row in people if _is_short_for(name, row.name)]
+    return matches[0] if len(matches) == 1 else None
+
+
+def _is_short_for(short: str, name: str) -> bool:
+    initials = {word[0] for word in split_words(name)}
+    return initials.issuperset(split_words(short)) or is_named_in(short, name, initials)
+
+
+def _find_representative(people: Sequence[ContactRow]) -> ContactRow | None:
+    return next((row for row in people if ContactRoleKind.REPRESENTATIVE in row.roles), None)
+
+
+def _report_representative_change(change: MemberImportUpdate, contacts: Sequence[NewContact]) -> None:
+    """Record in ``change`` that the representative is replaced, or warn that one absent from the line stays."""
+    before = _find_representative(change.member.contacts)
+    edited = {row.id: (row.name, edits["roles"]) for row, edits in change.contacts if "roles" in edits}
+    named = [*edited.values(), *((contact.name, contact.roles) for contact in change.new_contacts)]
+    after = next((name for name, roles in named if ContactRoleKind.REPRESENTATIVE in roles), None)
+
+    if before and after and before.id not in edited:
+        label = _(ROLE_LABELS[ContactRoleKind.REPRESENTATIVE])
+        change.differences.append(Difference(label=label, before=before.name, after=after))
+    elif before and change.new_contacts and not any(_find_contact(contact, (before,)) for contact in contacts):
+        warning = _("{name} stays the representative, though the list names somebody else.", name=before.name)
+        change.warnings.append(warning)
+
+
+def compare_contacts(change: MemberImportUpdate, contacts: Sequence[NewContact], with_roles: bool) -> None:
+    """Compare the contacts of a line. Their roles are ignored if it names several representatives."""
+    if with_roles and sum(ContactRoleKind.REPRESENTATIVE in contact.roles for contact in contacts) > 1:
+        with_roles = False
+        change.warnings.append(
+            _(
+                "“{name}” can have only one representative. Make the other person the alternate.",
+                name=change.member.values["name"],
+            )
+        )
+
+    for contact in contacts:
+        _compare_contact(change, contact, with_roles)
+    _report_representative_change(change, contacts)
