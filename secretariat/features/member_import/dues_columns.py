@@ -15,7 +15,8 @@ from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
 from secretariat.features.member_import.exported_columns import find_exported_columns
-from secretariat.features.member_import.money_columns import MoneyColumnDetector, is_instalment_title, is_money_title
+from secretariat.features.member_import.money_columns import MoneyColumnDetector
+from secretariat.features.member_import.money_titles import is_instalment_title, is_money_title
 from secretariat.features.member_import.price_inference import PricedLine, count_explained, infer_prices
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.total_rows import find_column_prices, is_summary_row, read_column_totals

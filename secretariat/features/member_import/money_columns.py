@@ -5,7 +5,6 @@ A title only gives a hint. A column that neither its title nor a sum explains be
 
 from __future__ import annotations
 
-import enum
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -20,56 +19,25 @@ from secretariat.features.member_import.amount_cells import (
     sum_cell,
 )
 from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, has_other_subject
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import are_mostly, compute_share, is_date
 
-
-class _Hint(enum.Enum):
-    """Enumerate what a title may suggest, each with its pattern. The first that matches is taken."""
-
-    NOT_MONEY = (
-        r"^(?:n|no|num\w*|nb\w*|nombre|dates?|age|annee|ans?|code|id|taille|poids|pointure|duree|heures?|niveau|classe"
-        r"|classement|points?|dossard|groupe|equipe|qf|quotient|dep\w*t|anciennete|banque)\b|\binterieur\b"
-        r"|\b(?:no|num|numeros?)$|\b(?:ch|vir|recu|remise)\w*(?: \d)? n$"
-    )
-    METHOD = r"^(?:mode|moyen|type de (?:paie|regl))"
-    APART = r"\b(?:dons?|caution)\b"
-    BALANCE = r"\b(?:reste|restant|solde|impaye|manque|reliquat|doit\b|rap\b|non (?:paye|regle))"
-    DISCOUNT = r"\b(?:red\b|reduc|remises?\b|promo|rabais|ristourne|deduc|avoir\b|degressi)"
-    VOUCHER = r"\b(?:pass\b|pass ?sport|ancv|coupon|aides?\b|caf\b|bons?\b|ch\w* vac)"
-    DUE = r"\b(?:due?s?(?: en)?(?: eur\w*| \d+)*$|a (?:payer|regler|verser)|demandee?\b|net$)"
-    PART = (
-        r"\b(?:cheques?|chq|ch|especes?|esp|liquide|virements?|virt?|cb|hello ?asso|prelevements?|prlv|acomptes?|arrhes"
-        r"|echeances?|ech|mensualites?)\d*\b"
-    )
-    PAID = r"\b(?:(?:paye|regle|verse|encaisse|recu|percu|acquitte|paie)e?(?:ment)?s?|re?glt|paid|a jour)\d*\b"
-    PERIOD = r"\b(?:t ?\d|trim\w*|semestre|(?:sept|oct|nov|dec)(?:\w+bre)?|janv?(?:ier)?|fev\w*|mars|avr\w*|mai|juin)\b"
-    TOTAL = r"\b(?:total|ttc)\b|^(?:montant|somme)(?: en| eur\w*| \d+)*$"
-    FEE = r"\b(?:adh|adhesions?)\b"
-    PRICE = r"\b(?:tarifs?|prix|coti\w*|montant|forfait|cout|frais|suppl?\w*|majoration)\b|^(?:cours|activites?)[ \d]*$"
-    NONE = ""
-
-
-_PAYMENT_HINTS = (_Hint.PART, _Hint.PAID, _Hint.VOUCHER)
-_PRICE_HINTS = (_Hint.DUE, _Hint.TOTAL, _Hint.FEE, _Hint.PRICE)
+_PAYMENT_HINTS = (TitleHint.PART, TitleHint.PAID, TitleHint.VOUCHER)
+_PRICE_HINTS = (TitleHint.DUE, TitleHint.TOTAL, TitleHint.FEE, TitleHint.PRICE)
 _PAID_ROLES = (ColumnRole.PAYMENT, ColumnRole.INSTALMENT)
 _ROLES_BY_HINT = {
-    _Hint.APART: ColumnRole.INFORMATION,
-    _Hint.BALANCE: ColumnRole.BALANCE,
-    _Hint.DISCOUNT: ColumnRole.DEDUCTION,
-    _Hint.VOUCHER: ColumnRole.INSTALMENT,
-    _Hint.DUE: ColumnRole.AMOUNT_DUE,
-    _Hint.PART: ColumnRole.INSTALMENT,
-    _Hint.PAID: ColumnRole.PAYMENT,
-    _Hint.FEE: ColumnRole.FEE,
-    _Hint.PRICE: ColumnRole.PRICE,
+    TitleHint.APART: ColumnRole.INFORMATION,
+    TitleHint.BALANCE: ColumnRole.BALANCE,
+    TitleHint.DISCOUNT: ColumnRole.DEDUCTION,
+    TitleHint.VOUCHER: ColumnRole.INSTALMENT,
+    TitleHint.DUE: ColumnRole.AMOUNT_DUE,
+    TitleHint.PART: ColumnRole.INSTALMENT,
+    TitleHint.PAID: ColumnRole.PAYMENT,
+    TitleHint.FEE: ColumnRole.FEE,
+    TitleHint.PRICE: ColumnRole.PRICE,
 }
 _YEAR = re.compile(r"\b(?:20)?(?P<start>[23]\d)(?P<end> ?[-/–] ?(?:20)?[23]\d)?\b(?! ?(?:€|ans|h))")
-_DUES_WORDS = re.compile(
-    r"\b(?:\w{1,2}|\d\w*|montants?|somme|total|deja|coti\w*|adhesions?|famille|foyer|jour|euros?|eur|xpf|saison|par"
-    r"|encaisser|deposer|partir|debut|fin"
-    r"|solde|inscriptions?|bancaires?|carte|ligne|dont|des|premiere?|seconde?|derniere?|\w+ieme)\b"
-)
 _SCHEDULE = re.compile(r"\b(?:prelevements?|prlv|echeances?|ech|mensualites?)\d*\b")
 _OWES = re.compile(r"doit(?: payer| regler| en| eur\w*| \d+)*")
 _RANK = re.compile(r"\b\d(?!\d)|[a-z]\d\b")
@@ -85,9 +53,14 @@ _MAX_CLASS_PRICES = 3
 
 @dataclass(slots=True, eq=False)
 class _AmountColumn:
+    """Hold a column of amounts, one per line, with what is known of it so far.
+
+    ``is_summed`` says that another column adds it up.
+    """
+
     position: int
     title: str
-    hint: _Hint
+    hint: TitleHint
     values: list[Decimal]
     role: ColumnRole | None = None
     is_asked: bool = False
@@ -123,7 +96,7 @@ class MoneyColumnDetector:
         self.asked: set[int] = set()
         self.schedule: set[int] = set()
         self._columns: list[_AmountColumn] = []
-        self._non_amount_hints: dict[int, _Hint] = {}  # by position, for money written as words, dates or ticks
+        self._non_amount_hints: dict[int, TitleHint] = {}  # by position, for money written as words, dates or ticks
         self._has_composite_payments = False
         self._discounted_rows: dict[int, list[int]] = {}  # by the position of each column of discounts
 
@@ -144,7 +117,7 @@ class MoneyColumnDetector:
     @property
     def price_position(self) -> int | None:
         """Return the column that best shows what the activities of a line cost, or None."""
-        for hint in (_Hint.PRICE, _Hint.TOTAL, _Hint.DUE, _Hint.PAID):
+        for hint in (TitleHint.PRICE, TitleHint.TOTAL, TitleHint.DUE, TitleHint.PAID):
             if columns := [column for column in self._columns if column.hint is hint]:
                 return max(columns, key=lambda column: sum(column.values)).position
         return None
@@ -154,50 +127,54 @@ class MoneyColumnDetector:
     ) -> None:
         title = " ".join(split_header_words(header))
         role = find_named_role(header)
-        hint = _Hint.FEE if role else _find_hint(header)
-        filled = [cell for cell in cells if not is_blank(cell) or (cell == "0" and hint is _Hint.BALANCE)]
-        amounts = [cell for cell in filled if _is_amount(cell, allows_words=hint in (*_PAYMENT_HINTS, _Hint.DISCOUNT))]
+        hint = TitleHint.FEE if role else find_title_hint(header)
+        filled = [cell for cell in cells if not is_blank(cell) or (cell == "0" and hint is TitleHint.BALANCE)]
+        amounts = [
+            cell for cell in filled if _is_amount(cell, allows_words=hint in (*_PAYMENT_HINTS, TitleHint.DISCOUNT))
+        ]
         if not filled:
-            if hint is _Hint.PAID and any(map(str.isalpha, cells)):  # « non » on every line
+            if hint is TitleHint.PAID and any(map(str.isalpha, cells)):  # « non » on every line
                 self._non_amount_hints[position] = hint
             return
 
-        if hint is _Hint.DISCOUNT:
+        if hint is TitleHint.DISCOUNT:
             self._discounted_rows[position] = [row for row, cell in enumerate(cells) if not is_blank(cell)]
-        if len(amounts) * 2 >= len(filled) and hint is not _Hint.METHOD:
+        if len(amounts) * 2 >= len(filled) and hint is not TitleHint.METHOD:
             values = [sum_cell(cell) or Decimal(0) for cell in cells]
-            if hint is _Hint.BALANCE and _PAID_BALANCE.search(title):
-                hint = _Hint.PART
-            if hint is _Hint.NONE and max(values) <= 0:
-                hint = _Hint.DISCOUNT
-            if hint in (_Hint.DISCOUNT, _Hint.VOUCHER):
+            if hint is TitleHint.BALANCE and _PAID_BALANCE.search(title):
+                hint = TitleHint.PART
+            if hint is TitleHint.NONE and max(values) <= 0:
+                hint = TitleHint.DISCOUNT
+            if hint in (TitleHint.DISCOUNT, TitleHint.VOUCHER):
                 values = [abs(value) for value in values]
-            if hint in (_Hint.BALANCE, _Hint.DISCOUNT) or max(values) >= _MIN_PRICE:
+            if hint in (TitleHint.BALANCE, TitleHint.DISCOUNT) or max(values) >= _MIN_PRICE:
                 self._columns.append(_AmountColumn(position, title, hint, values, role or _ROLES_BY_HINT.get(hint)))
-            if hint is _Hint.PAID:
+            if hint is TitleHint.PAID:
                 self._has_composite_payments |= any(len(parse_written_amounts(cell)) > 1 for cell in amounts)
         else:
             self._add_non_amount_column(position, header, title, hint, filled)
 
-    def _add_non_amount_column(self, position: int, header: str, title: str, hint: _Hint, filled: list[str]) -> None:
+    def _add_non_amount_column(
+        self, position: int, header: str, title: str, hint: TitleHint, filled: list[str]
+    ) -> None:
         """Note a column that is about money without holding amounts. ``filled`` are its non-blank cells."""
         if header.casefold().startswith("soldé") and any(map(is_tick, filled)):
-            self._non_amount_hints[position] = _Hint.BALANCE
-        elif hint is _Hint.METHOD or (hint is not _Hint.PAID and are_mostly(_MEANS.match, filled)):
-            self._non_amount_hints[position] = _Hint.METHOD
-        elif hint is _Hint.PAID or (re.search(_Hint.PAID.value, title) and are_mostly(is_date, filled)):
-            self._non_amount_hints[position] = _Hint.PAID
-        elif hint is _Hint.DISCOUNT and any("%" in cell for cell in filled):
+            self._non_amount_hints[position] = TitleHint.BALANCE
+        elif hint is TitleHint.METHOD or (hint is not TitleHint.PAID and are_mostly(_MEANS.match, filled)):
+            self._non_amount_hints[position] = TitleHint.METHOD
+        elif hint is TitleHint.PAID or (re.search(TitleHint.PAID.value, title) and are_mostly(is_date, filled)):
+            self._non_amount_hints[position] = TitleHint.PAID
+        elif hint is TitleHint.DISCOUNT and any("%" in cell for cell in filled):
             self._non_amount_hints[position] = hint
-        elif hint in (_Hint.PART, _Hint.VOUCHER) and are_mostly(is_tick, filled):
+        elif hint in (TitleHint.PART, TitleHint.VOUCHER) and are_mostly(is_tick, filled):
             self._non_amount_hints[position] = hint
             _name, price = split_priced_name(header)
-            if hint is _Hint.PART and price:  # « Acompte (30 €) »
+            if hint is TitleHint.PART and price:  # « Acompte (30 €) »
                 self.roles[position] = ColumnRole.INSTALMENT
 
     def _drop_other_numbers(self, totals: Mapping[int, Decimal]) -> None:
         """Keep a column titled like « Année » or « Âge » only if a sum, across or down, shows that it is money."""
-        numbers = [column for column in self._columns if column.hint is _Hint.NOT_MONEY]
+        numbers = [column for column in self._columns if column.hint is TitleHint.NOT_MONEY]
         self._columns = [column for column in self._columns if column not in numbers]
         for column in numbers:
             if not self._columns or sum(map(bool, column.values)) < len(column.values) * _MIN_SHARE:
@@ -211,23 +188,23 @@ class MoneyColumnDetector:
     def _is_itemised(self) -> bool:
         """Return whether the list has more than a price and a payment, which the dues read by themselves."""
         hints = [column.hint for column in self._columns]
-        if set(hints) <= {_Hint.NONE, _Hint.APART}:
-            return any(_looks_like_prices(column) for column in self._columns if column.hint is _Hint.NONE)
-        if hints == [_Hint.DISCOUNT]:
+        if set(hints) <= {TitleHint.NONE, TitleHint.APART}:
+            return any(_looks_like_prices(column) for column in self._columns if column.hint is TitleHint.NONE)
+        if hints == [TitleHint.DISCOUNT]:
             return False
         if (
             self._has_composite_payments
-            or _Hint.VOUCHER in self._non_amount_hints.values()
-            or hints.count(_Hint.PAID) > 1
+            or TitleHint.VOUCHER in self._non_amount_hints.values()
+            or hints.count(TitleHint.PAID) > 1
         ):
             return True
 
-        others = [column for column in self._columns if column.hint is not _Hint.PAID]
+        others = [column for column in self._columns if column.hint is not TitleHint.PAID]
         if len(others) != 1:
             return bool(others) or not re.match("paye|regle|verse|montant|coti", self._columns[0].title)
         if others[0].title.startswith(("coti", "adhesion")):
-            return _Hint.PAID in hints
-        return not (others[0].title.startswith("montant") and _Hint.PAID in self._non_amount_hints.values())
+            return TitleHint.PAID in hints
+        return not (others[0].title.startswith("montant") and TitleHint.PAID in self._non_amount_hints.values())
 
     def _list_columns(self, *roles: ColumnRole | None) -> list[_AmountColumn]:
         """Return the columns of amounts that have one of the roles; None selects those without a role."""
@@ -238,7 +215,7 @@ class MoneyColumnDetector:
         return self._list_columns(ColumnRole.PAYMENT) or self._list_columns(ColumnRole.INSTALMENT)
 
     def _find_without_vouchers(self, *roles: ColumnRole) -> list[_AmountColumn]:
-        return [column for column in self._list_columns(*roles) if column.hint is not _Hint.VOUCHER]
+        return [column for column in self._list_columns(*roles) if column.hint is not TitleHint.VOUCHER]
 
     def _has_summed_prices(self) -> bool:
         return any(column.is_summed and column.role not in _PAID_ROLES for column in self._columns)
@@ -255,12 +232,13 @@ class MoneyColumnDetector:
             equal_count = sum(column.values[row] == paid[row] for row in paid)
 
             if equal_count > max(cleared_count, len(paid) / 2):
-                column.hint = _Hint.DUE
+                column.hint = TitleHint.DUE
                 column.role = ColumnRole.AMOUNT_DUE
             elif not cleared_count and not prices:
                 column.turn_into_question()
 
     def _assign_roles(self) -> None:
+        # Each step may change the roles that the earlier ones gave, so the order matters.
         self._read_owed_columns()
         for column in self._columns:
             if terms := self._find_terms(column):
@@ -283,13 +261,20 @@ class MoneyColumnDetector:
 
     def _find_terms(self, total: _AmountColumn) -> dict[_AmountColumn, int]:
         """Return the columns to the left that add up to a column, each with its sign; empty if there are none."""
-        if total.hint in (_Hint.PART, _Hint.VOUCHER, _Hint.DISCOUNT, _Hint.APART, _Hint.PERIOD, _Hint.FEE):
+        if total.hint in (
+            TitleHint.PART,
+            TitleHint.VOUCHER,
+            TitleHint.DISCOUNT,
+            TitleHint.APART,
+            TitleHint.PERIOD,
+            TitleHint.FEE,
+        ):
             return {}
         left = [column for column in self._columns if column.position < total.position and not column.is_summed]
-        rows = [row for row in self._compared_rows if total.values[row] or total.hint is _Hint.BALANCE]
+        rows = [row for row in self._compared_rows if total.values[row] or total.hint is TitleHint.BALANCE]
 
         best: dict[_AmountColumn, int] = {}
-        min_count = 2 if total.hint is _Hint.NONE else 1
+        min_count = 2 if total.hint is TitleHint.NONE else 1
         best_count = max(len(rows) * _MIN_SHARE, min_count)
         for start in reversed(range(len(left) - 1)):
             terms, count = _fit_signs(total, left[start:], rows)
@@ -307,18 +292,20 @@ class MoneyColumnDetector:
             column not in terms and column is not total for column in self._list_columns(ColumnRole.AMOUNT_DUE)
         )
         adds_payments = any(column.role in _PAID_ROLES for column in added)
-        takes_payments = any(column.role in _PAID_ROLES and column.hint is not _Hint.VOUCHER for column in taken_off)
+        takes_payments = any(
+            column.role in _PAID_ROLES and column.hint is not TitleHint.VOUCHER for column in taken_off
+        )
 
-        if total.hint is _Hint.PAID and (has_prices or not (adds_payments or follows_due)):
+        if total.hint is TitleHint.PAID and (has_prices or not (adds_payments or follows_due)):
             return  # most people have paid what they were asked
-        if total.hint is _Hint.BALANCE or takes_payments:
+        if total.hint is TitleHint.BALANCE or takes_payments:
             total.role = ColumnRole.BALANCE
             for column in taken_off:
                 column.role = column.role or ColumnRole.INSTALMENT
             if len(added) == 1 and added[0].role is None:
                 added[0].role = ColumnRole.AMOUNT_DUE
-        elif (adds_payments or total.hint is _Hint.PAID) and not has_prices:
-            if total.hint is not _Hint.DUE:
+        elif (adds_payments or total.hint is TitleHint.PAID) and not has_prices:
+            if total.hint is not TitleHint.DUE:
                 total.role = ColumnRole.PAYMENT
             for column in added:
                 column.role = ColumnRole.INSTALMENT
@@ -330,16 +317,16 @@ class MoneyColumnDetector:
         total.role = ColumnRole.AMOUNT_DUE
         for column in added:
             column.is_summed = True
-            if column.role is ColumnRole.AMOUNT_DUE and column.hint is not _Hint.DUE:
+            if column.role is ColumnRole.AMOUNT_DUE and column.hint is not TitleHint.DUE:
                 column.role = ColumnRole.SUBTOTAL
-            elif column.hint is _Hint.NONE and _may_be_one_class(column):
+            elif column.hint is TitleHint.NONE and _may_be_one_class(column):
                 column.role = ColumnRole.ACTIVITY
-            elif column.hint is not _Hint.FEE:
+            elif column.hint is not TitleHint.FEE:
                 column.role = ColumnRole.PRICE
         for column in taken_off:
             column.is_summed = True
             column.role = ColumnRole.DEDUCTION
-            column.is_asked = column.hint is _Hint.VOUCHER  # the club may get this money from somebody else
+            column.is_asked = column.hint is TitleHint.VOUCHER  # the club may get this money from somebody else
 
     def _read_entry_fees(self) -> None:
         """Take a lone fee that few people pay beside their « Cotisation » as an entry fee, which is not their rate."""
@@ -358,7 +345,7 @@ class MoneyColumnDetector:
         rows = [row for row in self._compared_rows if _sum_row(fees, row) and _sum_row(payments, row)]
         for column in self._list_columns(None):
             match_count = sum(column.values[row] == _sum_row(payments, row) for row in rows)
-            if column.hint is _Hint.NONE and match_count > max(len(rows) / 2, 1):
+            if column.hint is TitleHint.NONE and match_count > max(len(rows) / 2, 1):
                 column.role = ColumnRole.AMOUNT_DUE
                 return
 
@@ -374,24 +361,26 @@ class MoneyColumnDetector:
     def _read_repeated_prices(self) -> None:
         """Never add up two columns that mostly hold the same price: the second is a net price or a payment."""
         for first, second in combinations(self._list_columns(ColumnRole.PRICE, ColumnRole.FEE, None), 2):
-            if first.role is None or first.is_summed or second.hint in (_Hint.TOTAL, _Hint.PERIOD):
+            if first.role is None or first.is_summed or second.hint in (TitleHint.TOTAL, TitleHint.PERIOD):
                 continue
             are_equal = [first.values[row] == second.values[row] for row in self._compared_rows if second.values[row]]
             if sum(are_equal) < len(are_equal) * _MIN_SHARE:
                 continue
             between = [self._non_amount_hints.get(position) for position in range(first.position, second.position)]
-            second.is_asked = _Hint.DISCOUNT not in between
+            second.is_asked = TitleHint.DISCOUNT not in between
             second.role = None if second.is_asked else ColumnRole.AMOUNT_DUE
 
     def _mentions_payments(self) -> bool:
-        has_payment_marks = not set(self._non_amount_hints.values()).isdisjoint((_Hint.PAID, _Hint.PART, _Hint.METHOD))
+        has_payment_marks = not set(self._non_amount_hints.values()).isdisjoint(
+            (TitleHint.PAID, TitleHint.PART, TitleHint.METHOD)
+        )
         return has_payment_marks or bool(self._find_without_vouchers(*_PAID_ROLES, ColumnRole.BALANCE))
 
     def _read_unexplained_totals(self) -> None:
         """Take a total as due if something else tells what was paid, and keep one column of amounts due."""
         first_payment = min((column.position for column in self._find_without_vouchers(*_PAID_ROLES)), default=None)
         for column in self._list_columns(None):
-            if column.hint is _Hint.TOTAL:
+            if column.hint is TitleHint.TOTAL:
                 is_late = first_payment is not None and first_payment < column.position
                 if self._mentions_payments() and not (is_late or self._list_columns(ColumnRole.AMOUNT_DUE)):
                     column.role = ColumnRole.AMOUNT_DUE
@@ -421,7 +410,7 @@ class MoneyColumnDetector:
         has_money = len(self._columns) > 1 or end is not None
 
         for column in self._list_columns(None):
-            is_price = column.hint is _Hint.NONE and not column.is_asked and _looks_like_prices(column)
+            is_price = column.hint is TitleHint.NONE and not column.is_asked and _looks_like_prices(column)
             is_price = is_price and _may_be_one_class(column)
             if is_price and has_money and not is_due_explained and (end is None or column.position < end):
                 column.role = ColumnRole.ACTIVITY
@@ -438,12 +427,12 @@ class MoneyColumnDetector:
         highest_due = max((_sum_row(self._find_prices(), row) for row in self._compared_rows), default=0)
         doubtful = []
         for column in self._list_columns(ColumnRole.INSTALMENT):
-            if column.hint is not _Hint.PART or self._is_proven_paid(column):
+            if column.hint is not TitleHint.PART or self._is_proven_paid(column):
                 continue
             are_large = [value > highest_due * _MAX_DUES_PER_PAYMENT > 0 for value in column.values if value]
-            if _has_other_subject(column.title) or sum(are_large) * 2 > len(are_large):
+            if has_other_subject(column.title) or sum(are_large) * 2 > len(are_large):
                 doubtful.append(column)
-            elif _SCHEDULE.search(column.title) and not re.search(_Hint.PAID.value, column.title):
+            elif _SCHEDULE.search(column.title) and not re.search(TitleHint.PAID.value, column.title):
                 doubtful.append(column)
                 self.schedule.add(column.position)
 
@@ -453,7 +442,7 @@ class MoneyColumnDetector:
         # A bare « Total » of such columns is no more a payment than they are.
         if any(column.is_summed for column in doubtful):
             for total in self._list_columns(ColumnRole.PAYMENT):
-                if total.hint is not _Hint.PAID:
+                if total.hint is not TitleHint.PAID:
                     total.role = ColumnRole.SUBTOTAL if self._find_prices() else ColumnRole.AMOUNT_DUE
 
     def _is_proven_paid(self, column: _AmountColumn) -> bool:
@@ -461,7 +450,7 @@ class MoneyColumnDetector:
         parts = self._list_columns(ColumnRole.INSTALMENT)
         paid = {row: _sum_row(parts, row) for row in self._compared_rows if column.values[row]}
         for total in self._list_columns(ColumnRole.PAYMENT):
-            if total.hint is _Hint.PAID and all(total.values[row] == paid[row] for row in paid):
+            if total.hint is TitleHint.PAID and all(total.values[row] == paid[row] for row in paid):
                 return True
 
         prices = self._find_prices()
@@ -497,7 +486,7 @@ class MoneyColumnDetector:
     def _read_payments(self) -> None:
         """Decide whether each « Payé » is all that was paid, or adds to the other payments."""
         for column in self._list_columns(ColumnRole.PAYMENT):
-            if _has_other_subject(column.title):
+            if has_other_subject(column.title):
                 column.turn_into_question()
 
         totals = self._list_columns(ColumnRole.PAYMENT)
@@ -509,7 +498,7 @@ class MoneyColumnDetector:
                 self._read_payment_beside(column, apart)
 
         # After « Acompte » or « Versement 1 », « Solde » is either the second payment or what is still owed.
-        payments = [column for column in (*totals, *parts) if column.hint is not _Hint.VOUCHER]
+        payments = [column for column in (*totals, *parts) if column.hint is not TitleHint.VOUCHER]
         has_deposit = not totals and any(re.search("acompte|arrhes", part.title) for part in parts)
         if has_deposit or (len(payments) == 1 and _RANK.search(payments[0].title)):
             for column in self._list_columns(ColumnRole.BALANCE):
@@ -518,10 +507,11 @@ class MoneyColumnDetector:
 
     def _read_payment_beside(self, total: _AmountColumn, parts: Sequence[_AmountColumn]) -> None:
         """Make a column of payments an instalment unless it counts the ``parts``. In doubt it does, and is asked."""
-        if _RANK.search(total.title) or re.search(_Hint.PERIOD.value, total.title):  # « Versement 1 »
+        if _RANK.search(total.title) or re.search(TitleHint.PERIOD.value, total.title):  # « Versement 1 »
             total.role = ColumnRole.INSTALMENT
             return
 
+        # Each line votes for a total that counts the parts (+1) or that adds to them (-1).
         votes = 0
         for row in self._compared_rows:
             apart = _sum_row(parts, row)
@@ -552,56 +542,26 @@ class MoneyColumnDetector:
             price.is_asked = not is_proven
 
     def _read_other_columns(self) -> None:
+        """Give their roles to the columns that tell of money in words, dates or ticks."""
+        hints = set(self._non_amount_hints.values())
         has_amounts_paid = bool(self._find_without_vouchers(*_PAID_ROLES, ColumnRole.BALANCE))
+        is_payment_known = has_amounts_paid or TitleHint.PAID in hints
+
         for position, hint in self._non_amount_hints.items():
-            if hint is _Hint.DISCOUNT:
+            if hint is TitleHint.DISCOUNT:
                 self.roles[position] = ColumnRole.DEDUCTION
-            elif hint is _Hint.VOUCHER:
+            elif hint is TitleHint.VOUCHER:
                 self.roles[position] = ColumnRole.INSTALMENT
-            elif (
-                position not in self.roles
-                and not has_amounts_paid
-                and _Hint.PAID not in self._non_amount_hints.values()
-            ):
-                if hint is _Hint.BALANCE:  # « Soldé ? »
-                    self.roles[position] = ColumnRole.PAYMENT
-                elif _Hint.BALANCE not in self._non_amount_hints.values():
-                    self.asked.add(position)  # how somebody pays does not prove that she has
+            elif position in self.roles or is_payment_known:
+                continue
+            elif hint is TitleHint.BALANCE:  # « Soldé ? »
+                self.roles[position] = ColumnRole.PAYMENT
+            elif TitleHint.BALANCE not in hints:
+                self.asked.add(position)  # how somebody pays does not prove that she has
 
 
 def _sum_row(columns: Iterable[_AmountColumn], row: int) -> Decimal:
     return sum((column.values[row] for column in columns), Decimal(0))
-
-
-def _has_other_subject(title: str) -> bool:
-    """Return whether the title of a payment names something other than the dues, as « Repas payé » does."""
-    subject = re.sub(f"{_Hint.PAID.value}|{_Hint.PART.value}|{_Hint.PERIOD.value}", "", title)
-    return bool(_DUES_WORDS.sub("", subject).strip())
-
-
-def is_instalment_title(header: str) -> bool:
-    """Return whether a title names a means of payment or an instalment."""
-    return _find_hint(header) is _Hint.PART
-
-
-def _find_hint(header: str) -> _Hint:
-    title = " ".join(split_header_words(header))
-    return next(hint for hint in _Hint if re.search(hint.value, title))
-
-
-def is_fee_title(header: str) -> bool:
-    """Return whether a title names the membership, as « Droit d'adhésion » does."""
-    return _find_hint(header) is _Hint.FEE
-
-
-def is_money_title(header: str) -> bool:
-    """Return whether a title suggests a price or a payment."""
-    return _find_hint(header) not in (_Hint.NONE, _Hint.NOT_MONEY)
-
-
-def is_voucher_title(header: str) -> bool:
-    """Return whether a title names a voucher or an aid, such as « Pass'Sport »."""
-    return bool(re.search(_Hint.VOUCHER.value, " ".join(split_header_words(header))))
 
 
 def _is_amount(cell: str, *, allows_words: bool) -> bool:
@@ -644,16 +604,16 @@ def _fit_signs(
     is_after_total = False
     for column in columns:
         is_payment = column.role in _PAID_ROLES and columns[0].role not in _PAID_ROLES
-        is_taken_off = column.hint is _Hint.DISCOUNT or is_payment or (is_after_total and column.role is None)
+        is_taken_off = column.hint is TitleHint.DISCOUNT or is_payment or (is_after_total and column.role is None)
         signs[column] = -1 if is_taken_off else 1
-        is_after_total |= column.role is ColumnRole.AMOUNT_DUE or column.hint is _Hint.TOTAL
+        is_after_total |= column.role is ColumnRole.AMOUNT_DUE or column.hint is TitleHint.TOTAL
     gaps = [total.values[row] - sum(sign * column.values[row] for column, sign in signs.items()) for row in rows]
 
     # In two passes, change each sign, or drop its column, wherever this makes the sum hold on more rows.
     for column in (*columns, *columns):
         for sign in (0, 1, -1):
             tried = [gap + (signs[column] - sign) * column.values[row] for gap, row in zip(gaps, rows, strict=True)]
-            is_allowed = sign >= 0 or column.hint not in (_Hint.FEE, _Hint.PRICE, _Hint.DUE)
+            is_allowed = sign >= 0 or column.hint not in (TitleHint.FEE, TitleHint.PRICE, TitleHint.DUE)
             if is_allowed and tried.count(Decimal(0)) > gaps.count(Decimal(0)):
                 signs[column] = sign
                 gaps = tried

@@ -54,6 +54,7 @@ class StoredNewsletterConsents:
     """Tell whether an imported answer changes anything, and record it."""
 
     def __init__(self, session: Session) -> None:
+        # By party, (given on, withdrawn on). A consent that still holds has no end.
         self._periods: defaultdict[int, list[tuple[date, date | None]]] = defaultdict(list)
         query = select(Consent.party_id, Consent.given_on, Consent.withdrawn_on)
         for party_id, given_on, withdrawn_on in session.execute(query.where(Consent.purpose == Purpose.NEWSLETTER)):

@@ -68,7 +68,7 @@ class ImportLineClassifier:
         self._names = names
         self._has_only_persons = has_only_persons
         self._keys = mapping.keys
-        self._members = members
+        self._member_lines = members
         self._vocabulary = get_vocabulary(MATCHED_FIELDS)
 
         lines = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
@@ -80,14 +80,16 @@ class ImportLineClassifier:
             index = self._keys.index("first_name")
             self._gives_first_names = sum(bool(cells[index]) for cells in data_rows) * 2 > len(data_rows)
 
-        self._above: MemberImportDraft | None = None  # the organisation that a line without a name may belong to
+        self._organisation_above: MemberImportDraft | None = (
+            None  # the organisation that a line without a name may belong to
+        )
         self._lone: MemberImportDraft | None = None  # the previous line, if it had a single filled cell
         self._is_below_total = False  # a lone cell under a total is a remark
 
         # A worksheet titled « Anciens membres » acts as a section title.
         titles = (title for title in (table.sheet, table.title) if _FORMER_MEMBERS_TITLE.fullmatch(normalize(title)))
         self._title = next(titles, "")
-        self._second_list_line = 0
+        self._second_list_line: int | None = None  # where a list with other columns starts
         self._lines_per_sheet = table.lines_per_sheet
         self._sheet_rank = 0
 
@@ -96,11 +98,11 @@ class ImportLineClassifier:
         if self._lines_per_sheet and draft.line // self._lines_per_sheet != self._sheet_rank:
             self._sheet_rank = draft.line // self._lines_per_sheet
             self._title = ""
-            self._second_list_line = 0
+            self._second_list_line = None
             self._is_below_total = False
 
         if self._is_ordinary_member(draft):
-            self._above = draft if draft.kind is PartyKind.ORGANISATION else None
+            self._organisation_above = draft if draft.kind is PartyKind.ORGANISATION else None
             self._lone = None
             return
 
@@ -112,7 +114,7 @@ class ImportLineClassifier:
 
         if self._is_header_line(draft, cells):
             self._begin_list(draft, cells)
-            if before is not None and before.name and not before.reasons and before.line not in self._members:
+            if before is not None and before.name and not before.reasons and before.line not in self._member_lines:
                 # a lone cell above headers is the list's title
                 self._reject_title_or_total(before, before.name, is_title=False)
         elif self._second_list_line:
@@ -122,36 +124,38 @@ class ImportLineClassifier:
                     line=self._second_list_line,
                 ),
             )
-        elif draft.line not in self._members:
+        elif draft.line not in self._member_lines:
             self._classify_by_content(draft, cells, written, is_sum=is_sum)
 
         if self._title and not draft.reasons:
             self.put_under_title(draft)
         self._is_below_total = self._has_multi_cell_rows and bool(draft.reasons) and (self._is_below_total or is_sum)
         if draft.name or draft.handling:
-            self._above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
+            self._organisation_above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
 
     def _is_ordinary_member(self, draft: MemberImportDraft) -> bool:
         """Return whether a line is plainly a member of the main list, and needs no further check."""
         if self._title or self._second_list_line or self._is_below_total or draft.reasons:
             return False
-        return bool(draft.values.get("postcode")) and draft.folded_name.partition(" ")[0] not in self._vocabulary.words
+        return bool(draft.values.get("postcode")) and not self._starts_like_header(draft)
+
+    def _starts_like_header(self, draft: MemberImportDraft) -> bool:
+        """Return whether the first word of a line's name is one that headers use."""
+        return draft.folded_name.partition(" ")[0] in self._vocabulary.words
 
     def _classify_by_content(
         self, draft: MemberImportDraft, cells: Sequence[str], written: str, *, is_sum: bool
     ) -> None:
         """Reject a remark, title or total, or attach a lone contact to the organisation above."""
         if not is_sum and _is_remark(draft, [cell for cell in cells if cell]):
-            draft.reasons = (_("This line is a remark, not a member."),)
-            draft.warnings = ()
-            draft.handling = _("Title or total")
+            _set_aside(draft, _("This line is a remark, not a member."))
             draft.may_be_member = bool(draft.name)
         elif draft.name and (is_sum or self._is_title(draft)):
             self._reject_title_or_total(draft, written or draft.name, is_title=not is_sum)
         elif not draft.name and (alone := self._get_lone_text(cells)):
             self._reject_title_or_total(draft, alone, is_title=not _is_sum(normalize(alone)))
-        elif self._above and not draft.name and _is_contact_only(draft):
-            draft.inherit_organisation(self._above)
+        elif self._organisation_above and not draft.name and _is_contact_only(draft):
+            draft.inherit_organisation(self._organisation_above)
 
     def _is_title(self, draft: MemberImportDraft) -> bool:
         """Return whether a lone name is a title: « INDUSTRIE » among mixed-case names, or « Bureau » among persons."""
@@ -181,11 +185,10 @@ class ImportLineClassifier:
         if (draft.name and draft.reasons) or any(draft.values.get(key) for key in _IDENTIFYING_KEYS):
             return
 
-        draft.reasons = (_("“{name}” is a title or a total, not a member.", name=text),)
-        draft.warnings = ()
-        draft.handling = _("Title or total")
+        _set_aside(draft, _("“{name}” is a title or a total, not a member.", name=text))
         draft.may_be_member = is_title and bool(draft.name)
 
+        # A single capitalised word that is not a plural may be somebody's family name.
         is_surname = draft.kind is PartyKind.PERSON and text.istitle() and text.isalpha() and text[-1] not in "sx"
         if is_title and not is_surname and len(text) <= _LONGEST_TITLE and text[0].isalnum():
             self._title = text.rstrip(" :")
@@ -209,7 +212,7 @@ class ImportLineClassifier:
             )
 
     def _is_header_line(self, draft: MemberImportDraft, cells: Sequence[str]) -> bool:
-        if draft.name and draft.folded_name.partition(" ")[0] not in self._vocabulary.words:
+        if draft.name and not self._starts_like_header(draft):
             return False
         named = [self._vocabulary.is_header(cell) for cell in cells if cell]
         return sum(named) > 1 and sum(named) * 3 >= len(named) * 2
@@ -222,11 +225,16 @@ class ImportLineClassifier:
             if cell and not _is_same_column(key, field.key if field else ""):
                 is_same = False
 
-        self._second_list_line = 0 if is_same else draft.line
+        self._second_list_line = None if is_same else draft.line
         self._title = ""
-        draft.reasons = (_("This line holds headers, not a member."),)
-        draft.warnings = ()
-        draft.handling = _("Title or total")
+        _set_aside(draft, _("This line holds headers, not a member."))
+
+
+def _set_aside(draft: MemberImportDraft, reason: str) -> None:
+    """Reject a line that is no member for this one reason, and drop the warnings about its cells."""
+    draft.reasons = (reason,)
+    draft.warnings = ()
+    draft.handling = _("Title or total")
 
 
 def _count_filled(cells: Sequence[str]) -> int:

@@ -41,7 +41,7 @@ def match_opt_out_lines(
     first_lines: dict[int, MemberImportDraft] = {}
     for index, draft in enumerate(drafts):
         address = next((cell.strip().lower() for cell in table.rows[draft.row].cells if "@" in cell), "")
-        ids = list(ids_by_email.get(address, ())) if address else []
+        ids = ids_by_email.get(address, []) if address else []
         namesakes = ids_by_name.get(draft.match_key, [])
         if not ids and len(namesakes) == 1:
             ids = namesakes
@@ -54,26 +54,26 @@ def match_opt_out_lines(
 
         member_id, *other_ids = ids
         _reduce_to_answer(draft, members[member_id], other_ids)
-        first = first_lines.setdefault(member_id, draft)
-        if first is draft:
+        if member_id not in first_lines:
+            first_lines[member_id] = draft
             matches.party_ids[index] = member_id
         else:
-            _combine_answers(first, draft)
+            _combine_answers(first_lines[member_id], draft)
             matches.folded.add(index)
     return matches
 
 
 def _load_ids_by_email(
     session: Session, members: Mapping[int, MemberIdentity], former: FormerIdentities
-) -> dict[str, dict[int, None]]:
-    """Return by lower-case address, as an ordered set, the members and contacts who have or had it.
+) -> dict[str, list[int]]:
+    """Return by lower-case address the members and contacts who have or had it, each once.
 
     The first id is always a member's: a contact comes after its organisation.
     """
-    ids_by_email: defaultdict[str, dict[int, None]] = defaultdict(dict)
+    ids_by_email: defaultdict[str, list[int]] = defaultdict(list)
     for member in members.values():
         for email in (member.email, *member.former_emails):
-            ids_by_email[email.lower()][member.id] = None
+            ids_by_email[email.lower()].append(member.id)
 
     contacts = select(Contact.organisation_id, Contact.person_id, Contact.email, Party.email)
     contacts = contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
@@ -81,8 +81,8 @@ def _load_ids_by_email(
         if organisation_id not in members:
             continue
         for email in (*emails, *former.emails.get(person_id, ())):
-            ids_by_email[email.lower()] |= dict.fromkeys((organisation_id, person_id))
-    return ids_by_email
+            ids_by_email[email.lower()] += (organisation_id, person_id)
+    return {email: list(dict.fromkeys(ids)) for email, ids in ids_by_email.items()}
 
 
 def _reduce_to_answer(draft: MemberImportDraft, member: MemberIdentity, other_ids: Sequence[int]) -> None:

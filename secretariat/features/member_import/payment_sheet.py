@@ -37,7 +37,8 @@ _MAX_NAMED_LINES = 5
 def find_payment_sheet(table: ParsedTable, mapping: MemberColumnMapping) -> str | None:
     """Return the only other sheet that is named after payments; None if the list has its own instalments."""
     has_instalments = mapping.schedule or any(role in PART_PAYMENT_ROLES for role in mapping.roles.values())
-    if has_instalments or not table.has_header or {"name", "ordered_on"}.intersection(mapping.keys):
+    lists_organisations_or_orders = "name" in mapping.keys or "ordered_on" in mapping.keys
+    if has_instalments or not table.has_header or lists_organisations_or_orders:
         return None
 
     names = [name for name in table.sheets if _SHEET_NAME.fullmatch(" ".join(split_words(name)))]
@@ -55,10 +56,9 @@ def join_payment_sheet(source: MemberImportSource, keys: Sequence[str], sheet: P
         return source
 
     table = source.table
-    member_names = {}
-    for index, row in enumerate(table.rows):
-        name = " ".join(cell for key, cell in zip(keys, row.cells, strict=True) if key in NAME_KEYS)
-        member_names[index] = name
+    member_names = [
+        " ".join(cell for key, cell in zip(keys, row.cells, strict=True) if key in NAME_KEYS) for row in table.rows
+    ]
 
     payments = defaultdict(list)
     left_out = []
@@ -68,7 +68,7 @@ def join_payment_sheet(source: MemberImportSource, keys: Sequence[str], sheet: P
         if is_blank(cells["amount"]) or mentions_total(name or " ".join(row.cells)):
             continue
 
-        indexes = [index for index, member_name in member_names.items() if is_same_name(name, member_name)]
+        indexes = [index for index, member_name in enumerate(member_names) if is_same_name(name, member_name)]
         remarks = " ".join(cell for position, cell in enumerate(row.cells) if position not in columns["name_parts"])
         payment = _format_payment(cells, remarks)
         if name and payment and len(indexes) == 1:

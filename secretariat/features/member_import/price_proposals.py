@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from secretariat.features.member_import.amount_cells import is_blank, split_priced_name, sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.money_columns import is_fee_title
+from secretariat.features.member_import.money_titles import is_fee_title
 from secretariat.features.member_import.price_inference import PricedLine, find_unproven_items, infer_prices
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import RateQuestion
@@ -79,7 +79,7 @@ class PriceProposals:
         self._rate_items.add(rate_key)
         items = set() if ColumnRole.FEE in self._roles.values() else {rate_key}
         amounts: dict[ColumnRole, Decimal] = dict.fromkeys(ColumnRole, Decimal(0))
-        lines = self._lines
+        is_discounted = False
 
         for position, role in self._roles.items():
             cell = cells[position]
@@ -100,7 +100,7 @@ class PriceProposals:
                 else:
                     items.add(key)
             elif role in (ColumnRole.DISCOUNT, ColumnRole.DEDUCTION):
-                lines = self._discounted_lines
+                is_discounted = True
             amounts[role] += abs(amount or Decimal(0))
 
         self._has_fee[rate_key, family].append(bool(amounts[ColumnRole.FEE]))
@@ -112,6 +112,7 @@ class PriceProposals:
             rest += amounts[ColumnRole.DISCOUNT] + amounts[ColumnRole.DEDUCTION]
         if rest or total:
             rest -= sum(self._known.get(item, 0) for item in items)
+            lines = self._discounted_lines if is_discounted else self._lines
             lines.append(PricedLine(frozenset(items - self._known.keys()), rest))
 
     def complete(

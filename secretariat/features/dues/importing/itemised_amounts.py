@@ -32,7 +32,7 @@ from secretariat.features.member_import.amount_cells import (
 from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES, PRICE_ROLES, ColumnRole
 from secretariat.features.member_import.discount_cells import parse_discount
 from secretariat.features.member_import.hookspecs import ListedDuesSource
-from secretariat.features.member_import.money_columns import is_voucher_title
+from secretariat.features.member_import.money_titles import is_voucher_title
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 
 _MAIN_PRICE_TITLE = re.compile(r"tarif|prix|coti|montant|forfait|cou|activit|t(?:rim|\d)")
