@@ -1,9 +1,12 @@
-"""Find and print the relations between an assembly's voters; only the thresholds are stored (decision 060)."""
+"""Provide the service that reports the links between an assembly's voters, and saves its thresholds.
+
+The report is computed each time and never stored (decision 060).
+"""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 
 from sqlalchemy import func, or_, select
@@ -23,15 +26,8 @@ from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.models import Due
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
-from secretariat.features.ledger.models import (
-    Account,
-    Payment,
-    Split,
-)
-from secretariat.features.ledger.queries.allocations import (
-    original_payment_id,
-    select_splits,
-)
+from secretariat.features.ledger.models import Account, Payment, Split
+from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries.live_meeting import load_live_meeting_detail
@@ -44,30 +40,20 @@ from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
+from secretariat.features.related_members.documents import write_findings
 from secretariat.features.related_members.models import RelatedMembersSettings
-from secretariat.features.related_members.rows import (
-    FindingsChapter,
-    RelatedVotersReport,
-    ReportedProxyHolder,
-    VoterGroupWeight,
-)
+from secretariat.features.related_members.rows import RelatedVotersReport, ReportedProxyHolder, VoterGroupWeight
 from secretariat.features.related_members.rules import (
     MemberFact,
     MemberRelationKind,
+    RelatedMemberGroup,
     RelatedMembersLimits,
     find_controlled_voters,
     find_shared_facts,
     group_related_members,
     reaches_percent,
 )
-from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.block_layout import Block, gap, paragraph
-from secretariat.pdf.fonts import Face
-from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
-from secretariat.pdf.writer import create_pdf
 
 _VALID_PROXY_STATES = (ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.SUSPENDED)
 _EXCESS_PROXY_STATES = (ProxyStatus.TO_REASSIGN, ProxyStatus.UNUSED)
@@ -80,13 +66,14 @@ class AssemblyRequiredError(UserError):
     """Raised when the report is requested for a meeting that is not a general assembly."""
 
 
-def _find_settings(session: Session) -> RelatedMembersSettings | None:
+def find_report_settings(session: Session) -> RelatedMembersSettings | None:
+    """Return the record of the thresholds, or None while the association has the defaults."""
     return session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
 
 
 def load_report_limits(session: Session) -> RelatedMembersLimits:
     """Load the association's thresholds for the related members report, or the defaults."""
-    row = _find_settings(session)
+    row = find_report_settings(session)
     if row is None:
         return RelatedMembersLimits()
     return RelatedMembersLimits(
@@ -105,28 +92,23 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
     """
     detail = load_live_meeting_detail(session, meeting, now=now, today=today)
     thresholds = load_report_limits(session)
-    moment = detail.snapshot()
+    presence = detail.snapshot()
     is_in_room = detail.opened_at is not None
-    voters = moment.electors
-    holder_by_voter = _map_voters_to_holders(moment, is_in_room=is_in_room)
+    voters = presence.electors
+    holder_by_voter = _map_voters_to_holders(presence, is_in_room=is_in_room)
     votes = sum(voters[voter_id].votes for voter_id in holder_by_voter)
 
     parties = {party.id: party for party in session.scalars(select(Party))}
-    facts = _load_voter_facts(session, parties, voters, min(today, meeting.held_on))
+    facts = load_voter_facts(session, parties, voters, min(today, meeting.held_on))
     groups, weak = group_related_members(find_shared_facts(facts))
 
-    weights = []
-    for group in groups:
-        controlled_ids = find_controlled_voters(group.party_ids, holder_by_voter)
-        group_votes = sum(voters[voter_id].votes for voter_id in controlled_ids)
-        weight = VoterGroupWeight(
-            group=group,
-            proxies=sum(holder_by_voter[voter_id] != voter_id for voter_id in controlled_ids),
-            votes=group_votes,
-            is_over_limit=reaches_percent(group_votes, votes, thresholds.group_percent),
-            makes_quorum=is_in_room and _is_needed_for_quorum(detail, moment, controlled_ids),
+    weights = [
+        _weigh_group(
+            group, detail, presence, holder_by_voter, total_votes=votes, limit_percent=thresholds.group_percent
         )
-        weights.append(weight)
+        for group in groups
+    ]
+    # Once the meeting is open, the groups that reach no threshold are only counted.
     reported = [weight for weight in weights if not is_in_room or weight.is_over_limit or weight.makes_quorum]
 
     since = meeting.held_on - timedelta(days=thresholds.days)
@@ -151,50 +133,73 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
         newcomers=newcomers,
         is_surge=reaches_percent(len(newcomers), len(voters), thresholds.newcomers_percent),
         sponsors=tuple(link for link in sponsors if len(link.party_ids) >= thresholds.sponsored),
-        holders=_find_proxy_holders(moment, thresholds.proxies),
+        holders=_find_proxy_holders(presence, thresholds.proxies),
     )
 
 
-def _map_voters_to_holders(moment: PresenceSnapshot, *, is_in_room: bool) -> dict[int, int]:
+def _weigh_group(
+    group: RelatedMemberGroup,
+    detail: LiveMeetingDetail,
+    presence: PresenceSnapshot,
+    holder_by_voter: Mapping[int, int],
+    *,
+    total_votes: int,
+    limit_percent: int,
+) -> VoterGroupWeight:
+    """Count the votes and proxies that a group's members cast, and compare them with the limit and the quorum."""
+    controlled_ids = find_controlled_voters(group.party_ids, holder_by_voter)
+    group_votes = sum(presence.electors[voter_id].votes for voter_id in controlled_ids)
+    is_in_room = detail.opened_at is not None
+    return VoterGroupWeight(
+        group=group,
+        proxies=sum(holder_by_voter[voter_id] != voter_id for voter_id in controlled_ids),
+        votes=group_votes,
+        is_over_limit=reaches_percent(group_votes, total_votes, limit_percent),
+        makes_quorum=is_in_room and _is_needed_for_quorum(detail, presence, controlled_ids),
+    )
+
+
+def _map_voters_to_holders(presence: PresenceSnapshot, *, is_in_room: bool) -> dict[int, int]:
     """Map each voter who takes part to who casts the votes. Before the meeting opens, everybody is expected."""
     if is_in_room:
-        return {voter_id: voter_id for voter_id in moment.present} | dict(moment.represented)
+        return {voter_id: voter_id for voter_id in presence.present} | dict(presence.represented)
 
-    holder_by_voter = {voter_id: voter_id for voter_id in moment.electors}
-    for proxy in moment.evaluated_proxies:
-        if proxy.standing in _VALID_PROXY_STATES and proxy.holder_id and proxy.giver_id in moment.electors:
+    holder_by_voter = {voter_id: voter_id for voter_id in presence.electors}
+    for proxy in presence.evaluated_proxies:
+        if proxy.standing in _VALID_PROXY_STATES and proxy.holder_id and proxy.giver_id in presence.electors:
             holder_by_voter[proxy.giver_id] = proxy.holder_id
     return holder_by_voter
 
 
-def _load_voter_facts(
+def load_voter_facts(
     session: Session, parties: dict[int, Party], voters: Collection[int], on: date
 ) -> list[MemberFact]:
-    """Load the facts about the voters on a date. Using the association's own e-mail domain is not one."""
+    """Load the facts that could link the voters on a date: from their records, groups, representatives and payments."""
     facts = list(_iter_record_facts(parties, voters))
     for party_id, group in load_company_groups(session).items():
         facts.append(MemberFact(party_id, MemberRelationKind.PARENT, group.id, group.name))
     facts += _iter_representative_facts(session, parties, on)
     facts += _iter_payment_facts(session, parties, on)
 
+    # Members who use the association's own e-mail domain are not linked by it.
     own_domain = (MemberRelationKind.DOMAIN, get_private_domain(load_association(session).email))
     facts = [fact for fact in facts if fact.party_id in voters and (fact.kind, fact.key) != own_domain]
     return facts + _list_namesake_facts(facts, parties)
 
 
-def _is_needed_for_quorum(detail: LiveMeetingDetail, moment: PresenceSnapshot, voter_ids: Collection[int]) -> bool:
+def _is_needed_for_quorum(detail: LiveMeetingDetail, presence: PresenceSnapshot, voter_ids: Collection[int]) -> bool:
     """Return whether the quorum is reached, but would not be without some voters."""
-    roll = detail.with_roll_at(moment.at)
+    roll = detail.with_roll_at(presence.at)
     votes = {elector.party_id: elector.votes for elector in roll.electors if elector.party_id in voter_ids}
-    weight = count_quorum(roll.figures, votes, {**moment.present, **moment.guests}, moment.represented).counted
-    quorum = moment.quorum
+    weight = count_quorum(roll.figures, votes, {**presence.present, **presence.guests}, presence.represented).counted
+    quorum = presence.quorum
     return quorum.threshold is not None and quorum.counted - weight < quorum.threshold <= quorum.counted
 
 
-def _find_proxy_holders(moment: PresenceSnapshot, threshold: int) -> tuple[ReportedProxyHolder, ...]:
+def _find_proxy_holders(presence: PresenceSnapshot, threshold: int) -> tuple[ReportedProxyHolder, ...]:
     """Return who holds at least ``threshold`` proxies or more than the statutes allow, the most proxies first."""
     proxies_by_holder = defaultdict(list)
-    for proxy in moment.evaluated_proxies:
+    for proxy in presence.evaluated_proxies:
         if proxy.holder_id is not None and proxy.standing in (*_VALID_PROXY_STATES, *_EXCESS_PROXY_STATES):
             proxies_by_holder[proxy.holder_id].append(proxy)
 
@@ -208,10 +213,20 @@ def _find_proxy_holders(moment: PresenceSnapshot, threshold: int) -> tuple[Repor
 
 
 def _load_recent_admissions(session: Session, voters: Collection[int], since: date, held_on: date) -> dict[int, date]:
+    """Load the date of admission of each voter admitted on or after ``since``, by party id, earliest first.
+
+    Only the membership held on ``held_on`` counts. Without a date of admission, its date of joining is used.
+    """
     membership_ids = {member.membership_id for member in load_members_on(session, held_on, list(voters)).values()}
-    rows = session.execute(select(Membership.id, Membership.party_id, Membership.admitted_on, Membership.joined_on))
-    days = {row.party_id: row.admitted_on or row.joined_on or date.min for row in rows if row.id in membership_ids}
-    return {party_id: days[party_id] for party_id in sorted(days, key=days.__getitem__) if days[party_id] >= since}
+    query = select(Membership.id, Membership.party_id, Membership.admitted_on, Membership.joined_on)
+
+    admissions = {}
+    for membership in session.execute(query):
+        admitted_on = membership.admitted_on or membership.joined_on
+        if membership.id in membership_ids and admitted_on is not None and admitted_on >= since:
+            admissions[membership.party_id] = admitted_on
+
+    return {party_id: admissions[party_id] for party_id in sorted(admissions, key=admissions.__getitem__)}
 
 
 def _mask_iban(iban: str) -> str:
@@ -220,6 +235,7 @@ def _mask_iban(iban: str) -> str:
 
 
 def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> Iterator[MemberFact]:
+    """Yield the facts in each voter's own record. A person is her own representative."""
     for party_id in voters:
         party = parties[party_id]
         siren = party.siret[:_SIREN_LENGTH]
@@ -241,7 +257,10 @@ def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> It
 
 
 def _iter_representative_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[MemberFact]:
-    """Yield facts for representatives only: an outside accountant is a contact of unrelated members."""
+    """Yield each organisation's representatives on a date, and their e-mail domains.
+
+    Other contacts are ignored, because an outside accountant may be a contact of unrelated members.
+    """
     query = (
         select(Contact.organisation_id, Contact.person_id, Contact.email)
         .join(ContactRole)
@@ -303,30 +322,6 @@ def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -
             yield MemberFact(debtor_id, MemberRelationKind.PAYER, iban, _mask_iban(iban))
 
 
-@document_language()
-def write_findings(
-    target: Target, head: Letterhead, title: str, *, caution: str, basis: str, chapters: Sequence[FindingsChapter]
-) -> int:
-    """Write a report of findings as a PDF and return its page count.
-
-    ``caution`` is printed under the title and in each footer. A finding that is over its limit is in bold.
-    """
-    blocks = [Block(tuple(build_heading_strips(title, (caution, basis), wide=TEXT_WIDTH)))]
-    for chapter in chapters:
-        heading = paragraph(chapter.title, size=11.0, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)
-        rule = paragraph(chapter.rule, size=8.5, pitch=4.2, keeps_with_next=True)
-        strips = [gap(3.0), *heading, *rule]
-        for point in chapter.points:
-            face = Face.SEMIBOLD if point.is_over_limit else Face.REGULAR
-            strips += [gap(1.6), *paragraph(point.text, size=9.5, face=face, keeps_with_next=bool(point.facts))]
-            for fact in point.facts:
-                strips += paragraph(fact, x=MARGIN + 5, wide=TEXT_WIDTH - 5, size=8.5, pitch=4.0)
-        blocks.append(Block(tuple(strips)))
-
-    with create_pdf(target, title=title, author=head.name) as pdf:
-        return write_block_pages(pdf, head, title, blocks, mark=caution)
-
-
 class RelatedMembersService(BaseService):
     """Compute and print the related members report, and set its thresholds."""
 
@@ -365,7 +360,7 @@ class RelatedMembersService(BaseService):
         """Set the thresholds from which the report highlights a finding."""
         with self._store.write(N_("Thresholds for links between voters changed")) as unit:
             check_value_unchanged(command.over, load_report_limits(unit.session))
-            row = _find_settings(unit.session) or RelatedMembersSettings()
+            row = find_report_settings(unit.session) or RelatedMembersSettings()
             _fill_limits(row, command)
             unit.add(row)
 

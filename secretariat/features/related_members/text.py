@@ -73,6 +73,7 @@ def _format_names(findings: RelatedVotersReport, party_ids: Iterable[int]) -> st
 
 
 def _format_link(findings: RelatedVotersReport, link: SharedMemberFact, among: frozenset[int] = frozenset()) -> str:
+    """Describe a shared fact with its source. Its members are named, unless they are exactly the group ``among``."""
     text = _(
         "{tie}: {value} ({source})",
         tie=_(link.kind.label),
@@ -102,7 +103,7 @@ def _build_group_point(findings: RelatedVotersReport, rank: int, weighed: VoterG
             "{count} votes of {votes} ({share})",
             weighed.votes,
             votes=findings.votes,
-            share=format_percent(Fraction(weighed.votes, findings.votes or 1)),
+            share=format_percent(Fraction(weighed.votes, findings.votes or 1)),  # 0 % if there is no vote
         ),
     )
 

@@ -58,7 +58,7 @@ class RelatedVotersDialog(ModalDialog):
         self.scrolled.setFocusPolicy(Qt.FocusPolicy.StrongFocus)  # so that the arrow keys scroll it
         self.body.addWidget(self.scrolled, 1)
 
-        self.limits = self.add_button(_("Change the thresholds…"), "quiet", on=self.edit_limits)
+        self.limits_button = self.add_button(_("Change the thresholds…"), "quiet", on=self.edit_limits)
         self.print_button = self.add_form_buttons(_("Print…"), icon="printer", on=self.print_page, is_default=True)
 
         self._live = LiveQuery(self, page.context)

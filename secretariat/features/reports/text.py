@@ -11,7 +11,7 @@ from itertools import pairwise
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, document_language, ngettext, retranslatable
-from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
+from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_day_month, format_list, format_number
 from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.events.rules.events import PLURALS, format_kind_plural
 from secretariat.features.reports.indicators import ENROLMENT_DEFINITIONS, get_indicator_key
@@ -571,3 +571,13 @@ _DESCRIBERS: dict[ReportCard, Callable[[AnnualReport, Sequence[IndicatorFigure]]
     ReportCard.BODIES: _describe_committees,
     ReportCard.MONEY: _describe_collection,
 }
+
+
+def format_day_list(days: Iterable[date]) -> str:
+    """List dates by day and month, each once."""
+    return format_list([format_unbroken_day(day) for day in dict.fromkeys(days)])
+
+
+def format_unbroken_day(day: date) -> str:
+    """Format a day and its month so that they stay on one line."""
+    return format_day_month(day).replace(" ", NO_BREAK)

@@ -52,8 +52,9 @@ from secretariat.features.members_tab.ui.state_dialogs import open_readmission_d
 from secretariat.features.projects.conflicts import load_conflicted_people
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.service import ProjectsService
+from secretariat.features.projects.ui.schedule_form import ProjectScheduleForm
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
-from secretariat.features.projects.ui.workflow_step_forms import ProjectForms, _ScheduleForm
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services import event_tickets
@@ -281,7 +282,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
                 lambda window: show_project(window, "Réemploi").run_project_action(ProjectPageAction.MARKS), mark_0=1
             ),
         ),
-        (_ScheduleForm, _open_scheduling),
+        (ProjectScheduleForm, _open_scheduling),
         (
             ProjectForms.open_rules_form,
             _with_values(lambda window: show_project(window, "Jumeau").edit_rules(), name_0="Élan"),

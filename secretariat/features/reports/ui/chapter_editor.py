@@ -15,8 +15,8 @@ from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.reports.chapter_listing import format_chapter_listing
 from secretariat.features.reports.commands import SaveReportChapter
-from secretariat.features.reports.documents import format_chapter_listing
 from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportPhotoRow
 from secretariat.features.reports.rules import PRESIDENT_CHAPTER, is_own_chapter
 from secretariat.ui.actions import act
