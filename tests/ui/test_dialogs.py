@@ -51,12 +51,8 @@ from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
 from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
-from secretariat.features.mail.ui.shared.message_dialogs import (
-    MessageListDialog,
-    SentMessageDialog,
-    open_mailing_recipients,
-    open_sent_message,
-)
+from secretariat.features.mail.ui.shared.message_dialogs import SentMessageDialog, open_sent_message
+from secretariat.features.mail.ui.shared.message_list_dialog import MessageListDialog, open_mailing_recipients
 from secretariat.features.meetings.finished_minutes.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep

@@ -31,7 +31,8 @@ from secretariat.features.mail.ui.outbox_actions import MailingActions
 from secretariat.features.mail.ui.returned_letter_dialog import open_returned_letter_dialog
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
-from secretariat.features.mail.ui.shared.message_dialogs import open_mailing_recipients, open_sent_message
+from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
+from secretariat.features.mail.ui.shared.message_list_dialog import open_mailing_recipients
 from secretariat.features.mail.ui.table_columns import build_message_search_key
 from secretariat.ui.context import UiContext
 from secretariat.ui.indicator_painting import BarPart

@@ -16,8 +16,8 @@ from secretariat.features.mail.letter_reprinting import print_letters, print_res
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S, MessageState
 from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog
+from secretariat.features.mail.ui.send_summary_text import format_queued_notice
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
-from secretariat.features.mail.ui.shared.delivery_status_text import format_queued_notice
 from secretariat.ui.actions import act
 from secretariat.ui.context import Notice, UiContext
 from secretariat.ui.pdf_output import PdfWriteFunction, preview_print

@@ -38,6 +38,7 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _SECOND_MS = 1_000
+_NO_MAILING_ID = 0
 _CREDENTIAL_HALTS = (
     SendingHaltReason.PASSWORD,
     SendingHaltReason.UNTYPED,
@@ -141,8 +142,8 @@ class SendingProgressCard(CardPanel):
         mark_button.some_requested.connect(lambda: self.mark_some_sent_requested.emit(self._mailing_id(), state))
 
     def _mailing_id(self) -> int:
-        assert self._row is not None  # without a mailing, the card and its buttons are hidden
-        return self._row.id
+        """Return the shown mailing's id. Once the card is hidden, a menu left open gets an id that matches none."""
+        return self._row.id if self._row is not None else _NO_MAILING_ID
 
     def _refresh(self) -> None:
         mailing = self._row

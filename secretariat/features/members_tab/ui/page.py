@@ -673,7 +673,7 @@ class MembersPage(BaseMembersPage):
 
     def _show_all_messages(self) -> None:
         if self.member is not None:
-            from secretariat.features.mail.ui.shared.message_dialogs import open_member_messages
+            from secretariat.features.mail.ui.shared.message_list_dialog import open_member_messages
 
             open_member_messages(self, self.context, self.member.detail.id, self.member.detail.name)
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QLineEdit, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_time, format_weekday
 from secretariat.core.roles import Permission
-from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
+from secretariat.features.mail.ui.shared.composer_footer import FOOT_HEIGHT
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
 from secretariat.ui.widgets.basic_controls import Pill, button, column, divider_line, label, row, wrap_layout

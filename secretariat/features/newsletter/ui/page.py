@@ -24,7 +24,6 @@ from secretariat.features.mail.mail_merge import read_mail_attachment
 from secretariat.features.mail.ui.shared.composer_page import (
     NARROW_COMPOSER_WIDTH,
     BaseComposerPage,
-    MailValidationResult,
     list_accounts_without_password,
 )
 from secretariat.features.mail.ui.shared.recipients import (
@@ -35,6 +34,7 @@ from secretariat.features.mail.ui.shared.recipients import (
     build_composer_recipients,
     format_exclusion_reason,
 )
+from secretariat.features.mail.ui.shared.validation import MailValidationResult
 from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.documents import NOTHING_TO_READ, NewsletterLetters
 from secretariat.features.newsletter.routes import NewsletterRoute

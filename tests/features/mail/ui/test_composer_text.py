@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from secretariat.features.mail.ui.shared.delivery_status_text import build_send_summary, format_sending_duration
+from secretariat.features.mail.ui.send_summary_text import build_send_summary, format_sending_duration
 
 FRIDAY = datetime(2027, 6, 4, 9, 0)
 

@@ -29,12 +29,8 @@ from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
-from secretariat.features.mail.ui.shared.message_dialogs import (
-    MessageListDialog,
-    SentMessageDialog,
-    open_mailing_recipients,
-    open_sent_message,
-)
+from secretariat.features.mail.ui.shared.message_dialogs import SentMessageDialog, open_sent_message
+from secretariat.features.mail.ui.shared.message_list_dialog import MessageListDialog, open_mailing_recipients
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import Channel
 from secretariat.formats.table_reader import read_table

@@ -17,7 +17,8 @@ from secretariat.features.mail.text.template_engine import CompiledTemplate
 from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
-from secretariat.features.mail.ui.shared.letter_editor import FieldOriginPopup, LetterTemplateEditor
+from secretariat.features.mail.ui.composer.popups import FieldOriginPopup
+from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, MERGE_FIELDS, PROXY
 from secretariat.ui import theme
@@ -185,7 +186,7 @@ def test_bold_is_written_to_the_template_and_copied_merge_fields_are_pasted_as_f
 def test_the_hidden_case_of_a_conditional_passage_is_edited_in_a_popup(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
+    from secretariat.features.mail.ui.composer.popups import ConditionalCasesPopup
 
     text = _place_cursor(letter_editor, ", et à distance", after=True)
 
@@ -249,7 +250,7 @@ def test_the_cursor_stays_visible_after_return_undo_and_redo(
 
     for keys in (("Return",), ("Return",), ("Ctrl+Z",), ("Ctrl+Z",), ("Ctrl+Shift+Z",)):
         user.press(*keys)
-        text = letter_editor._paragraph_rows[letter_editor._current].text
+        text = letter_editor._paragraph_rows[letter_editor._current_index].text
         assert text is not None
         assert text.hasFocus()
         assert _is_cursor_visible(letter_editor, text), keys
@@ -263,15 +264,15 @@ def test_undoing_a_split_leaves_the_cursor_in_the_same_paragraph(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     _place_cursor(letter_editor, "Vous êtes", after=True)
-    rank = letter_editor._current
+    rank = letter_editor._current_index
     user.press("End", "Return", "Ctrl+Z")
-    assert letter_editor._current == rank
+    assert letter_editor._current_index == rank
 
 
 def test_a_click_after_a_conditional_passage_places_the_cursor_and_a_click_on_it_opens_its_popup(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
+    from secretariat.features.mail.ui.composer.popups import ConditionalCasesPopup
 
     text = _place_cursor(letter_editor, "consultables sur demande")
     letter_editor.ensureWidgetVisible(text)

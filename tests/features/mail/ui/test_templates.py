@@ -9,8 +9,8 @@ from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.routes import TemplatesRoute
 from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.composer.popups import ConditionalCasesPopup
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
-from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.rules.template_passages import TEMPLATES

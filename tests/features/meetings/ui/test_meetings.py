@@ -17,7 +17,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import MailingRoute
-from secretariat.features.mail.ui.shared.message_dialogs import open_mailing_recipients
+from secretariat.features.mail.ui.shared.message_list_dialog import open_mailing_recipients
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute

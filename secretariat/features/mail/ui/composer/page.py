@@ -47,17 +47,14 @@ from secretariat.features.mail.ui.composer.options_panel import OPTIONS_WIDTH, C
 from secretariat.features.mail.ui.composer.preview import PREVIEW_HEADER_HEIGHT
 from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
 from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest, list_enclosures
-from secretariat.features.mail.ui.shared.composer_page import (
-    NARROW_COMPOSER_WIDTH,
-    BaseComposerPage,
-    MailValidationResult,
-)
+from secretariat.features.mail.ui.shared.composer_page import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.features.mail.ui.shared.recipients import (
     ComposerRecipient,
     DeliveryChannels,
     RecipientExclusion,
     format_exclusion_reason,
 )
+from secretariat.features.mail.ui.shared.validation import MailValidationResult
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.actions import act

@@ -16,7 +16,7 @@ from secretariat.features.mail.rules.smtp import (
     TOO_LARGE_FOR_MICROSOFT,
     find_provider_by_smtp_server,
 )
-from secretariat.features.mail.ui.shared.delivery_status_text import format_sending_duration
+from secretariat.features.mail.ui.send_summary_text import format_sending_duration
 from secretariat.ui.context import UiContext
 
 _FOLDER = "drafts_folder"

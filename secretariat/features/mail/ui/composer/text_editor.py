@@ -17,7 +17,7 @@ from secretariat.features.mail.text.template_parser import parse_template
 from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
-from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
+from secretariat.features.mail.ui.shared.composer_footer import FOOT_HEIGHT
 from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext

@@ -3,22 +3,21 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QFrame, QWidget
+from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
 from secretariat.application import Application
-from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import Reason, _, for_document, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
@@ -30,206 +29,23 @@ from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.sender_details import SenderDetail, format_missing_sender_details
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
+from secretariat.features.mail.ui.composer.page_counter import LetterPageCounter
 from secretariat.features.mail.ui.composer.preview import MailPreviewPane
-from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest, count_letter_pages, find_longer_letters
+from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest
 from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
-from secretariat.features.mail.ui.shared.delivery_status_text import (
-    build_send_summary,
-    format_queued_notice,
-    format_send_label,
-)
+from secretariat.features.mail.ui.send_summary_text import build_send_summary, format_queued_notice, format_send_label
+from secretariat.features.mail.ui.shared.composer_footer import ComposerFooter
 from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, RecipientSelection
+from secretariat.features.mail.ui.shared.validation import MailValidationResult, MailValidator
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import Notice, UiContext
-from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.file_chooser import ask_folder
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_output import PrintPreview, preview_print, show_pdf
-from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, row, shortcut_hint, wrap_layout
-from secretariat.ui.widgets.charts import Legend
 
-_DEBOUNCE_MS = 150
-_MAX_COUNTED = 500
-_MAX_NAMED = 60
-FOOT_HEIGHT = 63
 NARROW_COMPOSER_WIDTH = 1100
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MailValidationResult:
-    """Hold the result of rendering a text for all recipients.
-
-    ``errors``, ``versions`` (variant names) and ``text_hashes`` are keyed by party id; ``fault`` is an error common to
-    all recipients.
-    """
-
-    text: Correspondence
-    errors: Mapping[int, Reason] = field(default_factory=dict)
-    versions: Mapping[int, str] = field(default_factory=dict)
-    text_hashes: Mapping[int, int] = field(default_factory=dict)
-    fault: str = ""
-
-
-def validate_correspondence(
-    text: Correspondence, addressees: Sequence[Addressee], progress: Progress
-) -> MailValidationResult:
-    """Render the text for every addressee and collect the errors and variant names."""
-    errors: dict[int, Reason] = {}
-    versions: dict[int, str] = {}
-    text_hashes: dict[int, int] = {}
-
-    for done, addressee in enumerate(addressees):
-        progress.update(done, len(addressees))
-        try:
-            letter = text.build_letter(addressee, by_email=bool(addressee.email))
-        except UserError as error:
-            errors[addressee.party_id] = (error.message, error.values)
-        else:
-            versions[addressee.party_id] = text.format_variant_name(addressee)
-            text_hashes[addressee.party_id] = hash((letter.subject, letter.parts))
-
-    if not versions and len({message for message, _values in errors.values()}) == 1:
-        message, values = next(iter(errors.values()))
-        return MailValidationResult(text=text, fault=_(message, **values))
-    return MailValidationResult(text=text, errors=errors, versions=versions, text_hashes=text_hashes)
-
-
-class MailValidator(QObject):
-    """Validate one correspondence at a time in the background, cancelling the previous run."""
-
-    def __init__(self, context: UiContext, on_done: Callable[[MailValidationResult], object], parent: QObject) -> None:
-        super().__init__(parent)
-        self._context = context
-        self._on_done = on_done
-        self._job: Job | None = None
-        self._text: Correspondence | None = None
-
-    def start(self, text: Correspondence, addressees: Sequence[Addressee]) -> None:
-        """Start validating a text; the result is reported unless another validation starts first."""
-        self.stop()
-        self._text = text
-        self._job = job = act(
-            self._context,
-            lambda progress: validate_correspondence(text, addressees, progress),
-            on_done=self._on_validated,
-            owner=self,
-            lane="files",
-        )
-        job.hide_progress()
-        job.ended.connect(lambda: self._on_job_ended(job))
-
-    def stop(self) -> None:
-        """Cancel the running validation."""
-        self._text = None
-        if self._job is not None:
-            self._job.cancel()
-
-    def _on_validated(self, checked: MailValidationResult) -> None:
-        if checked.text is self._text and self._context.app is not None:
-            self._on_done(checked)
-
-    def _on_job_ended(self, job: Job) -> None:
-        if self._job is job:
-            self._job = None
-
-
-class _PageCountRequest(NamedTuple):
-    text: Correspondence
-    addressees: tuple[Addressee, ...]
-    keys: tuple[str, ...]
-
-
-class _PageCount(NamedTuple):
-    request: _PageCountRequest
-    pages: int
-    longer: tuple[str, ...]
-
-
-def _count_pages(request: _PageCountRequest, _progress: Progress) -> _PageCount:
-    pages = count_letter_pages(*request)
-    letters = len(request.addressees)
-    has_uneven_letters = pages % letters != 0
-    longer = find_longer_letters(*request) if has_uneven_letters and letters <= _MAX_NAMED else ()
-    return _PageCount(request, pages, longer)
-
-
-class LetterPageCounter(QObject):
-    """Count the pages of all paper letters in the background, then emit ``counted``.
-
-    ``pages`` is 0 until then, and for more than 500 letters. For up to 60 letters, ``longer`` names the recipients of
-    letters with extra pages.
-    """
-
-    counted = Signal()
-
-    def __init__(self, context: UiContext, parent: QObject) -> None:
-        super().__init__(parent)
-        self._context = context
-        self._request: _PageCountRequest | None = None
-        self.pages = 0
-        self.longer: tuple[str, ...] = ()
-        self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self._start)
-
-    def schedule(self, text: Correspondence, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
-        """Schedule a page count, unless the inputs are unchanged."""
-        request = _PageCountRequest(text, tuple(addressees), tuple(keys))
-        before = self._request
-        if before and text is before.text and request.addressees == before.addressees and request.keys == before.keys:
-            return
-
-        self._request = request
-        self.pages = 0
-        self.longer = ()
-        self._debounce.start()
-
-    def _start(self) -> None:
-        request = self._request
-        if request is None or not 0 < len(request.addressees) <= _MAX_COUNTED:
-            return
-        act(
-            self._context,
-            partial(_count_pages, request),
-            on_done=self._on_counted,
-            owner=self,
-            on_refused=lambda _error: None,
-            lane="files",
-        ).hide_progress()
-
-    def _on_counted(self, count: _PageCount) -> None:
-        if count.request is self._request and self._context.app is not None:
-            self.pages = count.pages
-            self.longer = count.longer
-            self.counted.emit()
-
-
-class ComposerFooter(QFrame):
-    """Show the message counts by channel, the test e-mail button and the send button."""
-
-    test_requested = Signal()
-    send_requested = Signal()
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setProperty("panel", "surface")
-        self.counts = Legend()
-        self.test_button = button(_("Send me a test"), icon="mail", on=self.test_requested.emit)
-        self.test_button.setToolTip(shortcut_hint(_("Send the message shown to your own address"), "Ctrl+T"))
-        self.send = button(_("Send"), "primary", icon="send", on=self.send_requested.emit)
-        self.key = KeyCap("Ctrl+Return")
-        bar = wrap_layout(row((self.counts, 1), self.test_button, self.send, self.key, margins=(16, 0, 16, 0)))
-        bar.setFixedHeight(FOOT_HEIGHT)
-        self.setLayout(column(divider_line(), bar, spacing=0))
-
-    def show_counts(self, parts: Sequence[BarPart], verb: str, hint: str = "") -> None:
-        """Show the counts and label the send button with ``verb``; a ``hint`` disables sending and explains why."""
-        self.counts.set_parts(parts)
-        self.send.setText(verb)
-        self.send.setEnabled(not hint)
-        self.test_button.setEnabled(not hint)
-        self.send.setToolTip(hint)
 
 
 class BaseComposerPage(Page):
@@ -461,9 +277,8 @@ class BaseComposerPage(Page):
             self.message.show_preview(None)
             return
 
-        position = next(
-            (position for position, recipient in enumerate(selected, start=1) if recipient.id == reader.id), 0
-        )
+        ranks = {recipient.id: rank for rank, recipient in enumerate(selected, start=1)}
+        position = ranks.get(reader.id, 0)  # 0 hides the position of a recipient who is not ticked
         self.message.show_position(reader.addressee.name, position, len(selected))
         if self.validation is not None:
             self.message.versions.set_current(self.validation.versions.get(reader.id, ""))
@@ -521,7 +336,7 @@ class _QueuedMailing(NamedTuple):
     letters_pdf: bytes
 
 
-def _take_file_content(path: Path) -> bytes:
+def _read_then_delete(path: Path) -> bytes:
     """Read the temporary PDF of letters and delete it: the preview works from memory, and letters carry addresses."""
     content = path.read_bytes()
     with suppress(OSError):
@@ -547,7 +362,9 @@ class ComposerSendActions(QObject):
         page = self._page
         text = self._page.correspondence
         reader = self._page.current_recipient()
-        if text is None or reader is None or self._job is not None or not self._ensure_sender(self.send_test):
+        if text is None or reader is None or self.is_running:
+            return
+        if not self._check_sender_or_ask(then=self.send_test):
             return
 
         app = self._context.opened
@@ -585,8 +402,7 @@ class ComposerSendActions(QObject):
         """Queue the mailing in the outbox and open its letters in the print preview."""
         page = self._page
         text = self._page.correspondence
-        may_send = page.foot.send.isVisible() and page.foot.send.isEnabled()
-        if text is None or not page.recipients.selected() or self._job is not None or not may_send:
+        if text is None or not page.recipients.selected() or self.is_running or not page.foot.is_send_offered:
             return
         if not self._check_recipients(text):
             return
@@ -596,8 +412,9 @@ class ComposerSendActions(QObject):
             return
 
         emails, letters = page.count_messages()
-        if not emails or self._ensure_sender(self.send):
-            self._queue(text, emails, letters)
+        if emails and not self._check_sender_or_ask(then=self.send):
+            return
+        self._queue(text, emails, letters)
 
     def _check_recipients(self, text: Correspondence) -> bool:
         """Return whether the text has an addressee for every selected recipient; if not, show a notice."""
@@ -645,14 +462,14 @@ class ComposerSendActions(QObject):
                 held_s=SEND_DELAY_S,
                 progress=progress,
             )
-            letters_pdf = _take_file_content(letters_path) if letters_path is not None else b""
+            letters_pdf = _read_then_delete(letters_path) if letters_path is not None else b""
             drafts = app.draft_files.write(mailing_id, drafts_folder, progress) if drafts_folder is not None else []
             return _QueuedMailing(mailing_id, drafts, letters_pdf)
 
         on_done = partial(self._on_queued, text.mailing_title, emails, letters)
         self._start_job(work, on_done, _("Preparing the messages"))
 
-    def _ensure_sender(self, then: Callable[[], None]) -> bool:
+    def _check_sender_or_ask(self, *, then: Callable[[], None]) -> bool:
         """Return whether sending is set up; if not, open the account dialog and call ``then`` afterwards."""
         page = self._page
         account = page.senders.find_account_needing_password()
@@ -683,7 +500,7 @@ class ComposerSendActions(QObject):
         preview = show_pdf(context, self._page.window(), title, f"{title}.pdf", pages) if pages else None
 
         def text_at(seconds: int) -> str:
-            return format_queued_notice(emails, letters, 0 if drafts else seconds)
+            return format_queued_notice(emails, letters, 0 if drafts else seconds)  # drafts have no countdown
 
         context.notices.posted.emit(
             Notice(

@@ -7,7 +7,6 @@ from datetime import date, datetime, timedelta
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_weekday
 from secretariat.core.registry import get_features
 from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.rows import MailingRow, MessageRow
@@ -21,7 +20,7 @@ from secretariat.features.mail.rules.message_states import (
 from secretariat.features.mail.text.return_reasons import format_return_reason
 from secretariat.features.members.rules.members import Channel
 from secretariat.net.smtp_replies import BounceReason
-from secretariat.ui.indicator_painting import BarPart, PillSpec
+from secretariat.ui.indicator_painting import PillSpec
 
 ToLocalTime = Callable[[datetime], datetime]
 
@@ -33,7 +32,6 @@ CHANNEL_ICONS = {
 }
 OUTGOING_STATES = frozenset({MessageState.WAITING, MessageState.SENDING})
 _WITHDRAWN_STATES = frozenset({MessageState.WITHDRAWN})
-_MINUTES_PER_HOUR = 60
 
 
 def count_not_withdrawn(counts: Mapping[MessageState, int]) -> int:
@@ -111,7 +109,7 @@ def format_date_or_today(day: date, today: date) -> str:
     return _("today") if day == today else locale_formatting.format_short_day_month(day, today)
 
 
-def build_date_heading(day: date, today: date) -> tuple[object, str]:
+def build_date_heading(day: date, today: date) -> tuple[float, str]:
     """Return the ``(sort key, title)`` of the week or month that a mailing is grouped under."""
     if day >= today - timedelta(days=today.weekday()):
         return 0, _("This week")
@@ -196,11 +194,16 @@ def format_corrected_address(message: MessageRow) -> str:
 def has_outdated_address(message: MessageRow) -> bool:
     """Return whether the recipient of an unposted letter changed street or town after printing."""
     is_unposted = message.state is MessageState.PRINTED and message.channel.is_posted and bool(message.present_address)
-    return is_unposted and message.present_address.splitlines()[-2:] != message.address.splitlines()[-2:]
+    return is_unposted and _get_street_lines(message.present_address) != _get_street_lines(message.address)
 
 
 def _format_current_address(message: MessageRow) -> str:
-    return ", ".join(message.present_address.splitlines()[-2:])
+    return ", ".join(_get_street_lines(message.present_address))
+
+
+def _get_street_lines(address: str) -> list[str]:
+    """Return the last two lines of an envelope, the street and the town; an e-mail address is returned whole."""
+    return address.splitlines()[-2:]
 
 
 def format_failure_reason(message: MessageRow) -> str:
@@ -234,79 +237,3 @@ def format_time_left(seconds: float) -> str:
     if hours:
         return _("{time} left", time=f"{hours}{locale_formatting.NO_BREAK}h{locale_formatting.NO_BREAK}{rest:02d}")
     return _("{time} left", time=f"{minutes}{locale_formatting.NO_BREAK}min")
-
-
-def build_send_summary(emails: int, letters: int, *, duration_text: str, pages: int = 0) -> tuple[BarPart, ...]:
-    """Build the legend entries of a mailing, such as « 152 e-mails, 3 min » and « 31 lettres, 65 pages »."""
-    parts = []
-    if emails:
-        sent = ngettext("{count} e-mail", "{count} e-mails", emails)
-        parts.append(BarPart(value=emails, token="info_fill", text=", ".join(filter(None, (sent, duration_text)))))
-    if letters:
-        printed = ngettext("{count} letter", "{count} letters", letters)
-        if pages == letters:
-            printed = ngettext("{count} letter of one page", "{count} letters of one page", letters)
-        elif pages:
-            printed = ngettext("{letters}, {count} page", "{letters}, {count} pages", pages, letters=printed)
-        parts.append(BarPart(value=letters, token="plum_fill", text=printed))
-    return tuple(parts)
-
-
-def format_sending_duration(emails: int, now: datetime, *, max_emails: int = 0, hours: int = 1) -> str:
-    """Describe how long sending takes at one e-mail per second, with at most ``max_emails`` per ``hours``."""
-    pauses = (emails - 1) // max_emails if max_emails and emails else 0
-    total_time = timedelta(seconds=emails, hours=pauses * hours)
-    minutes = max(1, round(total_time.total_seconds() / 60))
-    if minutes < _MINUTES_PER_HOUR:
-        return _("{count} min", count=minutes)
-    if (now + total_time).date() == now.date():
-        return _("{count} h", count=round(minutes / _MINUTES_PER_HOUR))
-    return _("done on {day}", day=format_weekday((now + total_time).date()))
-
-
-def format_send_label(emails: int, letters: int, *, are_drafts: bool = False) -> str:
-    """Return the send button's label, with counts unless there is only one message."""
-    if emails + letters == 1:
-        if letters:
-            return _("Print the letter")
-        if are_drafts:
-            return _("Prepare the draft")
-        return _("Send")
-
-    sent = ngettext("{count} e-mail", "{count} e-mails", emails)
-    if are_drafts:
-        sent = ngettext("{count} draft", "{count} drafts", emails)
-    printed = ngettext("{count} letter", "{count} letters", letters)
-
-    if emails and letters:
-        text = _("Prepare {emails} and print {letters}") if are_drafts else _("Send {emails} and print {letters}")
-        return text.format(emails=sent, letters=printed)
-    if letters:
-        return _("Print {letters}", letters=printed)
-    if not emails:
-        return _("Send")
-    text = _("Prepare {emails}") if are_drafts else _("Send {emails}")
-    return text.format(emails=sent)
-
-
-def format_queued_notice(emails: int, letters: int, seconds: int) -> str:
-    """Describe a queued mailing, such as « 152 e-mails partent dans 18 secondes, 31 lettres à imprimer ».
-
-    With ``seconds`` 0, the e-mails are described as drafts.
-    """
-    parts = []
-    if emails and seconds:
-        remaining = ngettext("{count} second", "{count} seconds", seconds)
-        parts.append(
-            ngettext(
-                "{count} e-mail will be sent in {left}",
-                "{count} e-mails will be sent in {left}",
-                emails,
-                left=remaining,
-            )
-        )
-    elif emails:
-        parts.append(ngettext("{count} draft to send", "{count} drafts to send", emails))
-    if letters:
-        parts.append(ngettext("{count} letter to print", "{count} letters to print", letters))
-    return ", ".join(parts)

@@ -1,37 +1,35 @@
-"""Edit a letter template as paragraphs, with popups for its merge fields and conditional passages."""
+"""Edit a letter template as a column of paragraphs."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
-from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, QRect, Qt, Signal
-from PySide6.QtGui import QCloseEvent, QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
-from PySide6.QtWidgets import QApplication, QFrame, QTextEdit, QWidget
+from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, Qt, Signal
+from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
+from PySide6.QtWidgets import QFrame, QWidget
 
-from secretariat.core.i18n import _
-from secretariat.features.mail.text.template_conditions import describe_condition_results, evaluate_condition
 from secretariat.features.mail.text.template_parser import (
     Paragraph,
-    TemplateBranch,
-    TemplateConditionalNode,
-    TemplateNode,
     parse_paragraphs,
     parse_template,
     unparse_template,
 )
-from secretariat.features.mail.text.template_types import BOX, BOX_END, TemplateType, find_merge_field
-from secretariat.features.mail.ui.composer.char_formats import PassageStep, format_passage_path, parse_passage_path
+from secretariat.features.mail.text.template_types import BOX, BOX_END, TemplateType
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList, MergeFieldMenu
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.composer.paragraph_row import ParagraphRow
-from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, icon_button, label, row
+from secretariat.features.mail.ui.composer.popups import (
+    ConditionalCasesPopup,
+    FieldOriginPopup,
+    find_channel_passage,
+    get_global_cursor_rect,
+    replace_case_body,
+)
+from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 
-_POPUP_WIDTH = 400
-_POPUP_GAP = 6
-_FOCUS_STEPS = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1, Qt.Key.Key_Return: 0, Qt.Key.Key_Enter: 0}
 _GAP = "\n\n"
 _EMPTY = "…"  # stands in for a new paragraph, which would vanish if empty
 _STILL_EMPTY = re.compile(rf"{_GAP}{_EMPTY}(?={_GAP}|\Z)")
@@ -46,205 +44,6 @@ _PARAGRAPH_STEPS = {
     _KEYS.MoveToNextPage: 3,
     _KEYS.MoveToEndOfDocument: _END,
 }
-
-
-class EditorPopup(QFrame):
-    """Float over the editor and close when the focus moves elsewhere; ``initial_focus`` is optional."""
-
-    def __init__(self, title: str, parent: QWidget) -> None:
-        self._window = parent.window()
-        super().__init__(self._window)
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setProperty("panel", "dialog")
-        self.setFixedWidth(_POPUP_WIDTH)
-        close = icon_button("x", _("Close"), on=self.close)
-        self.content = column(row(label(title, "strong"), None, close), margins=(16, 12, 16, 16))
-        self.setLayout(self.content)
-        self.initial_focus: QWidget | None = None
-
-    def open_at(self, anchor: QRect) -> None:
-        """Show the popup below a rectangle in screen coordinates, or above it if space is lacking."""
-        self.show()
-        self.raise_()
-        # let each field fit its text first
-        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
-        self.adjustSize()
-
-        bounds = self._window.rect()
-        position = self._window.mapFromGlobal(anchor.topLeft())
-        top = position.y() + anchor.height() + _POPUP_GAP
-        if top + self.height() > bounds.height():
-            top = max(0, position.y() - _POPUP_GAP - self.height())
-        self.move(max(0, min(position.x(), bounds.width() - self.width())), top)
-
-        if self.initial_focus is not None:
-            self.initial_focus.setFocus()
-        app = QApplication.instance()
-        assert isinstance(app, QApplication)
-        app.focusChanged.connect(self._on_focus_changed)
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Close the popup on Escape."""
-        if event.key() == Qt.Key.Key_Escape:
-            self.close()
-        else:
-            super().keyPressEvent(event)
-
-    def _on_focus_changed(self, _before: QWidget | None, focused: QWidget | None) -> None:
-        if focused is not None and focused is not self and not self.isAncestorOf(focused):
-            self.close()
-
-
-def get_global_cursor_rect(text: QTextEdit) -> QRect:
-    """Return the rectangle of an editor's text cursor in screen coordinates."""
-    rect = text.cursorRect()
-    return QRect(text.viewport().mapToGlobal(rect.topLeft()), rect.size())
-
-
-class _CaseField(NamedTuple):
-    """Hold the editor of one case, with the case's path and its source before editing."""
-
-    path: str
-    original_source: str
-    editor: ParagraphEditor
-
-
-class ConditionalCasesPopup(EditorPopup):
-    """Edit the cases of a conditional passage.
-
-    On closing, ``changed`` is emitted with the path and text of each edited case. Escape discards the edits.
-    """
-
-    changed = Signal(str, str)
-    focus_released = Signal()  # the editor should take the focus back
-
-    def __init__(self, nodes: Sequence[TemplateNode], path: str, values: Mapping[str, Any], parent: QWidget) -> None:
-        super().__init__(_("This passage depends on the case"), parent)
-        steps = parse_passage_path(path)
-        *outer_steps, last_step = steps
-        passage = _find_passage(nodes, steps)
-        active_index = next(
-            (index for index, case in enumerate(passage.cases) if evaluate_condition(case.condition, values)), None
-        )
-
-        self.fields: list[_CaseField] = []
-        for index, case in enumerate(passage.cases):
-            editor = self._add_case(_format_case_label(passage.cases, case), is_shown=index == active_index)
-            editor.show_nodes(case.body, values)
-            case_path = format_passage_path([*outer_steps, PassageStep(last_step.node_index, index)])
-            self.fields.append(_CaseField(case_path, editor.source(), editor))
-
-        done = button(_("Keep"), "primary", compact=True, on=self.close)
-        self.content.addLayout(row(None, done, KeyCap("Return")))
-        self.initial_focus = self.fields[active_index or 0].editor
-
-    def _add_case(self, caption: str, *, is_shown: bool) -> ParagraphEditor:
-        """Add the heading and the empty editor of a case, and return the editor."""
-        heading: list[QWidget] = [label(caption, "field")]
-        if is_shown:
-            heading.append(Pill(_("Case shown"), "accent", "none", parent=self))
-        self.content.addLayout(row(*heading, None))
-
-        editor = ParagraphEditor(is_framed=True)
-        editor.setAccessibleName(caption)
-        editor.installEventFilter(self)
-        self.content.addWidget(editor)
-        return editor
-
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Cycle through the cases with Tab; close on Enter, even with Ctrl, without saving the template."""
-        if not isinstance(event, QKeyEvent) or event.key() not in _FOCUS_STEPS:
-            return False
-        event.accept()
-        if event.type() != QEvent.Type.KeyPress:
-            return True
-
-        if step := _FOCUS_STEPS[Qt.Key(event.key())]:
-            editors = [field.editor for field in self.fields]
-            index = next(index for index, editor in enumerate(editors) if editor is watched)
-            editors[(index + step) % len(editors)].setFocus()
-        else:
-            self.close()
-        return True
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Discard the edits and close on Escape."""
-        if event.key() == Qt.Key.Key_Escape:
-            self.fields.clear()
-        super().keyPressEvent(event)
-
-    def closeEvent(self, event: QCloseEvent) -> None:
-        """Emit ``changed`` for each edited branch and give the focus back."""
-        fields = self.fields
-        self.fields = []
-        had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
-        for field in fields:
-            if field.editor.source() != field.original_source:
-                self.changed.emit(field.path, field.editor.source())
-        if had_focus:
-            self.focus_released.emit()
-        super().closeEvent(event)
-
-
-def _format_case_label(cases: Sequence[TemplateBranch], case: TemplateBranch) -> str:
-    if case.condition:
-        return describe_condition_results([(case.condition, True)]) or _("In some cases")
-    opposite = describe_condition_results([(cases[0].condition, False)]) if len(cases) == 2 else ""
-    return opposite or _("Otherwise")
-
-
-def _find_passage(nodes: Sequence[TemplateNode], steps: Sequence[PassageStep]) -> TemplateConditionalNode:
-    """Return the conditional passage that the steps of a path lead to."""
-    step, *inner_steps = steps
-    passage = nodes[step.node_index]
-    assert isinstance(passage, TemplateConditionalNode)
-    if not inner_steps:
-        return passage
-    return _find_passage(passage.cases[step.case_index].body, inner_steps)
-
-
-def find_channel_passage(nodes: Sequence[TemplateNode], path: str) -> str:
-    """Return the path of the enclosing passage that differs by e-mail and on paper, or an empty string."""
-    steps = parse_passage_path(path)
-    for depth in range(1, len(steps) + 1):
-        if "by_email" in _find_passage(nodes, steps[:depth]).cases[0].condition:
-            return format_passage_path(steps[:depth])
-    return ""
-
-
-def replace_case_body(
-    nodes: Sequence[TemplateNode], path: str, body: Sequence[TemplateNode]
-) -> tuple[TemplateNode, ...]:
-    """Return the template nodes with the body of the case at ``path`` replaced."""
-    (rank, index), *inner_steps = parse_passage_path(path)
-    passage = nodes[rank]
-    assert isinstance(passage, TemplateConditionalNode)
-
-    case = passage.cases[index]
-    inner = replace_case_body(case.body, format_passage_path(inner_steps), body) if inner_steps else tuple(body)
-    changed = TemplateBranch(case.opening, case.condition, inner)
-    cases = (*passage.cases[:index], changed, *passage.cases[index + 1 :])
-    return (*nodes[:rank], TemplateConditionalNode(cases, passage.closing), *nodes[rank + 1 :])
-
-
-class FieldOriginPopup(EditorPopup):
-    """Show a merge field's value without taking the focus; ``edit_requested`` carries the field name."""
-
-    edit_requested = Signal(str)
-
-    def __init__(self, name: str, values: Mapping[str, Any], parent: QWidget) -> None:
-        field = find_merge_field(name)
-        assert field is not None
-        super().__init__(_(field.label), parent)
-        self.content.addWidget(label(str(values.get(name, "")) or _("No value"), wrap=True))
-        if field.origin is not None:
-            self.open = button(_("Open"), "link", on=self._on_open_clicked, compact=True)
-            self.content.addLayout(row(label(_(field.origin.label), "small"), None, self.open))
-        self._name = name
-
-    def _on_open_clicked(self) -> None:
-        self.close()
-        self.edit_requested.emit(self._name)
 
 
 class LetterTemplateEditor(ScrollColumn):
@@ -276,7 +75,7 @@ class LetterTemplateEditor(ScrollColumn):
         self._redo_stack: list[tuple[str, int]] = []
         self._last_source = ""
         self._typing_in: ParagraphRow | None = None
-        self._current = 0
+        self._current_index = 0
         self._channel_edit_position = 0, 0
         self._hints: tuple[str, ...] = (_EMPTY,)
 
@@ -300,7 +99,7 @@ class LetterTemplateEditor(ScrollColumn):
         self._people = people
         self.menu.set_hints({name: str(value) for name, value in values.items() if not isinstance(value, bool)})
         if self._paragraph_rows:
-            self._rebuild_rows(self._build_source(), self._current)
+            self._rebuild_rows(self._build_source(), self._current_index)
 
     def set_template(self, text: str) -> None:
         """Load a template and clear the undo history."""
@@ -312,7 +111,7 @@ class LetterTemplateEditor(ScrollColumn):
 
     def replace_template(self, text: str) -> None:
         """Replace the whole text as one undoable edit."""
-        self._apply_source(text, 0, -1)
+        self._apply_source(text, 0, position=None)
 
     def template(self) -> str:
         """Return the current template source, without paragraphs that are still empty."""
@@ -327,14 +126,14 @@ class LetterTemplateEditor(ScrollColumn):
 
     def insert_field(self, name: str) -> None:
         """Insert a merge field at the cursor."""
-        row = self._paragraph_rows[self._current]
+        row = self._paragraph_rows[self._current_index]
         if row.text is not None:
             row.text.insert_field(name)
             row.text.setFocus()
 
     def toggle_bold(self) -> None:
         """Toggle bold at the cursor, like Ctrl+B."""
-        if (text := self._paragraph_rows[self._current].text) is not None:
+        if (text := self._paragraph_rows[self._current_index].text) is not None:
             text.toggle_bold()
             text.setFocus()
 
@@ -343,7 +142,7 @@ class LetterTemplateEditor(ScrollColumn):
 
         If the cursor is in the salutation, the paragraph goes above the closing paragraph.
         """
-        row = self._paragraph_rows[self._current]
+        row = self._paragraph_rows[self._current_index]
         editors = self.editors()
         is_salutation = len(editors) > 1 and row.text is editors[0]
         if is_salutation:
@@ -362,27 +161,27 @@ class LetterTemplateEditor(ScrollColumn):
     def focus_text(self) -> None:
         """Focus the first hint paragraph, else the current paragraph, else the first one."""
         editors = self.editors()
-        current = self._paragraph_rows[self._current].text if self._paragraph_rows else None
+        last_focused = self._paragraph_rows[self._current_index].text if self._paragraph_rows else None
         if hint := next((editor for editor in editors if editor.is_hint()), None):
             hint.setFocus()
-        elif current is not None:
-            current.setFocus()
+        elif last_focused is not None:
+            last_focused.setFocus()
         elif editors:
             editors[0].setFocus()
 
-    def _rebuild_rows(self, text: str, current: int, position: int = -1) -> None:
-        """Rebuild the rows, keeping the scroll position; put the cursor at ``position`` unless it is negative."""
+    def _rebuild_rows(self, text: str, row_index: int, position: int | None = None) -> None:
+        """Rebuild the rows, keeping the scroll position; with a ``position``, put the cursor there in that row."""
         scroll_position = self.verticalScrollBar().value()
         self._remove_rows()
         self._add_rows(text)
 
         self._typing_in = None
-        self._current = min(current, len(self._paragraph_rows) - 1)
+        self._current_index = min(row_index, len(self._paragraph_rows) - 1)
         QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
         self.verticalScrollBar().setValue(scroll_position)
 
-        row = self._paragraph_rows[self._current]
-        if row.text is not None and position >= 0:
+        row = self._paragraph_rows[self._current_index]
+        if row.text is not None and position is not None:
             cursor = row.text.textCursor()
             cursor.setPosition(min(position, row.text.document().characterCount() - 1))
             row.text.setTextCursor(cursor)
@@ -440,7 +239,7 @@ class LetterTemplateEditor(ScrollColumn):
 
     def _on_row_focused(self, row: ParagraphRow) -> None:
         if row in self._paragraph_rows:
-            self._current = self._paragraph_rows.index(row)
+            self._current_index = self._paragraph_rows.index(row)
 
     # Edits and undo
 
@@ -469,15 +268,15 @@ class LetterTemplateEditor(ScrollColumn):
             self._open_cases(self._paragraph_rows[rank], position, for_channels=True)
 
     def _push_undo(self) -> None:
-        self._undo_stack.append((self._last_source, self._current))
+        self._undo_stack.append((self._last_source, self._current_index))
         del self._undo_stack[:-_MAX_UNDO_STEPS]
         self._redo_stack.clear()
 
-    def _apply_source(self, text: str, current: int, position: int = 0) -> None:
+    def _apply_source(self, text: str, row_index: int, position: int | None = 0) -> None:
         if text != self._last_source:
             self._push_undo()
             self._last_source = text
-        self._rebuild_rows(text, current, position)
+        self._rebuild_rows(text, row_index, position)
         self.changed.emit()
 
     def undo(self) -> None:
@@ -490,9 +289,9 @@ class LetterTemplateEditor(ScrollColumn):
 
     def _replay(self, from_stack: list[tuple[str, int]], to_stack: list[tuple[str, int]]) -> None:
         if from_stack:
-            to_stack.append((self._last_source, self._current))
-            self._last_source, current = from_stack.pop()
-            self._rebuild_rows(self._last_source, current, _END)
+            to_stack.append((self._last_source, self._current_index))
+            self._last_source, row_index = from_stack.pop()
+            self._rebuild_rows(self._last_source, row_index, _END)
             self.changed.emit()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -534,9 +333,9 @@ class LetterTemplateEditor(ScrollColumn):
         if not 1 < len(lines) <= _MAX_PASTED_PARAGRAPHS:
             return False
 
-        undo_stack = [*self._undo_stack, (self._last_source, self._current)]
+        undo_stack = [*self._undo_stack, (self._last_source, self._current_index)]
         for number, line in enumerate(lines, start=1):
-            text = self._paragraph_rows[self._current].text
+            text = self._paragraph_rows[self._current_index].text
             data = QMimeData()
             assert text is not None
             data.setText(f"{line} ")
@@ -550,10 +349,10 @@ class LetterTemplateEditor(ScrollColumn):
     def _move_across_paragraphs(self, event: QKeyEvent) -> bool:
         """Apply page and document navigation keys to the whole letter; return whether the key was one."""
         editors = self.editors()
-        current = self._paragraph_rows[self._current].text
+        focused = self._paragraph_rows[self._current_index].text
         step = next((step for keys, step in _PARAGRAPH_STEPS.items() if event.matches(keys)), 0)
-        if step and current is not None:
-            text = editors[min(max(0, editors.index(current) + step), len(editors) - 1)]
+        if step and focused is not None:
+            text = editors[min(max(0, editors.index(focused) + step), len(editors) - 1)]
             text.moveCursor(QTextCursor.MoveOperation.End if step > 0 else QTextCursor.MoveOperation.Start)
             text.setFocus()
             self._ensure_cursor_visible(text)
@@ -594,8 +393,10 @@ class LetterTemplateEditor(ScrollColumn):
         self._apply_source(text, rank - 1, position)
 
     def _focus_adjacent(self, row: ParagraphRow, step: int) -> None:
+        if row.text is None:
+            return
         editors = self.editors()
-        rank = editors.index(row.text) + step if row.text is not None else -1
+        rank = editors.index(row.text) + step
         if 0 <= rank < len(editors):
             editors[rank].setFocus()
             self.ensureWidgetVisible(editors[rank])
@@ -611,14 +412,14 @@ class LetterTemplateEditor(ScrollColumn):
 
     def open_popup_at_cursor(self) -> None:
         """Open the popup of the conditional passage or merge field next to the cursor (F2)."""
-        text = self._paragraph_rows[self._current].text if self._paragraph_rows else None
+        text = self._paragraph_rows[self._current_index].text if self._paragraph_rows else None
         if text is None:
             return
 
         position = text.textCursor().position()
         for candidate in (position, max(0, position - 1)):
             if text.is_conditional_at(candidate):
-                self._open_cases(self._paragraph_rows[self._current], candidate)
+                self._open_cases(self._paragraph_rows[self._current_index], candidate)
                 return
         if name := text.field_name_at(position) or text.field_name_at(position - 1):
             self._open_origin(text, name)
@@ -648,6 +449,5 @@ class LetterTemplateEditor(ScrollColumn):
         row = self._paragraph_rows[rank]
         nodes = replace_case_body(row.nodes(), path, parse_template(text))
         before, after, _rank = self._split_source_around(row)
-        self._apply_source(
-            before + row.wrap_in_condition(unparse_template(nodes)) + row.paragraph.gap + after, rank, -1
-        )
+        source = before + row.wrap_in_condition(unparse_template(nodes)) + row.paragraph.gap + after
+        self._apply_source(source, rank, position=None)
