@@ -20,14 +20,10 @@ from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
+from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog, open_activities_dialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
-from secretariat.features.dues.ui.rates_view import (
-    ActivityPricesDialog,
-    NewRateDialog,
-    NewSeasonDialog,
-    open_activities_dialog,
-    open_new_season_dialog,
-)
+from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
+from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog, open_new_season_dialog
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog

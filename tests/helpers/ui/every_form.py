@@ -44,8 +44,8 @@ from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor
 from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
+from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.side_forms import (

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 from functools import partial
 from itertools import pairwise
@@ -25,19 +24,26 @@ from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey, PaymentDestinations
 from secretariat.features.dues.rows.payments import PaymentDraft
 from secretariat.features.dues.rules.payer_names import is_relative_name
-from secretariat.features.dues.rules.settlement import PaymentSplit, apply_allocations
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist
 from secretariat.features.dues.ui.payer_cache import PayerCache, format_account_debts
 from secretariat.features.dues.ui.payer_field import PayerNameEdit
+from secretariat.features.dues.ui.payment_account_choice import PaymentAccountComboBox
 from secretariat.features.dues.ui.payment_entry import PaymentEntry, split_account_amount
+from secretariat.features.dues.ui.payment_form_checks import (
+    FieldCheck,
+    check_cheque_lines,
+    check_deposit_date,
+    check_income_line,
+    check_other_members,
+    get_cheque_number_error,
+    get_field_error,
+)
+from secretariat.features.dues.ui.payment_form_cheques import ChequeLine, ChequeList
 from secretariat.features.dues.ui.payment_form_lines import (
     ALIGN_TOP,
-    ChequeLine,
-    ChequeList,
     DeferredDepositLine,
     OtherIncomeLine,
     OtherMemberLine,
-    PaymentAccountComboBox,
     align_with_fields,
 )
 from secretariat.features.dues.ui.payment_hints import (
@@ -72,11 +78,6 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
-
-_FIELD_STRETCHES = (34, 15, 13, 18, 32, 24)  # name, amount, cheque number, bank, reference, account
-
-_FieldCheck = tuple[FieldRow, str]
-"""A field and what is wrong with it; the text is empty if it is valid."""
 
 
 class PaymentForm(CardPanel):
@@ -175,9 +176,16 @@ class PaymentForm(CardPanel):
     def _lay_out(self) -> None:
         cap = wrap_layout(row(None, KeyCap("Return"), None, margins=(0, 2)))
         self.record_box = align_with_fields(self.record, cap)
-        fields = (*self.fields.values(), self._account_field)
-        top = row(*((field, ALIGN_TOP) for field in fields), self.record_box, spacing=12)
-        for index, stretch in enumerate(_FIELD_STRETCHES):
+        stretches = {
+            self.fields[self.name]: 34,
+            self.fields[self.amount]: 15,
+            self.fields[self.number]: 13,
+            self.fields[self.bank]: 18,
+            self.fields[self.reference]: 32,
+            self._account_field: 24,
+        }
+        top = row(*((field, ALIGN_TOP) for field in stretches), self.record_box, spacing=12)
+        for index, stretch in enumerate(stretches.values()):
             top.setStretch(index, stretch)
 
         self._lines = column(spacing=6)
@@ -505,15 +513,16 @@ class PaymentForm(CardPanel):
         # An excess without a use opens a line for another member. That line goes again if it is still blank once the
         # excess is settled.
         if is_undecided and all(other.name.choice for other in self.others):
-            self.add_other_line().setProperty("unasked", True)
+            self.add_other_line().is_unasked = True
 
         for other in self.others[:]:
-            if not is_undecided and other.is_blank and other.property("unasked") and not other.name.hasFocus():
+            if not is_undecided and other.is_blank and other.is_unasked and not other.name.hasFocus():
                 self._remove_other_line(other)
                 continue
             other.credit.setText(_("Keep {amount} as credit instead", amount=format_money(excess, cache.currency)))
-            other.credit.setVisible(bool(excess) and other.name.choice is None)
-            other.gift.setVisible(not other.credit.isHidden())
+            offers_excess = bool(excess) and other.name.choice is None
+            other.credit.setVisible(offers_excess)
+            other.gift.setVisible(offers_excess)
             parts = split_account_amount(cache.get_account(other.name.choice), other.part.value() or ZERO).parts
             other.name_field.set_state(*get_member_hint(cache, other.name.choice, parts))
             other.part_field.set_state("")
@@ -655,19 +664,13 @@ class PaymentForm(CardPanel):
     def _validate(self) -> bool:
         """Return whether the payment can be recorded. If not, show the first problem or ask about the excess."""
         entry = self.read_entry()
-        split = entry.split_own_amount(self.cache)
-        checks = [
-            *self._check_payer_fields(entry),
-            *self._check_other_members(entry, split),
-            *self._check_optional_lines(entry, split),
-        ]
-        for checked_field, problem in checks:
+        for checked_field, problem in list(self._iter_checks(entry)):
             if problem:
                 self.focus(checked_field.control)
                 checked_field.set_state("error", problem)
                 return False
 
-        if problem := _get_field_error(self.paid_on, N_("Enter the date it was received.")):
+        if problem := get_field_error(self.paid_on, N_("Enter the date it was received.")):
             self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
             return False
         if entry.needs_excess_confirmed(self.cache) and not self._is_excess_announced:
@@ -675,50 +678,22 @@ class PaymentForm(CardPanel):
             return False
         return True
 
-    def _check_payer_fields(self, entry: PaymentEntry) -> Iterator[_FieldCheck]:
+    def _iter_checks(self, entry: PaymentEntry) -> Iterator[FieldCheck]:
+        """Check the fields in the order in which their problems are shown."""
+        split = entry.split_own_amount(self.cache)
         yield self.fields[self.name], entry.find_payer_problem()
-        yield self.fields[self.amount], _get_field_error(self.amount, N_("Enter the amount."))
+        yield self.fields[self.amount], get_field_error(self.amount, N_("Enter the amount."))
         if entry.method is PaymentMethod.CHEQUE:
-            yield self.fields[self.number], _get_number_error(self.number)
+            yield self.fields[self.number], get_cheque_number_error(self.number)
 
-        for line in self.cheques.lines:
-            yield line.amount_field, _get_field_error(line.amount, N_("Enter the amount."))
-            yield line.number_field, _get_number_error(line.number)
-            if line.day.text().strip():
-                yield line.day_field, _get_field_error(line.day, N_("Enter a future date."))
-
-    def _check_other_members(self, entry: PaymentEntry, split: PaymentSplit) -> Iterator[_FieldCheck]:
-        seen_ids = {entry.party_id}
-        for other in self.others:
-            if other.is_blank:
-                continue
-            party_id = other.name.party_id
-            if party_id is None or party_id in seen_ids:
-                yield other.name_field, _("Choose another member in the list.")
-            seen_ids.add(party_id)
-
-            yield other.part_field, _get_field_error(other.part, N_("Enter the amount."))
-            debts = apply_allocations(self.cache.get_account(other.name.choice).dues, split.parts)
-            owed = sum((debt.balance for debt in debts), ZERO)
-            if (other.part.value() or ZERO) > owed:
-                yield (
-                    other.part_field,
-                    _("This member owes only {amount}.", amount=format_money(owed, self.cache.currency)),
-                )
-
+        yield from check_cheque_lines(self.cheques.lines)
+        yield from check_other_members(self.others, entry, split, self.cache)
         if entry.own_amount < 0:
             yield self.fields[self.amount], _("This amount is less than the total of the parts below.")
 
-    def _check_optional_lines(self, entry: PaymentEntry, split: PaymentSplit) -> Iterator[_FieldCheck]:
-        if not self.income.isHidden() and entry.category_id is None and split.rest:
-            yield self.income.field, _("Choose a category.")
-        elif entry.category_id is not None and not split.rest:
-            yield self.income.field, _("Nothing is left over. Raise the amount, or tick “The whole amount”.")
-
+        yield from check_income_line(self.income, entry, split)
         if not self.later.isHidden():
-            yield self.later.field, _get_field_error(self.later.day, N_("Enter the agreed date, or remove this line."))
-            if entry.kept_until is not None and entry.kept_until <= self._today():
-                yield self.later.field, _("Enter a future date.")
+            yield from check_deposit_date(self.later, self._today())
 
     def _announce_excess(self, entry: PaymentEntry) -> None:
         self.add_other_member()
@@ -836,6 +811,7 @@ class PaymentForm(CardPanel):
         self._double_enter_timer.start(QGuiApplication.styleHints().mouseDoubleClickInterval())
 
     def _get_next_field(self, control: QObject) -> QLineEdit:
+        """Return the field that follows a control: the name after the date, or else the number or reference to fill in."""
         if control is self.paid_on:
             return self.name
         if numbers := [line.number for line in self.cheques.lines]:
@@ -876,17 +852,3 @@ class PaymentForm(CardPanel):
             is_double_press = control is self.number and not self.number.text() and self._double_enter_timer.isActive()
             if not is_double_press:
                 self.submit()
-
-
-def _get_number_error(control: QLineEdit) -> str:
-    digits = "".join(control.text().split())
-    return _("Enter digits only.") if digits and not digits.isdecimal() else ""
-
-
-def _get_field_error(control: MoneyEdit | DateEdit, missing: str) -> str:
-    """Return the error text of a date or amount field, or an empty string; amounts must be positive."""
-    try:
-        value = control.checked_value()
-    except UserError as error:
-        return str(error)
-    return "" if isinstance(value, date) or (value is not None and value > 0) else _(missing)

@@ -1,39 +1,34 @@
-"""Provide the optional lines of the payment form: other members, several cheques, other income."""
+"""Provide the optional lines of the payment form: another member, a later deposit, other income."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import date
-from decimal import Decimal
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
-from secretariat.core.date_parsing import DateTense, add_months
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.money import Currency, get_currency, round_half_up
-from secretariat.features.dues.commands import Cheque
-from secretariat.features.dues.rows.payment_entry import PaymentDestinations
+from secretariat.core.money import get_currency
 from secretariat.features.dues.ui.payer_cache import PayerCache
 from secretariat.features.dues.ui.payer_field import PayerNameEdit
 from secretariat.features.ledger.rows.book import FinanceCategoryRow
-from secretariat.features.ledger.rules.kinds import ZERO, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.widgets.basic_controls import (
     button,
-    clear_layout,
     column,
     icon_button,
     label,
     row,
-    set_shown,
     wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
-from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 ALIGN_TOP = Qt.AlignmentFlag.AlignTop
 
@@ -52,6 +47,7 @@ class OtherMemberLine(QWidget):
 
     def __init__(self, cache: PayerCache, screen: QWidget, payer: PayerNameEdit) -> None:
         super().__init__()
+        self.is_unasked = False  # the form opened this line itself, for an excess
         self.name = PayerNameEdit(cache, screen, payer)
         self.part = MoneyEdit(currency=get_currency(cache.currency))
         self.name_field = FieldRow(_("Also pays for"), self.name)
@@ -81,105 +77,6 @@ class DeferredDepositLine(QWidget):
         self.field.setFixedWidth(280)
         self.remove = icon_button("x", _("Bank it with the others"), on=self.closed.emit)
         self.setLayout(row((self.field, ALIGN_TOP), align_with_fields(self.remove), None, spacing=12))
-
-
-class ChequeLine(QWidget):
-    """Enter one of the cheques of a payment."""
-
-    def __init__(self, rank: int, currency: Currency, today: Callable[[], date]) -> None:
-        super().__init__()
-        self.amount = MoneyEdit(currency=currency)
-        self.number = SelectOnFocusEdit()
-        self.day = DateEdit(DateTense.COMING, today=today)
-        self.day.setPlaceholderText(_("With the next slip"))
-        self.is_day_proposed = False
-        self.amount_field = FieldRow(_("Amount of cheque {rank}", rank=rank), self.amount)
-        self.number_field = FieldRow(_("Cheque no."), self.number)
-        self.day_field = FieldRow(_("To be banked from"), self.day)
-        self.fields = (self.amount_field, self.number_field, self.day_field)
-        self.remove = icon_button("x", _("Remove this line"))
-        self.setLayout(row(*((field, ALIGN_TOP) for field in self.fields), align_with_fields(self.remove), spacing=12))
-
-
-class ChequeList(QWidget):
-    """Enter several cheques for one payment. They share its amount equally until the user types one of theirs."""
-
-    line_added = Signal(object)
-    remove_requested = Signal(int)
-
-    def __init__(self, cache: PayerCache, today: Callable[[], date]) -> None:
-        super().__init__()
-        self._cache = cache
-        self._today = today
-        self.is_even = True
-        self.lines: list[ChequeLine] = []
-        self._column = column(spacing=6)
-        self.setLayout(self._column)
-
-    def value(self) -> tuple[Cheque, ...]:
-        return tuple(Cheque(line.amount.value() or ZERO, line.number.text(), line.day.value()) for line in self.lines)
-
-    def set_value(self, cheques: Sequence[Cheque]) -> None:
-        clear_layout(self._column)
-        self.lines = []
-        for cheque in cheques:
-            self.add(cheque)
-        self.is_even = not cheques
-        set_shown(self, bool(cheques))
-
-    def add(self, cheque: Cheque) -> None:
-        line = ChequeLine(len(self.lines) + 1, get_currency(self._cache.currency), self._today)
-        line.amount.set_value(cheque.amount or None)
-        line.number.setText(cheque.number)
-        line.day.set_value(cheque.deposit_from)
-
-        line.amount.textEdited.connect(self._stop_sharing)
-        line.day.value_changed.connect(lambda _day: self._move_later_dates(line))
-        line.remove.clicked.connect(lambda: self.remove_requested.emit(self.lines.index(line)))
-
-        self.lines.append(line)
-        self._column.addWidget(line)
-        line.show()
-        self.show()
-        self.line_added.emit(line)
-
-    def add_next(self) -> None:
-        """Add a cheque to be deposited a month after the last one."""
-        self.add(Cheque(ZERO, "", add_months(self.lines[-1].day.value() or self._today(), 1)))
-        self.lines[-1].is_day_proposed = True
-
-    def _move_later_dates(self, edited: ChequeLine) -> None:
-        """Keep the cheques after an edited date a month apart, as far as one whose date the user chose."""
-        edited.is_day_proposed = False
-        first_on = edited.day.value() or self._today()
-        for months, line in enumerate(self.lines[self.lines.index(edited) + 1 :], start=1):
-            if not line.is_day_proposed:
-                break
-            line.day.set_value(add_months(first_on, months))
-
-    def remove(self, index: int) -> None:
-        cheques = list(self.value())
-        del cheques[index]
-        is_even = self.is_even
-        proposed = [line.is_day_proposed for line in self.lines]
-        del proposed[index]
-
-        self.set_value(cheques)
-        self.is_even = is_even
-        for line, is_day_proposed in zip(self.lines, proposed, strict=True):
-            line.is_day_proposed = is_day_proposed
-
-    def share(self, total: Decimal) -> None:
-        """Divide an amount among the cheques; the first takes what rounding leaves."""
-        if self.lines and self.is_even:
-            first, *others = self.lines
-            part = round_half_up(total / len(self.lines), get_currency(self._cache.currency))
-            first.amount.set_value((total - part * len(others)) or None)
-            for line in others:
-                line.amount.set_value(part or None)
-
-    def _stop_sharing(self) -> None:
-        self.is_even = False
 
 
 class OtherIncomeLine(QWidget):
@@ -244,18 +141,3 @@ class OtherIncomeLine(QWidget):
         ]
         self.category.set_options([(None, ""), *incomes, *refunds])
         self.category.set_value(selected_id)
-
-
-class PaymentAccountComboBox(ComboField):
-    """Choose the account that receives a payment; it is worth showing only if it has several options."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setAccessibleName(_("Account"))
-
-    def offer(self, destinations: PaymentDestinations, method: PaymentMethod) -> None:
-        """Offer the accounts of a means of payment; none for a cheque, whose bank is chosen with its slip."""
-        has_own_account = method in (PaymentMethod.CHEQUE, PaymentMethod.VOUCHER)
-        self.set_options([] if has_own_account else destinations.list_accounts(method))
-        if self.currentIndex() < 0:
-            self.set_value(None)

@@ -13,22 +13,20 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
-from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.payment_columns import (
     build_payment_columns,
-    describe_payment_reversals,
-    format_payment_status,
-    get_payment_status_style,
 )
+from secretariat.features.dues.ui.payment_inspector import PaymentInspector
 from secretariat.features.dues.ui.side_forms import (
     build_bounce_form,
     build_cancel_payment_form,
@@ -41,147 +39,20 @@ from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel
+from secretariat.ui.kit.side_panel_form import ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
-    Pill,
     button,
     column,
-    label,
-    row,
     with_accessible_name,
 )
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
+from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.page_header import PageHeader
 
-
-class PaymentInspector(SidePanel):
-    """Show the details of one payment and its action buttons."""
-
-    cancel_requested = Signal()
-    edit_requested = Signal()
-    receipt_requested = Signal()
-    deposit_slip_requested = Signal()
-    refund_requested = Signal()
-    gift_requested = Signal()
-    reservation_requested = Signal()
-    bounce_requested = Signal()
-    refund_removal_requested = Signal(int)
-    member_requested = Signal(int)
-    use_credit_requested = Signal(int)
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(SIDE_PANEL_WIDTH, parent=parent)
-        self._row: PaymentRow | None = None
-        self.title = label("", "sub")
-        self.set_head(4, self.title, None)
-
-        self.pill = Pill()
-        self.amount = label("", "fig")
-        self.name = button("", "link", on=self._open_member)
-        self.lines = label("", "", wrap=True)
-
-        self.cancel = button(
-            _("Cancel the payment…"), "danger", icon="x", on=self.cancel_requested.emit, needs=Permission.MONEY
-        )
-        self.receipt = button(
-            _("Send the payment receipt"), icon="mail", on=self.receipt_requested.emit, needs=Permission.MONEY
-        )
-        self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
-        self.deposit_slip = button(_("Print its slip"), icon="printer", on=self.deposit_slip_requested.emit)
-        self.edit = button(_("Edit the payment…"), icon="edit", on=self.edit_requested.emit, needs=Permission.MONEY)
-        self.refund = button(
-            _("Refund the credit…"), icon="undo", on=self.refund_requested.emit, needs=Permission.MONEY
-        )
-        self.withdraw = button(_("Remove the refund"), "danger", icon="x", on=self._withdraw)
-        self.gift = button(
-            _("Turn the credit into a gift…"), icon="plus", on=self.gift_requested.emit, needs=Permission.MONEY
-        )
-        self.reserve = button(
-            _("Reserve the credit…"), icon="lock", on=self.reservation_requested.emit, needs=Permission.MONEY
-        )
-        self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit, needs=Permission.MONEY)
-
-        body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
-        self.edit_buttons = (
-            self.edit,
-            self.credit,
-            self.reserve,
-            self.gift,
-            self.refund,
-            self.withdraw,
-            self.bounce,
-            self.cancel,
-        )
-        body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
-        body.add(*(row(widget, None) for widget in (self.receipt, self.deposit_slip, *self.edit_buttons)))
-        self.add_section(body, rule=False)
-        self.body.add(None)
-
-    def show_row(self, payment: PaymentRow, currency_code: str) -> None:
-        """Show a payment's details and the buttons that apply to it."""
-        self._row = payment
-        self.title.setText(payment.number)
-        self.pill.set_state(format_payment_status(payment), *get_payment_status_style(payment))
-        self.amount.setText(format_money(payment.amount, currency_code))
-        self.name.setText(f"{payment.name} · {payment.member_number}".strip(" ·"))
-        self.lines.setText("\n".join(_describe_payment(payment, currency_code)))
-        self.name.setEnabled(payment.party_id is not None)
-
-        self.deposit_slip.setVisible(payment.slip_id is not None)
-        self.cancel.setVisible(payment.cancelled_on is None and not payment.refunds)
-        self.edit.setVisible(payment.cancelled_on is None)
-        self.refund.setVisible(bool(payment.credit) and payment.is_received)
-        self.withdraw.setVisible(bool(payment.refunds))
-        self.reserve.setVisible(payment.had_credit and payment.is_received and payment.party_id is not None)
-        self.gift.setVisible(not self.refund.isHidden())
-        self.bounce.setVisible(payment.is_received and payment.method in (PaymentMethod.CHEQUE, PaymentMethod.DEBIT))
-        self.receipt.setVisible(payment.is_received and (payment.party_id is not None or bool(payment.parts)))
-        self.credit.setVisible(bool(payment.credit) and payment.is_received and payment.party_id is not None)
-
-    def _open_member(self) -> None:
-        if self._row is not None and self._row.party_id is not None:
-            self.member_requested.emit(self._row.party_id)
-
-    @needs(Permission.MONEY)
-    def _withdraw(self) -> None:
-        if self._row is not None and self._row.refunds:
-            self.refund_removal_requested.emit(self._row.refunds[-1].id)
-
-    @needs(Permission.MONEY)
-    def _use_credit(self) -> None:
-        if self._row is not None and self._row.party_id is not None:
-            self.use_credit_requested.emit(self._row.party_id)
-
-
-def _describe_payment(payment: PaymentRow, currency_code: str) -> list[str]:
-    """Return the lines that say how a payment was made, what it paid, and what became of it."""
-    means = format_means(payment.method, payment.means_name)
-    lines = [_("Received on {day}, {means}", day=format_short_date(payment.paid_on), means=means)]
-    if payment.payer_name:
-        lines.append(_("Payer: {name}", name=payment.payer_name))
-    if payment.cheque_number or payment.bank:
-        lines.append(_("Cheque no. {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
-    if payment.reference:
-        lines.append(_("Reference: {reference}", reference=payment.reference))
-    if payment.kept_until:
-        lines.append(_("To deposit from {day}", day=format_short_date(payment.kept_until)))
-    if payment.deposit_slip:
-        lines.append(_("Deposited with slip {number}", number=payment.deposit_slip))
-
-    if parts := describe_payment_parts(payment, currency_code):
-        lines.append(_("Allocated to {references}", references=", ".join(parts)))
-    if payment.credit:
-        lines.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
-    if payment.credit and payment.is_reserved:
-        lines.append(_("It is reserved for a season.") if payment.reserved_year else _("It is to be refunded."))
-
-    if payment.note:
-        lines.append(payment.note)
-    return [*lines, *describe_payment_reversals(payment, currency_code)]
+_ALL_YEARS = 0  # the value of the first option in the list of seasons
 
 
 class _LoadedPayments(NamedTuple):
@@ -292,29 +163,35 @@ class PaymentsView(QWidget):
         self._years = {day: scale.get_membership_year(day) for day in {payment.paid_on for payment in rows}}
         years = sorted({(year.year, year.label) for year in self._years.values()}, reverse=True)
         choices = ((year, _("Paid in {year}", year=text)) for year, text in years)
-        self.year.set_options([(0, _("All years")), *choices])
-        self.year.set_value(self.year.value() or 0)
+        self.year.set_options([(_ALL_YEARS, _("All years")), *choices])
+        self.year.set_value(self.year.value() or _ALL_YEARS)
         self.year.setVisible(len(years) > 1)
 
         self._show_rows()
         self._split.set_empty(not rows)
         self.header.set_actions_shown(bool(rows))
 
+    @property
+    def _is_year_chosen(self) -> bool:
+        return self.year.value() not in (None, _ALL_YEARS)
+
     def _show_rows(self) -> None:
-        year = self.year.value()
-        rows = [payment for payment in self._rows if self._years[payment.paid_on].year == year] if year else self._rows
+        rows = self._rows
+        if self._is_year_chosen:
+            year = self.year.value()
+            rows = [payment for payment in rows if self._years[payment.paid_on].year == year]
         self.list.set_rows(rows)
         self.list.hide_unused_filters([*(str(method) for method in PaymentMethod), "held", "credit", "cancelled"])
         self._update_inspector(self.list.table.current_row())
 
     def _get_year_note(self) -> tuple[str, ...]:
-        return (self.year.currentText(),) if self.year.value() else ()
+        return (self.year.currentText(),) if self._is_year_chosen else ()
 
     def show_all(self) -> None:
         """Clear all filters to show the payments of every year."""
         self.list.clear_filters()
-        if self.year.value():
-            self.year.set_value(0)
+        if self._is_year_chosen:
+            self.year.set_value(_ALL_YEARS)
             self._show_rows()
 
     def focus_areas(self) -> list[QWidget]:
@@ -348,7 +225,7 @@ class PaymentsView(QWidget):
     def cancel_current(self) -> None:
         """Ask for the reason, then cancel the chosen payment."""
         payment = get_single_row(self.list.table, self._context)
-        if payment is None or payment.cancelled_on is not None or not self.inspector.cancel.isEnabled():
+        if payment is None or payment.cancelled_on is not None or not self.inspector.can_change_payments:
             return
         form = build_cancel_payment_form(
             payment,
@@ -369,7 +246,7 @@ class PaymentsView(QWidget):
     @needs(Permission.MONEY)
     def bounce_current(self) -> None:
         """Ask when the chosen payment came back unpaid and what the bank charged."""
-        if self.inspector.bounce.isEnabled():
+        if self.inspector.can_change_payments:
             self._act_on_current(build_bounce_form, self._app.dues.cancel_payment)
 
     def _reserve_credit(self) -> None:
@@ -379,7 +256,8 @@ class PaymentsView(QWidget):
         app = self._app
 
         def load_seasons() -> dict[int, str]:
-            years = range(app.association.period(payment.paid_on).year, app.association.period().year + 2)
+            next_year = app.association.period().year + 1
+            years = range(app.association.period(payment.paid_on).year, next_year + 1)
             return {year: app.dues.season_draft(year).period.label for year in years}
 
         def open_form(seasons: dict[int, str]) -> None:
@@ -443,7 +321,7 @@ class PaymentsView(QWidget):
 
         if any(row.is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
-        if is_single and payment.cancelled_on is None and self.inspector.cancel.isEnabled():
+        if is_single and payment.cancelled_on is None and self.inspector.can_change_payments:
             menu.addAction(_("Edit the payment…"), self.edit_current)
             if not self.inspector.bounce.isHidden():
                 menu.addAction(_("Returned unpaid…"), self.bounce_current)

@@ -1,51 +1,35 @@
-"""Edit the prices of a season, or add a rate or activities beside a scale."""
+"""Edit the prices of a season, for an association of persons."""
 
 from __future__ import annotations
 
 from itertools import pairwise
 
-from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date
-from secretariat.core.money import get_currency
+from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.dues.routes import CampaignYearRoute
 from secretariat.features.dues.rows.campaigns import SeasonDraft
-from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, show_price_error
-from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor
+from secretariat.features.dues.ui.new_season_dialog import name_season, open_new_season_dialog
+from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, confirm_discard
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
-    fill_layout,
     label,
     row,
     set_shown,
     with_accessible_name,
 )
-from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
-from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _CARD_WIDTH = 720
-
-
-def _confirm_discard(parent: QWidget, context: UiContext) -> bool:
-    return context.ask(parent, _("Discard the changes?"), verb=_("Do not save"), safe=_("Keep editing"))
 
 
 class RatesView(QWidget):
@@ -55,7 +39,7 @@ class RatesView(QWidget):
         super().__init__(parent)
         self._context = context
         self._seasons: dict[int, SeasonDraft] = {}
-        self._year = 0  # the starting year of the season shown
+        self._year: int | None = None  # the starting year of the season shown
         self._is_just_saved = False
 
         self.header = PageHeader(_("Rates"))
@@ -97,24 +81,26 @@ class RatesView(QWidget):
 
     def _add_past_season(self) -> None:
         if self._seasons:
-            open_new_season_dialog(self, self._context, min(self._seasons) - 1)
+            earlier_year = min(self._seasons) - 1
+            open_new_season_dialog(self, self._context, earlier_year)
 
     def _show_seasons(self, seasons: tuple[SeasonDraft, ...]) -> None:
+        latest = seasons[-1]
         keeps_input = self.prices.is_dirty and not self._is_just_saved
-        is_just_opened = bool(self._seasons) and seasons[-1].period.year not in self._seasons
+        is_just_opened = bool(self._seasons) and latest.period.year not in self._seasons
         self._is_just_saved = False
         self._seasons = {season.period.year: season for season in seasons}
 
-        self.season_choice.set_options([(year, _name_season(season)) for year, season in self._seasons.items()])
+        self.season_choice.set_options([(year, name_season(season)) for year, season in self._seasons.items()])
         set_shown(self.season_choice, len(seasons) > 1)
-        set_shown(self.new_season, seasons[-1].has_begun)
+        set_shown(self.new_season, latest.has_begun)
         if not keeps_input:
             if is_just_opened:
                 self._year = max(self._seasons)
             self._show_saved_prices()
 
     def _show_saved_prices(self) -> None:
-        if self._year not in self._seasons:
+        if self._year is None or self._year not in self._seasons:
             self._year = min(year for year, season in self._seasons.items() if not season.is_over)
         season = self._seasons[self._year]
         self.title.setText(_("Rates {year}", year=season.period.label))
@@ -128,7 +114,7 @@ class RatesView(QWidget):
 
     def _on_season_chosen(self) -> None:
         year = self.season_choice.value()
-        if year != self._year and (not self.prices.is_dirty or _confirm_discard(self, self._context)):
+        if year != self._year and (not self.prices.is_dirty or confirm_discard(self, self._context)):
             self._year = year
             self._show_saved_prices()
         self.season_choice.set_value(self._year)
@@ -137,10 +123,15 @@ class RatesView(QWidget):
         for widget in (self.unsaved, self.revert):
             set_shown(widget, self.prices.is_dirty)
 
+    @property
+    def _can_save(self) -> bool:
+        """Return whether seasons are loaded, and neither the role nor a read-only file has disabled the button."""
+        return bool(self._seasons) and self.save_button.isEnabled()
+
     @needs(Permission.MONEY)
     def save(self) -> None:
         """Save the prices, or go to the first one to correct."""
-        if not self._seasons or not self.save_button.isEnabled() or not self.prices.validate():
+        if not self._can_save or not self.prices.validate():
             return
         dues = self._context.opened.dues
         command = self.prices.build_command()
@@ -173,186 +164,3 @@ class RatesView(QWidget):
             self.save()
         else:
             super().keyPressEvent(event)
-
-
-def _name_season(season: SeasonDraft) -> str:
-    if season.is_over:
-        return _("Past season ({season})", season=season.period.label)
-    if season.has_begun:
-        return _("This season ({season})", season=season.period.label)
-    return _("Next season ({season})", season=season.period.label)
-
-
-@needs(Permission.MONEY)
-def open_new_season_dialog(parent: QWidget, context: UiContext, year: int | None = None) -> None:
-    """Load the season to prepare, or the one that starts in ``year``, then open its dialog."""
-    dues = context.opened.dues
-    act(
-        context,
-        lambda _progress: dues.season_draft(year),
-        on_done=lambda season: NewSeasonDialog(parent, context, season).open(),
-        owner=parent,
-    )
-
-
-class NewSeasonDialog(ModalDialog):
-    """Keep or change the prices for a new season, or for one that precedes the file."""
-
-    help_page = "nouvelle-saison"
-
-    def __init__(self, parent: QWidget, context: UiContext, season: SeasonDraft) -> None:
-        period = season.period
-        dates = _(
-            "From {starts_on} to {ends_on}",
-            starts_on=format_date(period.starts_on),
-            ends_on=format_date(period.ends_on),
-        )
-        title = _name_season(season) if season.is_over else _("New season {year}", year=period.label)
-
-        super().__init__(parent, title, dates, size=QSize(680, 620))
-        self._context = context
-        self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
-
-        self.prices = SeasonPricesForm(context)
-        self.editor = self.prices.rates
-        self.prices.set_season(season)
-        self.prices.finished.connect(self.submit)
-
-        rates = Panel("surface", margins=(0, 0, 8, 0))
-        rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
-        note = ResultStrip("info", *_describe_opening(season))
-        fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
-        self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
-
-    def submit(self) -> None:
-        """Save the season's prices and close, or show why they were refused."""
-        if self.prices.validate():
-            dues = self._context.opened.dues
-            command = self.prices.build_command()
-            act(
-                self._context,
-                lambda _progress: dues.start_season(command),
-                on_done=lambda _result: self.accept(),
-                on_refused=self.prices.show_error,
-                owner=self,
-            )
-
-    def reject(self) -> None:
-        """Close the dialog, after a confirmation if the prices were changed."""
-        if not self.prices.is_dirty or _confirm_discard(self, self._context):
-            super().reject()
-
-
-def _describe_opening(season: SeasonDraft) -> tuple[str, str]:
-    """Return the title and the text of the note that says what adding a season does to members."""
-    if season.is_over:
-        return _("The rates of later seasons do not change."), _("Nobody is enrolled automatically.")
-    staying = ngettext(
-        "Your {count} member stays on the list.", "Your {count} members stay on the list.", season.member_count
-    )
-    return staying, _describe_renewal(season)
-
-
-def _describe_renewal(season: SeasonDraft) -> str:
-    sentences = [_("Members owe nothing for {year} until they renew.", year=season.period.label)]
-    if count := season.lasting_discount_count:
-        sentences.append(ngettext("{count} lasting discount continues.", "{count} lasting discounts continue.", count))
-    if count := season.ending_discount_count:
-        ending = ngettext(
-            "{count} discount for {year} only ends.",
-            "{count} discounts for {year} only end.",
-            count,
-            year=season.previous.label,
-        )
-        sentences.append(ending)
-    return " ".join(sentences)
-
-
-@needs(Permission.MONEY)
-def open_activities_dialog(parent: QWidget, context: UiContext, year: int) -> None:
-    """Load the season that starts in ``year``, then open the dialog of its activities."""
-    dues = context.opened.dues
-    act(
-        context,
-        lambda _progress: dues.season_draft(year),
-        on_done=lambda season: ActivityPricesDialog(parent, context, season).open(),
-        owner=parent,
-    )
-
-
-class ActivityPricesDialog(ModalDialog):
-    """Edit a season's activities, for an association whose rates are in a scale."""
-
-    help_page = "activites"
-
-    def __init__(self, parent: QWidget, context: UiContext, season: SeasonDraft) -> None:
-        hint = _("The price of an activity is added to the member’s rate.")
-        super().__init__(parent, _("Activities {year}", year=season.period.label), hint, size=QSize(560, 420))
-        self._context = context
-        self._season = season
-        self.editor = ActivitiesEditor(get_currency(season.currency))
-        self.editor.set_activities(season.activities)
-        self.editor.finished.connect(self.submit)
-
-        self.strip = ResultStrip("bad")
-        self.strip.set_result("bad", "")
-
-        rows = Panel("surface", margins=(0, 0, 8, 0))
-        rows.add(self.editor, None)
-        fill_layout(self.body, (ScrollColumn(rows), 1), self.strip)
-        self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
-        self.editor.setFocus()
-
-    def submit(self) -> None:
-        """Save the activities and close, or show why they were refused."""
-        self.strip.set_result("bad", "")
-        if self.editor.validate():
-            dues = self._context.opened.dues
-            activities = self.editor.activities()
-            year = self._season.period.year
-            act(
-                self._context,
-                lambda _progress: dues.save_activities(activities, year),
-                on_done=lambda _result: self.accept(),
-                on_refused=lambda error: show_price_error(error, self.strip, activities=self.editor),
-                owner=self,
-            )
-
-    def reject(self) -> None:
-        """Close the dialog, after a confirmation if the activities were changed."""
-        if self.editor.activities() == self._season.activities or _confirm_discard(self, self._context):
-            super().reject()
-
-
-class NewRateDialog(ModalDialog, FormFrame):
-    """Create a category with one amount. Without ``scale_id``, the caller must keep the line that ``added`` carries."""
-
-    help_page = "tarifs"
-    added = Signal(object)
-
-    def __init__(self, parent: QWidget, context: UiContext, currency: str, scale_id: int | None) -> None:
-        super().__init__(parent, _("Add a rate"), size=QSize(520, 300))
-        self._context = context
-        self._scale_id = scale_id
-
-        self.attach_form(FormWidget(), lambda values: Rate(**values), self._add)
-        self.form.add_text("name", _("Name of the rate"), missing=_("Give this rate a name."))
-        amount = MoneyEdit(currency=get_currency(currency))
-        self.form.add("amount", _("Amount"), amount, 6, missing=_("Enter the amount, or 0 if this rate is free."))
-        if context.member_kind.has_persons:
-            payer = ComboField([(False, _("per person")), (True, _("per household"))])
-            self.form.add("is_per_household", _("Per person or per household"), payer, 6)
-
-        fill_layout(self.body, self.form, self.problems, None)
-        self.add_form_buttons(_("Add"), on=self.submit, is_default=True)
-        self.enable_draft(context.drafts, "new-rate", self.form)
-        self.form.focus("name")
-
-    def _add(self, rate: Rate) -> None:
-        dues = self._context.opened.dues
-
-        def on_added(category_id: int) -> None:
-            self.added.emit(ScaleLineRow(category_id=category_id, category=rate.name, amount=rate.amount))
-            self.accept()
-
-        self.execute_command(self._context, rate, lambda new_rate: dues.add_rate(new_rate, self._scale_id), on_added)

@@ -27,7 +27,8 @@ from secretariat.features.dues.text.income_forecast import (
     format_members_count,
     list_prorata_options,
 )
-from secretariat.features.dues.ui.rates_view import NewRateDialog, open_activities_dialog
+from secretariat.features.dues.ui.activity_prices_dialog import open_activities_dialog
+from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.scale_amounts_editor import (
     MISSING_AMOUNT,
     Amounts,

@@ -1,5 +1,7 @@
 """Edit what a club charges in one season: rates, activities and the rule for late joiners."""
 
+from __future__ import annotations
+
 from dataclasses import replace
 from itertools import pairwise
 
@@ -174,3 +176,8 @@ def _reveal(box: QWidget, link: QWidget, first_field: QWidget) -> None:
         first_field.setFocus()
         scroll_into_view(first_field)
     link.hide()
+
+
+def confirm_discard(parent: QWidget, context: UiContext) -> bool:
+    """Ask whether to leave prices that were changed without saving them."""
+    return context.ask(parent, _("Discard the changes?"), verb=_("Do not save"), safe=_("Keep editing"))

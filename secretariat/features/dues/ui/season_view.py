@@ -37,7 +37,7 @@ from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberR
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
 from secretariat.features.dues.ui.column_context import DuesColumnContext
-from secretariat.features.dues.ui.rates_view import open_new_season_dialog
+from secretariat.features.dues.ui.new_season_dialog import open_new_season_dialog
 from secretariat.features.dues.ui.season_card import SeasonCard
 from secretariat.features.dues.ui.season_columns import (
     EARLIER,

@@ -15,7 +15,9 @@ from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.settlement import Prorata
-from secretariat.features.dues.ui.rates_view import ActivityPricesDialog, NewSeasonDialog, RatesView
+from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog
+from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog
+from secretariat.features.dues.ui.rates_view import RatesView
 from secretariat.features.dues.ui.scale_amounts_editor import ScaleAmountsEditor
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.members.rules.discounts import Discount

@@ -16,8 +16,8 @@ from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import RecordHeadcounts
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute
+from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.members_tab.ui.page import MembersPage

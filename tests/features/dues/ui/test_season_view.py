@@ -34,8 +34,8 @@ from secretariat.features.dues.routes import (
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.search import load_overdue_details
+from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.rates_view import NewSeasonDialog
 from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog

@@ -17,7 +17,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import EditPayment
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts
-from secretariat.features.dues.ui.payment_form_lines import PaymentAccountComboBox
+from secretariat.features.dues.ui.payment_account_choice import PaymentAccountComboBox
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker

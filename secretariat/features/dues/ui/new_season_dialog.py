@@ -1,0 +1,117 @@
+"""Add a season in a dialog, keeping or changing its prices."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.roles import Permission
+from secretariat.features.dues.routes import CampaignYearRoute
+from secretariat.features.dues.rows.campaigns import SeasonDraft
+from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, confirm_discard
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.basic_controls import (
+    fill_layout,
+    label,
+)
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_bar import ResultStrip
+
+
+def name_season(season: SeasonDraft) -> str:
+    """Name a season as past, running or next."""
+    if season.is_over:
+        return _("Past season ({season})", season=season.period.label)
+    if season.has_begun:
+        return _("This season ({season})", season=season.period.label)
+    return _("Next season ({season})", season=season.period.label)
+
+
+@needs(Permission.MONEY)
+def open_new_season_dialog(parent: QWidget, context: UiContext, year: int | None = None) -> None:
+    """Load the season to prepare, or the one that starts in ``year``, then open its dialog."""
+    dues = context.opened.dues
+    act(
+        context,
+        lambda _progress: dues.season_draft(year),
+        on_done=lambda season: NewSeasonDialog(parent, context, season).open(),
+        owner=parent,
+    )
+
+
+class NewSeasonDialog(ModalDialog):
+    """Keep or change the prices for a new season, or for one that precedes the file."""
+
+    help_page = "nouvelle-saison"
+
+    def __init__(self, parent: QWidget, context: UiContext, season: SeasonDraft) -> None:
+        period = season.period
+        dates = _(
+            "From {starts_on} to {ends_on}",
+            starts_on=format_date(period.starts_on),
+            ends_on=format_date(period.ends_on),
+        )
+        title = name_season(season) if season.is_over else _("New season {year}", year=period.label)
+
+        super().__init__(parent, title, dates, size=QSize(680, 620))
+        self._context = context
+        self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
+
+        self.prices = SeasonPricesForm(context)
+        self.editor = self.prices.rates
+        self.prices.set_season(season)
+        self.prices.finished.connect(self.submit)
+
+        rates = Panel("surface", margins=(0, 0, 8, 0))
+        rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
+        note = ResultStrip("info", *_describe_opening(season))
+        fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
+        self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
+
+    def submit(self) -> None:
+        """Save the season's prices and close, or show why they were refused."""
+        if self.prices.validate():
+            dues = self._context.opened.dues
+            command = self.prices.build_command()
+            act(
+                self._context,
+                lambda _progress: dues.start_season(command),
+                on_done=lambda _result: self.accept(),
+                on_refused=self.prices.show_error,
+                owner=self,
+            )
+
+    def reject(self) -> None:
+        """Close the dialog, after a confirmation if the prices were changed."""
+        if not self.prices.is_dirty or confirm_discard(self, self._context):
+            super().reject()
+
+
+def _describe_opening(season: SeasonDraft) -> tuple[str, str]:
+    """Return the title and the text of the note that says what adding a season does to members."""
+    if season.is_over:
+        return _("The rates of later seasons do not change."), _("Nobody is enrolled automatically.")
+    staying = ngettext(
+        "Your {count} member stays on the list.", "Your {count} members stay on the list.", season.member_count
+    )
+    return staying, _describe_renewal(season)
+
+
+def _describe_renewal(season: SeasonDraft) -> str:
+    sentences = [_("Members owe nothing for {year} until they renew.", year=season.period.label)]
+    if count := season.lasting_discount_count:
+        sentences.append(ngettext("{count} lasting discount continues.", "{count} lasting discounts continue.", count))
+    if count := season.ending_discount_count:
+        ending = ngettext(
+            "{count} discount for {year} only ends.",
+            "{count} discounts for {year} only end.",
+            count,
+            year=season.previous.label,
+        )
+        sentences.append(ending)
+    return " ".join(sentences)
