@@ -16,13 +16,8 @@ from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.rows.events import PromotedParticipant
 from secretariat.features.events.rules.events import EventState
-from secretariat.features.mobile_checkin.phone_actions import (
-    MalformedRequestError,
-    PhoneActionHandler,
-    PhoneActionResult,
-    PhoneRequest,
-    parse_phone_request,
-)
+from secretariat.features.mobile_checkin.phone_actions import PhoneActionHandler, PhoneActionResult
+from secretariat.features.mobile_checkin.phone_requests import MalformedRequestError, PhoneRequest, parse_phone_request
 from secretariat.features.mobile_checkin.web_page import build_attendee_list, build_check_in_page
 from secretariat.net.local_web_server import HttpResponse, WebServer
 

@@ -19,7 +19,7 @@ from secretariat.core.text_normalization import search_key
 from secretariat.features.events.documents.event_phrases import format_event_schedule
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
-from secretariat.features.mobile_checkin.phone_actions import MAX_ACTIONS, MAX_TEXT_LENGTH
+from secretariat.features.mobile_checkin.phone_requests import MAX_ACTIONS, MAX_TEXT_LENGTH
 from secretariat.net.local_web_server import HttpResponse
 
 

@@ -193,7 +193,7 @@ class NewsletterLetters(LetterCorrespondence):
 
     def _render_text(self, text: str, values: Mapping[str, Any]) -> LetterParagraphs | None:
         sections = compile_template(self.template, text).render_sections(values)
-        _placeholder, paragraphs = sections[0]
+        _placeholder, paragraphs = sections[0]  # the text before any placeholder
         if not paragraphs:
             return None
         return LetterParagraphs(paragraphs=tuple(_SPACE_BEFORE_PUNCTUATION.sub("", text) for text in paragraphs))
@@ -224,7 +224,7 @@ class NewsletterLetters(LetterCorrespondence):
         reader = self.readers[addressee.party_id]
         has_place = people.get(reader.representative if reader.is_organisation else reader.name)
 
-        if has_place is None:
+        if has_place is None:  # the reader is not registered
             if not any(people.values()):
                 return ""
             return _("{names} will be there", names=locale_formatting.format_list([*people]))

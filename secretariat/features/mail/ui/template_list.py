@@ -14,7 +14,10 @@ from secretariat.core.roles import Permission
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.routes import EditTemplateRoute
 from secretariat.features.mail.templates import declare_member_letter, list_letter_templates
-from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
+from secretariat.features.mail.text.member_templates import (
+    is_custom_template,
+    list_custom_templates,
+)
 from secretariat.features.mail.ui.composer.drafts import build_template_draft_key, build_typed_text_key
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -78,7 +81,7 @@ class TemplateList(Page):
 
     @needs(Permission.COMMON)
     def new_record(self) -> None:
-        if not self.new.isHidden():
+        if not self.new.isHidden():  # the shortcut does no more than the button
             self._open_template(is_copy=True)
 
     def _show_rows(self, rows: tuple[TemplateListRow, ...]) -> None:
@@ -99,7 +102,7 @@ class TemplateList(Page):
         """Return the name of the selected template if it can be deleted, else an empty string."""
         chosen = self.table.current_row()
         name = str(chosen.name) if chosen is not None else ""
-        return name if name.startswith(CUSTOM_TEMPLATE_PREFIX) else ""
+        return name if is_custom_template(name) else ""
 
     def _update_delete_button(self) -> None:
         set_shown(self.delete, bool(self._get_deletable_name()))
@@ -114,7 +117,7 @@ class TemplateList(Page):
             self.table.setCurrentIndex(QModelIndex())
             act(
                 self.context,
-                lambda _progress: app.association.set_template(SetTemplate(name=name, body="")),
+                lambda _progress: app.association.set_template(SetTemplate(name=name, body="")),  # no body deletes it
                 owner=self,
             )
 

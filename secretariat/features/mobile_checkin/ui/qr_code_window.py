@@ -309,8 +309,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
     def _show(self) -> None:
         server = self.server
         count = self.network.count()
-        is_reached = server is not None and self.network.value() == self._handle.host
-        trouble = self._describe_problem(is_reached)
+        is_reachable = server is not None and self.network.value() == self._handle.host  # still on its network
+        trouble = self._describe_problem(is_reachable)
 
         self.title.setText(_("Check-in on phones is off") if trouble and not server else _("Check-in on phones is on"))
         until = ""
@@ -318,7 +318,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             closes = format_time(self._context.to_local_time(server.closes_at).time())
             until = _("until {time}, unless you stop it earlier", time=closes)
         self.until.setText(join_details(self._event.title, until))
-        self.code.set_link(server.link if server and is_reached else "")
+        self.code.set_link(server.link if server and is_reachable else "")
         self.trouble.setText(trouble)
         self.close_button.setText(_("Stop check-in") if server else _("Close"))
 
@@ -333,10 +333,10 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             self._show_phones(server)
         self.changed.emit()
 
-    def _describe_problem(self, is_reached: bool) -> str:
+    def _describe_problem(self, is_reachable: bool) -> str:
         if self._handle.server is not None and self.server is None:
             return _("Check-in on phones stopped automatically. Its link is no longer valid.")
-        if self.server is not None and not is_reached:
+        if self.server is not None and not is_reachable:
             return _(
                 "This computer has left the network. Reconnect it to the same one to receive the check-ins pending on"
                 " the phones. On another network the link changes, and they must be entered here."

@@ -26,10 +26,10 @@ from secretariat.features.mail.ui.shared.composer_page import (
     BaseComposerPage,
     list_accounts_without_password,
 )
+from secretariat.features.mail.ui.shared.excluded_recipients_panel import ExcludedRecipientsPanel
 from secretariat.features.mail.ui.shared.recipients import (
     IMMEDIATE_REMEDIES,
     ComposerRecipient,
-    ExcludedRecipientsPanel,
     RecipientExclusion,
     build_composer_recipients,
     format_exclusion_reason,

@@ -14,12 +14,12 @@ from secretariat.core.identifier_validation import InvalidIdentifierError, check
 from secretariat.core.name_matching import NameChoice, NameMatches
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
+from secretariat.features.mail.ui.shared.excluded_recipients_panel import ExcludedRecipientsPanel
 from secretariat.features.mail.ui.shared.recipients import (
     EMAIL_AND_PAPER,
     IMMEDIATE_REMEDIES,
     ComposerRecipient,
     DeliveryChannels,
-    ExcludedRecipientsPanel,
     RecipientExclusion,
     RecipientSelection,
     format_exclusion_reason,

@@ -1,24 +1,17 @@
-"""Track who gets a mailing and by which channel, and show who is excluded."""
+"""Track who gets a mailing and by which channel, and why the others are excluded."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from itertools import product
 from typing import Any, NamedTuple
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QWidget
-
-from secretariat.core.i18n import N_, Reason, TextChoices, _, ngettext
+from secretariat.core.i18n import N_, Reason, TextChoices, _
 from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.rules.members import Channel
-from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, row, set_shown, wrap_layout
-from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import Panel
 
 DeliveryChannels = tuple[Channel, ...]
 EMAIL_AND_PAPER: DeliveryChannels = (Channel.EMAIL, Channel.PAPER)
@@ -31,8 +24,6 @@ CHANNEL_OPTIONS: tuple[DeliveryChannels, ...] = (
 )
 _REMOVED_BY_USER: Reason = (N_("Unticked by you"), {})
 _NO_ADDRESS: Reason = (N_("Neither e-mail nor postal address"), {})
-_MAX_NAMES = 3
-_MAX_REASONS = 4
 
 
 def _list_available_channels(has_email: bool, has_address: bool) -> list[DeliveryChannels]:
@@ -242,8 +233,8 @@ class RecipientSelection:
     def get_next_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
         """Return the recipient's channel option after the current one, wrapping around."""
         options = self.list_channel_options(recipient)
-        current = self.get_channels(recipient)
-        return options[(options.index(current) + 1) % len(options)] if current in options else options[0]
+        channels = self.get_channels(recipient)
+        return options[(options.index(channels) + 1) % len(options)] if channels in options else options[0]
 
     def gets_email(self, recipient: ComposerRecipient) -> bool:
         return Channel.EMAIL in self.get_channels(recipient)
@@ -281,74 +272,6 @@ class RecipientSelection:
             (candidate for candidate in self.get_channels(recipient) if candidate is not Channel.HAND), Channel.PAPER
         )
         return replace(recipient.addressee, channel=channel)
-
-
-class ExcludedRecipientsPanel(Panel):
-    """List the excluded recipients, or only their count when compact.
-
-    ``remedy_requested`` carries one exclusion to resolve, ``list_requested`` the exclusions to list.
-    """
-
-    remedy_requested = Signal(object)
-    list_requested = Signal(object)
-
-    def __init__(self) -> None:
-        super().__init__("window", margins=(16, 10, 12, 10), spacing=4)
-        self._exclusions: Sequence[RecipientExclusion] = ()
-        self._is_compact = False
-        self.title = label("", "strong")
-        self.all = button(_("See"), "link", compact=True, on=lambda: self.list_requested.emit(self._exclusions))
-        self._lines = column(spacing=4)
-        self.add(row(self.title, None, self.all), self._lines)
-        set_shown(self, False)
-
-    def show_exclusions(self, exclusions: Sequence[RecipientExclusion], total: int) -> None:
-        """Show how many of the ``total`` recipients are excluded, and why."""
-        self._exclusions = exclusions
-        self.title.setText(
-            ngettext("{count} left out of {total}", "{count} left out of {total}", len(exclusions), total=total)
-        )
-        set_shown(self, bool(exclusions))
-        self._fill()
-
-    def set_compact(self, is_compact: bool) -> None:
-        """Switch between a one-line summary and the full list of exclusions."""
-        if is_compact != self._is_compact:
-            self._is_compact = is_compact
-            self._fill()
-
-    def _fill(self) -> None:
-        clear_layout(self._lines)
-        set_shown(self.all, self._is_compact)
-        if self._is_compact:
-            return
-
-        if len(self._exclusions) <= _MAX_NAMES:
-            for exclusion in self._exclusions:
-                self._lines.addWidget(self._build_recipient_row(exclusion))
-            return
-
-        by_reason: defaultdict[str, list[RecipientExclusion]] = defaultdict(list)
-        for exclusion in self._exclusions:
-            by_reason[format_exclusion_reason(exclusion)].append(exclusion)
-        set_shown(self.all, len(by_reason) > _MAX_REASONS)
-        commonest_reasons = sorted(by_reason, key=lambda reason: -len(by_reason[reason]))[:_MAX_REASONS]
-        for reason in commonest_reasons:
-            self._lines.addWidget(self._build_reason_row(reason, by_reason[reason]))
-
-    def _build_recipient_row(self, exclusion: RecipientExclusion) -> QWidget:
-        name = exclusion.recipient.addressee.name
-        labels = column(
-            ElidedLabel(name, "medium"), ElidedLabel(format_exclusion_reason(exclusion), "small"), spacing=0
-        )
-        remedy = button(
-            _(exclusion.remedy.label), "link", compact=True, on=lambda: self.remedy_requested.emit(exclusion)
-        )
-        return wrap_layout(row((labels, 1), remedy))
-
-    def _build_reason_row(self, reason: str, exclusions: Sequence[RecipientExclusion]) -> QWidget:
-        see = button(_("See"), "link", compact=True, on=lambda: self.list_requested.emit(exclusions))
-        return wrap_layout(row((ElidedLabel(reason, "small"), 1), label(str(len(exclusions)), "strong"), see))
 
 
 def format_exclusion_reason(exclusion: RecipientExclusion) -> str:
