@@ -72,7 +72,7 @@ class DuesColumn:
     """Whether zero balances are written out, so that an empty cell does not mean settled."""
 
 
-class DuesColumnDetector:
+class PaymentColumnDetector:
     """Classify the columns of one list. ``club_year`` is the running year of an association of persons."""
 
     def __init__(self, parser: PaymentCellParser, club_year: MembershipPeriod | None, *, is_order_list: bool) -> None:

@@ -23,7 +23,7 @@ from secretariat.features.dues.importing.column_years import (
     get_year_span,
     infer_column_years,
 )
-from secretariat.features.dues.importing.dues_column_detection import DuesColumn, DuesColumnDetector, mentions_dues
+from secretariat.features.dues.importing.dues_column_detection import DuesColumn, PaymentColumnDetector, mentions_dues
 from secretariat.features.dues.importing.dues_entries import (
     EXEMPT_CHOICE,
     NO_SEASON,
@@ -106,7 +106,7 @@ class DuesColumns:
             is_club=club_year is not None,
         )
 
-        detector = DuesColumnDetector(self.cell_parser, club_year, is_order_list=self._is_order_list)
+        detector = PaymentColumnDetector(self.cell_parser, club_year, is_order_list=self._is_order_list)
         columns = detector.detect(table.headers, keys, lines, paid_columns)
         self._named_years = {find_year_text(header) for header, _column in columns} - {""}
         self.groups = self._group_by_year(columns, lines)
