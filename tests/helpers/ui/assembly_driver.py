@@ -28,7 +28,8 @@ from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute,
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
+from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
+from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.statutes.question_card import BlankField
 from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory

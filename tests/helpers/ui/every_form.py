@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton,
 
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_forms
-import secretariat.features.meetings.ui.minutes.finishing
 import secretariat.features.members_tab.ui.contact_death_dialog
 import secretariat.features.members_tab.ui.employer_change_dialog
 import secretariat.ui
@@ -81,6 +80,7 @@ from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.meeting_forms import MeetingForm
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.step_dialog import MinutesStepDialog
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
@@ -151,7 +151,7 @@ def the_limits(window: MainWindow) -> None:
     window.go_to(RelatedVotersRoute())
     settle(window)
     dialog = next(widget for widget in window.findChildren(RelatedVotersDialog) if widget.isVisible())
-    click_button(dialog.limits)
+    click_button(dialog.limits_button)
 
 
 def open_a_departure(window: MainWindow) -> None:
@@ -546,11 +546,11 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (
-            secretariat.features.meetings.ui.minutes.finishing._StepDialog,
+            MinutesStepDialog,
             minutes("CA-04", lambda course: course.finish()),
         ),
         (
-            secretariat.features.meetings.ui.minutes.finishing._StepDialog,
+            MinutesStepDialog,
             minutes("CA-04", lambda course: course.approve()),
         ),
     ],

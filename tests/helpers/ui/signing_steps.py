@@ -7,7 +7,8 @@ from typing import TypeVar
 
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
-from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
+from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
+from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.page import MeetingsPage

@@ -198,7 +198,7 @@ class MeetingActions(QObject):
     @needs(Permission.SECRETARIAT)
     def record_convened(self) -> None:
         """Ask when and how the meeting shown was convened outside the program."""
-        from secretariat.features.meetings.ui.minutes.fact_dialogs import open_convocation_dialog
+        from secretariat.features.meetings.ui.minutes.convocation_dialogs import open_convocation_dialog
 
         if self._detail is not None:
             open_convocation_dialog(self._context, self._page, self._detail)

@@ -22,7 +22,7 @@ from secretariat.features.meetings.minutes.documents.quotable_minutes import (
     needs_whole_text,
 )
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.ui.minutes.finishing import build_icon_row
+from secretariat.features.meetings.ui.icon_row import build_icon_row
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import attach_statutes
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.ui.actions import act

@@ -19,7 +19,8 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.ui import print_dialogs
-from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
+from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
+from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.page import MeetingsPage

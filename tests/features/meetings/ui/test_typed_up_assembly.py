@@ -24,7 +24,7 @@ from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.ui.meeting_labels import format_short_title
 from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
-from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
+from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog

@@ -37,11 +37,21 @@ from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKi
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
 from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
 from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
+from secretariat.features.meetings.ui.minutes.annex_dialogs import open_annex_dialog, open_annex_title_dialog
+from secretariat.features.meetings.ui.minutes.attendance_dialogs import (
+    open_missed_checkin_dialog,
+    open_movement_dialog,
+    open_observer_dialog,
+)
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter
+from secretariat.features.meetings.ui.minutes.convocation_dialogs import correct_convocation
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
+from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
+from secretariat.features.meetings.ui.minutes.note_dialog import open_note_dialog
+from secretariat.features.meetings.ui.minutes.opening_dialog import open_opening_dialog
+from secretariat.features.meetings.ui.minutes.pause_dialog import open_pause_dialog
 from secretariat.features.meetings.ui.minutes.suggestion_list import MinutesSuggestion
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
@@ -68,12 +78,24 @@ _FIELD_BY_MISSING_ITEM = {  # by the untranslated message of the check
 }
 
 
-_CursorAction = Callable[[facts.MinutesLocation], object]
+_CursorAction = Callable[[MinutesLocation], object]
 
 
 def _offer_only(action: _CursorAction) -> list[votes.Correction]:
     """Return a single correction. It needs no label, since it opens without a choice."""
     return [("", action)]
+
+
+def _is_meeting_open(page: MinutesEditorData) -> bool:
+    return page.live_meeting.meeting.state is MeetingState.OPEN
+
+
+def _correct_movement(entry_key: str, location: MinutesLocation) -> None:
+    """Open the dialog of the arrival or departure that the entry with this key tells."""
+    for movement in location.page.live_meeting.movements:
+        if build_entry_key(MinutesEntryKind.MOVEMENT, movement.id) == entry_key:
+            open_movement_dialog(location, movement.id)
+            return
 
 
 def _list_all_resolutions(page: MinutesEditorData) -> list[ResolutionFact]:
@@ -166,17 +188,16 @@ class MinutesFactActions(QObject):
         elif isinstance(entry.fact, ResolutionFact):
             self._correct_vote_count(entry.fact, edit)
         else:
-            self._run_at_cursor(lambda location: facts.open_opening_dialog(location).continue_edit(edit))
+            self._run_at_cursor(lambda location: open_opening_dialog(location).continue_edit(edit))
 
     def _correct_vote_count(self, fact: ResolutionFact, edit: FieldEdit) -> None:
         location = self._save_and_locate_cursor()
-        is_open = location.page.live_meeting.meeting.state is MeetingState.OPEN
-        if fact.is_typed_up or (fact.instant is not None and not is_open):
+        if fact.is_typed_up or (fact.instant is not None and not _is_meeting_open(location.page)):
             votes.open_vote_count_dialog(location, fact).continue_edit(edit)
         else:
             self.correct_current_fact()
 
-    def _add_topic(self, location: facts.MinutesLocation) -> None:
+    def _add_topic(self, location: MinutesLocation) -> None:
         def enter(item_id: int) -> None:
             self._text.go_to_new_fact(build_entry_key(MinutesEntryKind.ITEM, item_id))
 
@@ -220,8 +241,8 @@ class MinutesFactActions(QObject):
         is_closed = page.live_meeting.closed_at is not None
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
         can_add_times = can_type_up or (is_linked_to_facts and is_closed)
-        add_movement = facts.open_movement_dialog if is_closed else self._write_movement
-        add_pause = facts.open_pause_dialog if is_closed else self._write_pause
+        add_movement = open_movement_dialog if is_closed else self._write_movement
+        add_pause = open_pause_dialog if is_closed else self._write_pause
 
         additions: tuple[tuple[str, str, str, _CursorAction, bool], ...] = (
             ("N", _("New item"), "plus", self._add_topic, can_type_up),
@@ -231,9 +252,9 @@ class MinutesFactActions(QObject):
             ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
             ("P", _("Arrival or departure"), "user", add_movement, can_add_times),
             ("S", _("Suspension"), "pause", add_pause, can_add_times),
-            ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
+            ("A", _("Annex"), "file", open_annex_dialog, is_linked_to_facts),
             ("T", _("Standard text"), "list", self._add_sentence, True),
-            ("O", _("Observer"), "people", facts.open_observer_dialog, is_linked_to_facts),
+            ("O", _("Observer"), "people", open_observer_dialog, is_linked_to_facts),
         )
         return [
             MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
@@ -255,7 +276,7 @@ class MinutesFactActions(QObject):
         instant = (last_instant or self.page.live_meeting.opened_at) + _JUST_AFTER
         return min(instant, self.page.live_meeting.closed_at or instant)
 
-    def _save_and_locate_cursor(self) -> facts.MinutesLocation:
+    def _save_and_locate_cursor(self) -> MinutesLocation:
         page = self.page
         assert page is not None
         self._save()
@@ -266,7 +287,7 @@ class MinutesFactActions(QObject):
         last = next(
             (entry for entry in self._text.find_preceding_facts() if entry.kind is not MinutesEntryKind.ANNEX), None
         )
-        return facts.MinutesLocation(
+        return MinutesLocation(
             context=self._context,
             parent=self._text,
             page=page,
@@ -298,15 +319,16 @@ class MinutesFactActions(QObject):
                 [suggestion._replace(take=partial(activate, suggestion)) for suggestion in suggestions], width
             )
 
-    def _find_item_resolutions(self, location: facts.MinutesLocation) -> list[ResolutionFact]:
+    def _find_item_resolutions(self, location: MinutesLocation) -> list[ResolutionFact]:
         """Return the resolutions of the agenda item that holds the cursor."""
         resolutions: list[ResolutionFact] = []
         for item in location.page.facts.all_items:
-            if (item.id or None) == location.item_id:
+            item_id = item.id or None  # The item of the votes outside the agenda has no id.
+            if item_id == location.item_id:
                 resolutions += item.resolutions
         return resolutions
 
-    def _add_amendment(self, location: facts.MinutesLocation) -> None:
+    def _add_amendment(self, location: MinutesLocation) -> None:
         resolutions = self._find_item_resolutions(location) or _list_all_resolutions(location.page)
         self._choose(
             [
@@ -319,7 +341,7 @@ class MinutesFactActions(QObject):
             ]
         )
 
-    def _add_vote(self, location: facts.MinutesLocation) -> None:
+    def _add_vote(self, location: MinutesLocation) -> None:
         unvoted = [
             resolution
             for resolution in self._find_item_resolutions(location)
@@ -340,13 +362,13 @@ class MinutesFactActions(QObject):
         )
         self._choose([*suggestions, other])
 
-    def _write_movement(self, location: facts.MinutesLocation) -> object:
+    def _write_movement(self, location: MinutesLocation) -> object:
         return typed_up.open_movement_sentence_dialog(location, self._insert_sentence)
 
-    def _write_pause(self, location: facts.MinutesLocation) -> object:
+    def _write_pause(self, location: MinutesLocation) -> object:
         return typed_up.open_pause_sentence_dialog(location, self._insert_sentence)
 
-    def _add_sentence(self, location: facts.MinutesLocation) -> None:
+    def _add_sentence(self, location: MinutesLocation) -> None:
         meeting = location.page.live_meeting.meeting
         item = next((item for item in meeting.agenda if item.id == location.item_id), None)
         texts = [_(sentence) for sentence in _STANDARD_SENTENCES]
@@ -384,7 +406,7 @@ class MinutesFactActions(QObject):
 
     def _list_corrections(self, entry: MinutesEntry, page: MinutesEditorData) -> list[votes.Correction]:
         fact = entry.fact
-        is_open = page.live_meeting.meeting.state is MeetingState.OPEN
+        is_open = _is_meeting_open(page)
 
         # Agenda items, votes and elections.
         if is_result_missing(fact):
@@ -406,30 +428,29 @@ class MinutesFactActions(QObject):
 
         # Notes and annexes.
         if isinstance(fact, NoteFact):
-            return _offer_only(partial(facts.open_note_dialog, note_id=fact.id))
+            return _offer_only(partial(open_note_dialog, note_id=fact.id))
         if isinstance(fact, AnnexFact):
-            return _offer_only(partial(facts.open_annex_title_dialog, annex=fact))
+            return _offer_only(partial(open_annex_title_dialog, annex=fact))
         if entry.kind is MinutesEntryKind.ANNEXES:
-            return [(annex.title, partial(facts.open_annex_title_dialog, annex=annex)) for annex in page.facts.annexes]
+            return [(annex.title, partial(open_annex_title_dialog, annex=annex)) for annex in page.facts.annexes]
 
         return self._list_proceedings_corrections(entry, is_meeting_open=is_open)
 
     def _list_proceedings_corrections(self, entry: MinutesEntry, *, is_meeting_open: bool) -> list[votes.Correction]:
         """List the corrections of the convocation, opening, closing, suspensions, arrivals and departures."""
         if entry.kind is MinutesEntryKind.CONVOCATION:
-            return _offer_only(facts.correct_convocation)
+            return _offer_only(correct_convocation)
         if entry.kind is MinutesEntryKind.OPENING:
-            return _offer_only(facts.open_opening_dialog)
+            return _offer_only(open_opening_dialog)
         if entry.kind is MinutesEntryKind.END:
-            return _offer_only(partial(facts.open_opening_dialog, focus_key="closed_at"))
+            return _offer_only(partial(open_opening_dialog, focus_key="closed_at"))
 
         if entry.kind in (MinutesEntryKind.MOVEMENT, MinutesEntryKind.PAUSE) and is_meeting_open:
             return _offer_only(lambda location: self._context.go_to(LiveMeetingRoute(location.meeting_id)))
         if isinstance(entry.fact, PauseFact):
-            return _offer_only(partial(facts.open_pause_dialog, pause_id=entry.fact.id))
+            return _offer_only(partial(open_pause_dialog, pause_id=entry.fact.id))
         if entry.kind is MinutesEntryKind.MOVEMENT:
-            _kind, movement_id = entry.key.split()  # as ``build_entry_key`` wrote it
-            return _offer_only(partial(facts.open_movement_dialog, movement_id=int(movement_id)))
+            return _offer_only(partial(_correct_movement, entry.key))
         return []
 
     def _list_attendance_corrections(self, page: MinutesEditorData) -> list[votes.Correction]:
@@ -440,8 +461,8 @@ class MinutesFactActions(QObject):
             return []
 
         corrections: list[votes.Correction] = [
-            (_("Arrival or departure"), facts.open_missed_checkin_dialog),
-            (_("Observer"), facts.open_observer_dialog),
+            (_("Arrival or departure"), open_missed_checkin_dialog),
+            (_("Observer"), open_observer_dialog),
             (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),
         ]
         if page.facts.kind in ASSEMBLIES:
@@ -475,7 +496,7 @@ class MinutesFactActions(QObject):
 
         act(context, lambda _p: meetings.totals_form(meeting_id), on_done=show, owner=self)
 
-    def _go_to_step(self, step: MeetingStep, location: facts.MinutesLocation) -> None:
+    def _go_to_step(self, step: MeetingStep, location: MinutesLocation) -> None:
         self._context.go_to(MeetingRoute(location.meeting_id, step))
 
     @needs(Permission.SECRETARIAT)
@@ -488,13 +509,13 @@ class MinutesFactActions(QObject):
 
         if check.goal is MinutesFixTarget.OPENING:
             message, _values = check.reason
-            facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(message, ""))
+            open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(message, ""))
         elif check.goal in (MinutesFixTarget.CONVOCATION, MinutesFixTarget.NOTICE):
-            facts.correct_convocation(location)
+            correct_convocation(location)
         elif check.goal is MinutesFixTarget.ITEM:
             typed_up.open_topic_dialog(location, check.subject_id)
         elif check.goal is MinutesFixTarget.ANNEX:
-            facts.open_annex_dialog(location)
+            open_annex_dialog(location)
         elif check.goal is MinutesFixTarget.MANDATES:
             votes.open_mandate_end_dialog(
                 location, check.subject_id, check.suggestion if isinstance(check.suggestion, date) else None
@@ -508,9 +529,9 @@ class MinutesFactActions(QObject):
         else:
             self._open_vote_fix(location, find_resolution())
 
-    def _open_vote_fix(self, location: facts.MinutesLocation, fact: ResolutionFact) -> None:
+    def _open_vote_fix(self, location: MinutesLocation, fact: ResolutionFact) -> None:
         """Go to the live meeting if it or the vote is still open; else open the dialog of the counts."""
-        if fact.state is ResolutionState.OPEN or location.page.live_meeting.meeting.state is MeetingState.OPEN:
+        if fact.state is ResolutionState.OPEN or _is_meeting_open(location.page):
             self._context.go_to(LiveMeetingRoute(location.meeting_id))
         else:
             votes.open_vote_count_dialog(location, fact)

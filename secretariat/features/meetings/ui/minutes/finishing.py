@@ -3,262 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import time
 from functools import partial
-from typing import Any
 
-from PySide6.QtCore import QObject, QSize, Qt, Signal
-from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QWidget
 
-from secretariat.application import Application
-from secretariat.core.date_parsing import DateTense
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.i18n import _, for_document
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
-from secretariat.features.meetings.ui.minutes.checklist import format_missing_count
-from secretariat.ui.actions import act, submit_form_command
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
+from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.design_tokens import ButtonKind
-from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_output import find_parent_window, preview_print, show_pdf
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document
-from secretariat.ui.widgets.basic_controls import ThemedIcon, fill_layout, label, row
-from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
-from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-_SIZE = QSize(520, 340)
-# Size of the list of missing items.
-_MAX_VISIBLE_ITEMS = 5
-_ITEM_HEIGHT = 24
-
-
-def build_icon_row(icon: str, token: str, text: str) -> QHBoxLayout:
-    """Build a list row made of an icon followed by wrapped text."""
-    return row((ThemedIcon(icon, token, 16), Qt.AlignmentFlag.AlignTop), (label(text, wrap=True), 1))
 
 
 def confirm_discarding_correction(context: UiContext, parent: QWidget) -> bool:
     """Ask whether to return to the last version of the minutes."""
     name = _("Discard the correction")
     return context.ask(parent, name, _("Your changes will be lost."), verb=name, safe=_("Keep editing"))
-
-
-class _StepDialog(ModalDialog):
-    """Show a form, an error strip and a submit button for one step of the minutes.
-
-    ``perform`` calls the service with the form values in the background; ``on_done`` receives its result.
-    """
-
-    def __init__(
-        self,
-        context: UiContext,
-        parent: QWidget,
-        title: str,
-        detail: MeetingDetail,
-        verb: str,
-        perform: Callable[[Application, dict[str, Any]], Any],
-        on_done: Callable[[Any], Any],
-        size: QSize = _SIZE,
-    ) -> None:
-        super().__init__(parent, title, detail.title, size=size)
-        self._context = context
-        self._app = context.opened
-        self._detail = detail
-        self._perform = perform
-        self._on_done = on_done
-        self._is_draft_attached = False
-
-        self.error_strip = ResultStrip("bad", "")
-        self.form = FormWidget()
-        fill_layout(self.body, self.form, self.error_strip, None)
-        self.submit_button = self.add_form_buttons(verb, on=self.submit, is_default=True)
-        self.form.submitted.connect(self.submit)
-
-    def showEvent(self, event: QShowEvent) -> None:
-        if not self._is_draft_attached:
-            self._is_draft_attached = True
-            self.enable_draft(self._context.drafts, f"{type(self).__name__}:{self._detail.id}", self.form)
-        super().showEvent(event)
-
-    def submit(self) -> None:
-        """Validate the form and perform the step, or show the error."""
-        if not self.form.validate_all():
-            self.form.focus(self.form.invalid_keys()[0])
-            return
-
-        app = self._app
-        perform = self._perform
-        values = self.form.values()
-        submit_form_command(
-            self._context,
-            self.form,
-            values,
-            lambda submitted: perform(app, submitted),
-            on_done=self._on_success,
-            on_refused=self._on_error,
-            owner=self,
-        )
-
-    def _on_error(self, error: UserError) -> None:
-        self.error_strip.set_result("bad", str(error))
-
-    def _on_success(self, result: Any) -> None:
-        self.accept()
-        self._on_done(result)
-
-
-def find_later_meetings(detail: MeetingDetail, meetings: Sequence[MeetingRow]) -> tuple[MeetingRow, ...]:
-    """Return the later meetings of the same committee that could approve the minutes, earliest first."""
-    later = [
-        meeting
-        for meeting in meetings
-        if meeting.id != detail.id
-        and meeting.body_id == detail.body_id
-        and meeting.sort_key > (detail.held_on, detail.starts or time.min)
-        and meeting.state is not MeetingState.CANCELLED
-    ]
-    return tuple(sorted(later, key=lambda meeting: meeting.sort_key))
-
-
-class ApproveDialog(_StepDialog):
-    """Ask which later meeting approved the minutes, and on which date.
-
-    The committee's next meeting is preselected once its date is reached.
-    """
-
-    def __init__(
-        self,
-        context: UiContext,
-        parent: QWidget,
-        detail: MeetingDetail,
-        meetings: Sequence[MeetingRow],
-        on_done: Callable[[Any], Any],
-    ) -> None:
-        super().__init__(
-            context,
-            parent,
-            _("Minutes approved"),
-            detail,
-            _("Mark as approved"),
-            lambda app, values: app.minute_book.approve(detail.id, values["in_meeting_id"], values["on"]),
-            on_done,
-        )
-
-        later = find_later_meetings(detail, meetings)
-        self._meeting_dates = {meeting.id: meeting.held_on for meeting in later}
-        self.meeting = ComboField(
-            [
-                *((meeting.id, f"{format_short_date(meeting.held_on)} · {meeting.title}") for meeting in later),
-                (None, _("Another meeting or consultation")),
-            ]
-        )
-        self.on = DateEdit(DateTense.PAST, today=lambda: detail.today)
-        self.form.add("in_meeting_id", _("Approved by"), self.meeting)
-        self.form.add("on", _("On"), self.on, 6, required=True)
-
-        self.meeting.set_value(next((meeting.id for meeting in later if meeting.held_on <= detail.today), None))
-        self._fill_date()
-        self.meeting.currentIndexChanged.connect(self._fill_date)
-        self.meeting.setFocus()
-
-    def _fill_date(self, _index: int = 0) -> None:
-        self.on.set_value(self._meeting_dates.get(self.meeting.value()))
-
-
-class FinishDialog(_StepDialog):
-    """Ask for the date and place that end the minutes, showing the missing items.
-
-    A missing required item blocks finishing. ``missing_requested`` fires when the user chooses to complete the items.
-    """
-
-    missing_requested = Signal()
-
-    def __init__(
-        self,
-        context: UiContext,
-        parent: QWidget,
-        detail: MeetingDetail,
-        missing: Sequence[MinutesCheck],
-        on_done: Callable[[Any], Any],
-        place: str = "",
-    ) -> None:
-        self._is_blocked = any(check.is_required for check in missing)
-
-        extra_lines = min(len(missing), _MAX_VISIBLE_ITEMS)
-        if self._is_blocked or not missing:  # The form is hidden, or there is no strip.
-            extra_lines -= 2
-        super().__init__(
-            context,
-            parent,
-            _("Finish these minutes"),
-            detail,
-            _("Finish"),
-            lambda app, values: app.minute_book.finish(detail.id, values["on"], place=values["place"]),
-            on_done,
-            QSize(560, _SIZE.height() + _ITEM_HEIGHT * extra_lines),
-        )
-
-        self.place = QLineEdit(place)
-        self.form.add("place", _("Written in"), self.place, 6)
-        self.on = DateEdit(DateTense.PAST, context.today(), today=context.today)
-        self.form.add("on", _("On"), self.on, 6, required=True)
-        explanation = _("The minutes will be added to the minute book. You can still correct them with a new version.")
-        self.form.add_widget(label(explanation, "small", wrap=True))
-        if missing:
-            self._show_missing(missing)
-        target = self.complete if self._is_blocked else self.on
-        target.setFocus()
-
-    def submit(self) -> None:
-        """Finish the minutes, unless a required item is missing."""
-        if not self._is_blocked:
-            super().submit()
-
-    def _show_missing(self, missing: Sequence[MinutesCheck]) -> None:
-        listed = Panel("surface", margins=(0,), spacing=6)
-        for check in sorted(missing, key=lambda check: not check.is_required):
-            if check.is_required:
-                listed.add(build_icon_row("errorc", "bad", check.text))
-            else:
-                listed.add(build_icon_row("alert", "warn", check.text))
-
-        content = Panel("surface", margins=(0,), spacing=0)
-        content.add(listed, None)
-
-        has_facts_to_check = not self._is_blocked and not all(check.is_omission for check in missing)
-        if self._is_blocked:
-            message = format_missing_count([check for check in missing if check.is_required])
-        elif has_facts_to_check:
-            message = format_missing_count(missing)
-        else:
-            message = ngettext(
-                "{count} optional detail can be added", "{count} optional details can be added", len(missing)
-            )
-        reason = _("Complete the items marked in red before finishing.") if self._is_blocked else ""
-        self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
-        self.body.insertWidget(1, ScrollColumn(content), 100)
-
-        kind: ButtonKind = "primary" if self._is_blocked else "secondary"
-        verb = _("See") if has_facts_to_check else _("Complete them")
-        self.complete = self.add_button(verb, kind, on=self._complete, is_default=self._is_blocked)
-        if self._is_blocked:
-            self.form.hide()
-            self.submit_button.hide()
-
-    def _complete(self) -> None:
-        self.reject()
-        self.missing_requested.emit()
 
 
 class MinutesWorkflow(QObject):

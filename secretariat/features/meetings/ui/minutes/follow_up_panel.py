@@ -6,7 +6,7 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import partial
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
@@ -31,6 +31,7 @@ from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.minutes_location import build_fact_draft_name
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.design_tokens import ButtonKind
@@ -69,7 +70,7 @@ class FinishedMinutesPanel(Panel):
         self._context = context
         self._app = context.opened
         self._detail: MeetingDetail | None = None
-        self._loaded: object = None
+        self._loaded: tuple[ApprovalRow, PostMeetingTasks | None] | None = None
         self.workflow = workflow
         self._offers_sending = offers_sending
         self._print_actions = MeetingPrintActions(context, self)
@@ -97,7 +98,7 @@ class FinishedMinutesPanel(Panel):
             return
 
         focused_key = ""
-        if self._loaded:
+        if self._loaded is not None:
             focused_key = next((key for key, task_button in self.buttons.items() if task_button.hasFocus()), "")
         self._loaded = loaded
         self.buttons = {}
@@ -123,7 +124,7 @@ class FinishedMinutesPanel(Panel):
         versions = select_versions(approval.documents)
         if versions and versions[-1].number is not None:
             title = _("No. {number} in the minute book", number=versions[-1].number)
-            see = self._build_link("register", _("See the minute book"), MinuteBookRoute())
+            see = self._create_link("register", _("See the minute book"), MinuteBookRoute())
             self._add_task("lock", "ok", title, _("Print the PDF to have it signed."), see)
         else:
             self._add_task("lock", "warn", _("Not in the minute book yet"), _("Click “Finish” to add these minutes."))
@@ -137,7 +138,7 @@ class FinishedMinutesPanel(Panel):
             else:
                 text = _("Version {number} of {date}", number=document.version_number, date=day)
             show = partial(self.workflow.open_document, document)
-            self._tasks.add(wrap_layout(row(self._build_button(f"document {rank}", text, show, "file", "link"), None)))
+            self._tasks.add(wrap_layout(row(self._create_button(f"document {rank}", text, show, "file", "link"), None)))
 
     def _show_declaration(self, meeting: MeetingDetail, approval: ApprovalRow, follow_up: PostMeetingTasks) -> None:
         if follow_up.deadline is None and not follow_up.mandate_count and meeting.kind not in ASSEMBLIES:
@@ -147,7 +148,7 @@ class FinishedMinutesPanel(Panel):
         is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
         kind: ButtonKind = "primary" if is_due else "secondary"
         ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
-        buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
+        buttons = [self._create_button("pack", _("Prepare the folder"), ask, "folder", kind)]
 
         tone: Tone
         if follow_up.deadline is None:
@@ -172,7 +173,7 @@ class FinishedMinutesPanel(Panel):
                 detail = _("to the prefecture, by {date}", date=when)
                 tone = "warn"
             declare = partial(self._declare, meeting)
-            buttons.append(self._build_button("declared", _("Mark as done"), declare, kind="link"))
+            buttons.append(self._create_button("declared", _("Mark as done"), declare, kind="link"))
 
         self._add_task("bank", tone, title, detail, *buttons)
 
@@ -182,13 +183,13 @@ class FinishedMinutesPanel(Panel):
             detail = ngettext("{count} recipient", "{count} recipients", follow_up.reader_count)
             if follow_up.sent_count:
                 detail = _("sent to {count} of {total}", count=follow_up.sent_count, total=follow_up.reader_count)
-            send = self._build_link("send", _("Send"), SendMinutesRoute(meeting.id), "send", "secondary")
+            send = self._create_link("send", _("Send"), SendMinutesRoute(meeting.id), "send", "secondary")
             self._add_task(
                 "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
             )
 
         if follow_up.has_votes:
-            choose = self._build_button(
+            choose = self._create_button(
                 "extract", _("Choose"), partial(self._print_actions.open_extract_dialog, meeting), "list"
             )
             self._add_task("file", "neutral", _("Extract for the bank"), _("one or several resolutions"), choose)
@@ -196,7 +197,7 @@ class FinishedMinutesPanel(Panel):
     def _show_articles(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
         for article in follow_up.articles:
             title = _("Article {number} has changed", number=article) if article else _("The statutes have changed")
-            update = self._build_link(
+            update = self._create_link(
                 f"article {article}", _("Update"), StatutesRoute(article, meeting.id), "edit", "secondary"
             )
             restrict(Permission.SECRETARIAT, update)
@@ -205,7 +206,7 @@ class FinishedMinutesPanel(Panel):
     def _show_mandates(self, follow_up: PostMeetingTasks) -> None:
         if follow_up.mandate_count:
             title = ngettext("{count} mandate has begun", "{count} mandates have begun", follow_up.mandate_count)
-            see = self._build_link("mandates", _("See the members elected"), CommitteesRoute())
+            see = self._create_link("mandates", _("See the members elected"), CommitteesRoute())
             detail = _("enter their offices on the board’s page") if follow_up.lacks_offices else ""
             self._add_task("people", "plum", title, detail, see)
 
@@ -230,7 +231,7 @@ class FinishedMinutesPanel(Panel):
             else:
                 detail = _("will be first on the agenda of {meeting}", meeting=name)
 
-            note = self._build_button("approve", _("Mark as approved…"), self.workflow.approve, kind="link")
+            note = self._create_button("approve", _("Mark as approved…"), self.workflow.approve, kind="link")
             restrict(Permission.SECRETARIAT, note)
             self._add_task("checkcircle", "neutral", _("Approval"), detail, note)
 
@@ -243,15 +244,16 @@ class FinishedMinutesPanel(Panel):
             task_button.setAccessibleDescription(f"{title}, {detail}")
         self._tasks.add(wrap_layout(row((IconTile(icon, tone, 32), _TOP), (texts, 1), spacing=10)))
 
-    def _build_button(
-        self, key: str, text: str, on: Callable[[], Any], icon: str = "", kind: ButtonKind = "secondary"
+    def _create_button(
+        self, key: str, text: str, on: Callable[[], object], icon: str = "", kind: ButtonKind = "secondary"
     ) -> QPushButton:
+        """Create the button of a task, and record it in ``buttons`` under ``key``."""
         task_button = button(text, kind, icon=icon, on=on, compact=True)
         self.buttons[key] = task_button
         return task_button
 
-    def _build_link(self, key: str, text: str, route: Route, icon: str = "", kind: ButtonKind = "link") -> QPushButton:
-        return self._build_button(key, text, partial(self._context.go_to, route), icon, kind)
+    def _create_link(self, key: str, text: str, route: Route, icon: str = "", kind: ButtonKind = "link") -> QPushButton:
+        return self._create_button(key, text, partial(self._context.go_to, route), icon, kind)
 
     @needs(Permission.SECRETARIAT)
     def _declare(self, meeting: MeetingDetail) -> None:
@@ -260,7 +262,7 @@ class FinishedMinutesPanel(Panel):
             "declared_on", _("Declared on"), DateEdit(DateTense.PAST, today=self._context.today), 6, required=True
         )
         dialog.open_with(
-            f"fact:{meeting.id}:declaration:0",
+            build_fact_draft_name(meeting.id, "declaration"),
             {"declared_on": meeting.today},
             lambda values: RecordDeclaration(changed_on=meeting.held_on, **values),
             self._app.committees.record_declaration,
@@ -269,7 +271,9 @@ class FinishedMinutesPanel(Panel):
 
 
 def _is_corrected_since(approval: ApprovalRow, day: date) -> bool:
-    return any(document.signed_on >= day for document in approval.documents[1:])
+    """Return whether a later version or an erratum was signed on or after a day."""
+    corrections = approval.documents[1:]  # The first document is the first version.
+    return any(document.signed_on >= day for document in corrections)
 
 
 def _build_text_column(title: str, detail: str) -> QVBoxLayout:

@@ -14,8 +14,8 @@ from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
-from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
