@@ -811,7 +811,7 @@ class PaymentForm(CardPanel):
         self._double_enter_timer.start(QGuiApplication.styleHints().mouseDoubleClickInterval())
 
     def _get_next_field(self, control: QObject) -> QLineEdit:
-        """Return the field that follows a control: the name after the date, or else the number or reference to fill in."""
+        """Return the name after the date; after any other control, the cheque number or reference to fill in."""
         if control is self.paid_on:
             return self.name
         if numbers := [line.number for line in self.cheques.lines]:

@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from datetime import date, timedelta
-from functools import partial
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QButtonGroup, QLineEdit, QPushButton, QWidget
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.core.i18n import _, for_document
-from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import UndatedMembersRoute
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
@@ -22,19 +18,13 @@ from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.income_forecast import (
-    format_forecast_exclusions,
-    format_forecast_total,
-    format_members_count,
     list_prorata_options,
 )
 from secretariat.features.dues.ui.activity_prices_dialog import open_activities_dialog
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
-from secretariat.features.dues.ui.scale_amounts_editor import (
-    MISSING_AMOUNT,
-    Amounts,
-    ScaleAmountsEditor,
-    ScaleCategoryCard,
-)
+from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor
+from secretariat.features.dues.ui.scale_category_card import MISSING_AMOUNT, ScaleCategoryCard
+from secretariat.features.dues.ui.scale_frame import ScaleFrame
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -42,181 +32,23 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
-    KeyCap,
-    button,
-    clear_layout,
     column,
-    divider_line,
-    icon_button,
     label,
-    row,
-    with_accessible_name,
-    wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.list_panel_splitter import NARROW
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.notice_bar import ResultStrip
-from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-_LIST_WIDTH = 200
-_NAME_WIDTH = 140
-_MIN_WIDTH_FOR_LIST = 1340
-
-
-class ScaleFrame(QWidget):
-    """Lay out the ``body`` of the scale editor, whose second item is ``head`` (name, date, prorata).
-
-    ``chosen`` carries the selected scale; the other signals relay the buttons.
-    """
-
-    chosen = Signal(object)
-    new_requested = Signal()
-    save_requested = Signal()
-    delete_requested = Signal()
-    copy_requested = Signal()
-
-    def __init__(self, body: Panel, head: QWidget) -> None:
-        super().__init__()
-        self._body = body
-        self._head = head
-        self._is_narrow = False
-        self.can_save = False
-        self._scales: Sequence[ScaleRow] = ()
-
-        self._group = QButtonGroup(self)
-        self._list = column(spacing=2)
-        self.new = button(_("New scale"), icon="plus", on=self.new_requested.emit, needs=Permission.MONEY)
-        side = Panel("surface", margins=(12, 14, 12, 12), spacing=8)
-        side.setFixedWidth(_LIST_WIDTH)
-        self.draft = button("", "nav", tip=_("This scale is not saved yet."))
-        self.draft.setCheckable(True)
-        self.draft.hide()
-        self._group.addButton(self.draft)
-        side.add(column(self.draft, self._list, spacing=2), None)
-        self._side = wrap_layout(row(side, divider_line(vertical=True), spacing=0))
-
-        self.delete = icon_button(
-            "trash", _("Delete the scale"), kind="danger", on=self.delete_requested.emit, needs=Permission.MONEY
-        )
-        self.copy = button(_("Duplicate"), icon="file", on=self.copy_requested.emit, needs=Permission.MONEY)
-        self._save = button(
-            _("Save the scale"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
-        )
-        self._cap = KeyCap("Ctrl+Return")
-        foot = Panel("surface", margins=(16, 10, 16, 10))
-        foot.add(row(None, self.delete, self.copy, self._save, self._cap))
-        self._foot = wrap_layout(column(divider_line(), foot, spacing=0))
-
-        # Below the rows, which must not move when a warning comes or goes during typing.
-        self.left_out = label("", "small", tone="warn", wrap=True)
-        self.left_out.setContentsMargins(16, 4, 16, 4)
-        self.left_out.hide()
-        self._middle = column((ScrollColumn(body), 1), self.left_out, self._foot, spacing=0)
-        content = row(self._side, (self._middle, 1), spacing=0)
-        self.setLayout(column(self._make_bar(), (content, 1), spacing=0))
-
-    def _make_bar(self) -> QWidget:
-        self.choice = with_accessible_name(ComboField(), _("Scale"), width=172)
-        self.choice.activated.connect(lambda index: self.chosen.emit(self._scales[index]))
-        self.total = label("", "strong")
-        self._short_save = button(
-            _("Save"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
-        )
-
-        header = PageHeader(_("Rates"))
-        header.add_filters(self.choice)
-        header.add_note(self.total)
-        header.add_actions(self.new)
-        header.add_main_action(self._short_save)
-        return header
-
-    @property
-    def save_button(self) -> QPushButton:
-        """Return the save button of the current layout."""
-        return self._short_save if self._is_narrow else self._save
-
-    def show_scales(self, scales: Sequence[ScaleRow], current: ScaleRow | None) -> None:
-        """List the scales and select ``current``; with None, the unsaved new scale is listed first."""
-        self._scales = scales
-        self.draft.setVisible(current is None)
-        self.draft.setChecked(current is None)
-
-        clear_layout(self._list)
-        for scale in scales:
-            choice = button(scale.name, "nav", tip=_("In force from {day}", day=format_short_date(scale.effective_on)))
-            choice.setCheckable(True)
-            choice.clicked.connect(partial(self._on_scale_clicked, scale))
-            choice.setChecked(current is not None and scale.id == current.id)
-            self._group.addButton(choice)
-            self._list.addWidget(choice)
-
-        self.choice.set_options([(scale.id, scale.name) for scale in scales])
-        self.choice.set_value(current.id if current is not None else 0)
-
-    def set_draft_name(self, name: str) -> None:
-        """Show the name of the unsaved scale in the list and the combo box."""
-        name = name.strip() or _("New scale")
-        self.draft.setText(self.fontMetrics().elidedText(name, Qt.TextElideMode.ElideRight, _NAME_WIDTH))
-        self.choice.setPlaceholderText(name)
-
-    def _on_scale_clicked(self, scale: ScaleRow, _checked: bool = False) -> None:
-        self.chosen.emit(scale)
-
-    def update_buttons(self, *, is_saved: bool, is_used: bool) -> None:
-        """Show the save, delete and duplicate buttons that apply to the current scale."""
-        self.can_save = not is_used
-        self.copy.setVisible(is_used)  # an unused scale can be edited, or copied with « Nouvelle grille »
-        self.delete.setVisible(is_saved and self.can_save)
-        self._update_save_buttons()
-
-    def show_forecast(self, forecast: Forecast | None, problem: str = "") -> None:
-        """Show the expected total and who is not counted in it or, without a forecast, the ``problem`` to correct."""
-        left_out = problem
-        if forecast is None:
-            total = _("Correct the brackets first.")
-        elif self.can_save:
-            total = format_forecast_total(forecast)
-            left_out = "\n".join(format_forecast_exclusions(forecast))
-        else:
-            # A total for today's members would contradict what was asked with this scale.
-            total = format_members_count(forecast.total.count)
-        self.total.setText(total)
-        self.total.setEnabled(True)
-        self.left_out.setText(left_out)
-        self.left_out.setVisible(bool(left_out))
-
-    def mark_total_outdated(self) -> None:
-        """Grey out the total until the next forecast is shown."""
-        self.total.setEnabled(False)
-
-    def _update_save_buttons(self) -> None:
-        self._short_save.setVisible(self.can_save and self._is_narrow)
-        for widget in (self._save, self._cap):
-            widget.setVisible(self.can_save and not self._is_narrow)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Collapse the list of scales into the bar as the window narrows."""
-        super().resizeEvent(event)
-        is_narrow = self.width() < NARROW
-        has_list = self.width() >= _MIN_WIDTH_FOR_LIST
-        self._side.setVisible(has_list)
-        self.choice.setVisible(not has_list)
-        if is_narrow != self._is_narrow:
-            self._is_narrow = is_narrow
-            # In a narrow window the foot scrolls with the body, and the amounts come before the head.
-            foot_layout = self._body.content if is_narrow else self._middle
-            foot_layout.addWidget(self._foot)
-            self._body.content.removeWidget(self._head)
-            self._body.content.insertWidget(2 if is_narrow else 1, self._head)
-            self._update_save_buttons()
-
 
 _FORECAST_DELAY_MS = 200
 _BUSY_DELAY_MS = 600
+
+
+def _get_day_in_season(year: int) -> date:
+    """Return a day that lies in the season that starts in ``year``, whatever its first month."""
+    return date(year, 12, 31)
 
 
 class ScaleView(QWidget):
@@ -397,8 +229,9 @@ class ScaleView(QWidget):
         """Start a copy of a scale for the first year that has neither a scale nor a campaign."""
         detail = self._detail
         assert detail is not None
-        called = (date(year, 12, 31) for other in detail.scales for year in other.years)
-        last = detail.get_membership_year(max((detail.scales[0].effective_on, *called)))
+        latest = detail.scales[0]
+        called_days = (_get_day_in_season(year) for other in detail.scales for year in other.years)
+        last = detail.get_membership_year(max((latest.effective_on, *called_days)))
         self._set_source(scale)
         self._begin_new_scale(last.ends_on + timedelta(days=1), scale.prorata, (scale.lines, scale.reductions))
 
@@ -421,7 +254,7 @@ class ScaleView(QWidget):
         self._fill(scale.name, scale.effective_on, scale.prorata, amounts, is_used=bool(scale.years))
         self._show_list()
         if scale.years and self._detail is not None:
-            years = ", ".join(self._detail.get_membership_year(date(year, 12, 31)).label for year in scale.years)
+            years = ", ".join(self._detail.get_membership_year(_get_day_in_season(year)).label for year in scale.years)
             self.strip.set_result(
                 "info",
                 _("This scale was used to request the {years} dues. It can no longer be changed.", years=years),
@@ -488,11 +321,11 @@ class ScaleView(QWidget):
             return None
 
         lines, rules = self.amounts.value()
-        current = self._current_scale
+        scale = self._current_scale
         try:
             return SaveScale(
-                id=current.id if current is not None else None,
-                version=current.version if current is not None else None,
+                id=scale.id if scale is not None else None,
+                version=scale.version if scale is not None else None,
                 lines=lines,
                 reductions=rules,
                 late_percent=self._late_percent,
@@ -547,13 +380,13 @@ class ScaleView(QWidget):
 
     def _reapply_edits(self, detail: ScaleDetail) -> None:
         """Reapply the user's edits on top of a scale that someone else changed meanwhile."""
-        current = self._current_scale
+        edited = self._current_scale
         amounts = self.amounts.value()
         edits = self.form.build_draft()
         amounts_changed = amounts != self._initial_amounts
         self._detail = detail
 
-        stored = next((scale for scale in detail.scales if current is not None and scale.id == current.id), None)
+        stored = next((scale for scale in detail.scales if edited is not None and scale.id == edited.id), None)
         if stored is None or stored.years:
             self.strip.set_result("bad", str(StaleRecordError()))
             return

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from functools import partial
 from operator import attrgetter
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
@@ -153,30 +153,36 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
 
 
 def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
-    """Build the columns that show fields of the member's due. Each column's key is the name of its field."""
+    """Build the columns that show fields of the member's due; they are empty for a member without one."""
 
-    def build(key: str, title: str, width: int, format_value: Callable[[Any], str] = str, **more: Any) -> TableColumn:
+    def build(key: str, title: str, width: int, format_due: Callable[[DueRow], str]) -> TableColumn:
         def format_cell(member: SeasonMemberRow) -> str:
-            value = _read_due(key, member)
-            return "" if value is None else format_value(value)
+            return "" if member.due is None else format_due(member.due)
 
-        return TableColumn(key=key, title=lambda: title, text=format_cell, width=width, kind="muted", **more)
+        return TableColumn(key=key, title=lambda: title, text=format_cell, width=width, kind="muted")
 
-    get_headcount = partial(_read_due, "headcount")
+    def get_headcount(member: SeasonMemberRow) -> int | None:
+        return None if member.due is None else member.due.headcount
+
+    def get_due_date(member: SeasonMemberRow) -> date | None:
+        return None if member.due is None else member.due.due_on
+
+    number = build("number", _("No."), 64, lambda due: due.number)
+    reference = build("reference", _("Reference"), 128, lambda due: due.reference)
+    bracket = build("bracket", _("Bracket"), 66, lambda due: format_bracket(due.bracket))
+    headcount = build("headcount", _("Headcount"), 76, lambda due: "" if due.headcount is None else str(due.headcount))
+    due_on = build("due_on", _("Due date"), 94, lambda due: format_short_date(due.due_on))
+
     columns = [
-        build("number", _("No."), 64, is_hidden=True),
-        build("reference", _("Reference"), 128, min_width=76, max_width=128, stretch=1),
-        build("bracket", _("Bracket"), 66, format_bracket, sort=get_headcount),
-        build("headcount", _("Headcount"), 76, value=get_headcount, align="right", is_hidden=True),
-        build("due_on", _("Due date"), 94, format_short_date, value=partial(_read_due, "due_on"), is_hidden=True),
+        replace(number, is_hidden=True),
+        replace(reference, min_width=76, max_width=128, stretch=1),
+        replace(bracket, sort=get_headcount),
+        replace(headcount, value=get_headcount, align="right", is_hidden=True),
+        replace(due_on, value=get_due_date, is_hidden=True),
     ]
     if has_invoices:
-        columns.append(build("invoice", _("Invoice"), 128, is_hidden=True))
+        columns.append(replace(build("invoice", _("Invoice"), 128, lambda due: due.invoice), is_hidden=True))
     return columns
-
-
-def _read_due(name: str, member: SeasonMemberRow) -> Any:
-    return None if member.due is None else getattr(member.due, name)
 
 
 def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> PillSpec:
@@ -232,12 +238,13 @@ def _format_follow_up(due: DueRow, today: date, *, has_calls: bool) -> str:
     """Format the latest event of a due, such as « Promesse · 30 juin » or « Appel · 4 janv. »."""
     if due.is_cancelled:
         return due.reason
-    if due.balance > 0 and due.is_disputed:
-        return _("Disputed")
-    if due.balance > 0 and due.promised_on is not None:
-        return _("Promise · {day}", day=format_short_day_month(due.promised_on, today))
-    if due.balance > 0 and due.reminded_on is not None and due.reminded_on >= (due.last_paid_on or due.reminded_on):
-        return _("Reminder · {day}", day=format_short_day_month(due.reminded_on, today))
+    if due.balance > 0:
+        if due.is_disputed:
+            return _("Disputed")
+        if due.promised_on is not None:
+            return _("Promise · {day}", day=format_short_day_month(due.promised_on, today))
+        if due.reminded_on is not None and due.reminded_on >= (due.last_paid_on or date.min):
+            return _("Reminder · {day}", day=format_short_day_month(due.reminded_on, today))
 
     if not has_calls:
         return ""

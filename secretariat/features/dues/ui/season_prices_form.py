@@ -17,6 +17,7 @@ from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.income_forecast import list_prorata_options
+from secretariat.features.dues.ui.error_keys import parse_row_key
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
 from secretariat.ui.context import UiContext
 from secretariat.ui.ensure_visible import scroll_into_view
@@ -34,6 +35,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, Fiel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.value_edits import CountEdit
 
+_NOTHING_SHOWN = StartSeason(year=0, rates=())  # until ``set_season`` is called
+
 
 class SeasonPricesForm(QWidget):
     """Edit a season's prices. Activities and late joining each stay behind a link until they are used.
@@ -46,7 +49,7 @@ class SeasonPricesForm(QWidget):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self._saved = StartSeason(year=0, rates=())
+        self._saved = _NOTHING_SHOWN  # the command that would save the prices as they were loaded
         self.strip = ResultStrip("bad")
         self.rates = RatesEditor()
         self.activities = ActivitiesEditor()
@@ -96,7 +99,7 @@ class SeasonPricesForm(QWidget):
 
     @property
     def is_dirty(self) -> bool:
-        return bool(self._saved.year) and self.build_command() != self._saved
+        return self._saved is not _NOTHING_SHOWN and self.build_command() != self._saved
 
     def set_season(self, season: SeasonDraft) -> None:
         """Show a season's prices in place of the input."""
@@ -163,9 +166,9 @@ def show_price_error(error: UserError, strip: ResultStrip, **editors: RatesEdito
     """Show each error with a key such as ``rates.2`` in the editor of that name, and any other in the strip."""
     errors = error.errors if isinstance(error, ValidationError) else {"": error}
     for key, problem in errors.items():
-        name, _dot, position = key.partition(".")
-        if name in editors:
-            editors[name].show_error(int(position), problem)
+        field, index = parse_row_key(key)
+        if field in editors and index is not None:
+            editors[field].show_error(index, problem)
         else:
             strip.set_result("bad", str(problem))
 
