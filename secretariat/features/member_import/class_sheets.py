@@ -13,8 +13,8 @@ from secretariat.core.total_row_detection import mentions_total
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, sum_cell
 from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES, PRICE_ROLES, ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.dues_columns import NAME_KEYS
-from secretariat.features.member_import.rows import MemberImportSource
 from secretariat.features.member_import.total_rows import is_summary_row, read_price_row
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable, Row, format_unread_sheets

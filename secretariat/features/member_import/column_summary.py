@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from secretariat.core.name_recognition import is_person_name
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
 from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged
 from secretariat.features.members.rules.members import (
@@ -13,7 +15,16 @@ from secretariat.features.members.rules.members import (
 from secretariat.features.members.rules.name_parsing import (
     FullName,
     NameOrder,
+    detect_name_order,
 )
+from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.table_reader import ParsedTable
+from secretariat.importing.cells import (
+    SAMPLE_ROW_COUNT,
+    are_mixed_names,
+)
+from secretariat.importing.header_words import ORGANISATION_WORDS
+from secretariat.importing.headers import normalize_header
 
 CONTACT_DETAIL_KEYS = list_fields_tagged(CONTACT_DETAIL)
 
@@ -72,3 +83,38 @@ class ImportColumnSummary:
 def has_contact_detail_columns(keys: Iterable[str]) -> bool:
     """Return whether a list has columns for contacts' e-mails or phones, separate from the organisation's."""
     return any(key.startswith("contact.") and key.endswith(CONTACT_DETAIL_KEYS) for key in keys)
+
+
+def summarize_columns(
+    table: ParsedTable, mapping: MemberColumnMapping, *, has_only_persons: bool
+) -> ImportColumnSummary:
+    """Summarize the columns of a table from their fields, their headers and a sample of the names."""
+    summary = ImportColumnSummary.from_keys(
+        mapping.keys, _detect_name_orders(table, mapping), _infer_departure_state(table, mapping)
+    )
+    summary = replace(summary, has_only_persons=has_only_persons)
+    if "name" not in mapping.keys or summary.has_people or summary.has_kind or has_only_persons:
+        return summary
+
+    index = mapping.keys.index("name")
+    name_cells = [row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]
+    is_neutral = ORGANISATION_WORDS.isdisjoint(split_header_words(table.headers[index]))
+    return replace(summary, is_mixed=is_neutral and are_mixed_names(name_cells))
+
+
+def _infer_departure_state(table: ParsedTable, mapping: MemberColumnMapping) -> State:
+    """Return struck off or resigned, according to the header of the leaving date column."""
+    header = normalize_header(table.headers[mapping.keys.index("left_on")]) if "left_on" in mapping.keys else ""
+    return State.STRUCK_OFF if "radi" in header else State.RESIGNED
+
+
+def _detect_name_orders(table: ParsedTable, mapping: MemberColumnMapping) -> dict[str, NameOrder]:
+    """Return by field key the order of each column that may hold persons' whole names."""
+    orders = {}
+    for index, key in enumerate(mapping.keys):
+        cells = (row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT])
+        if key == "name":
+            orders[key] = detect_name_order(filter(is_person_name, cells), table.headers[index])
+        elif key in WHOLE_NAME_KEYS or (key.startswith("contact.") and key.endswith(".name")):
+            orders[key] = detect_name_order(cells, table.headers[index], is_listed=key == "listed_name")
+    return orders

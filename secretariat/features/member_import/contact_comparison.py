@@ -17,8 +17,8 @@ from secretariat.features.member_import.member_update import (
     list_field_versions,
 )
 from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
-from secretariat.features.member_import.repeated_lines import is_same_value
 from secretariat.features.member_import.rows import Difference
+from secretariat.features.member_import.value_comparison import is_same_value
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.existing_member_values import (
     format_field_value,

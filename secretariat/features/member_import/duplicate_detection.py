@@ -20,14 +20,9 @@ from secretariat.features.member_import.exact_matching import (
 )
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEditsByParty
-from secretariat.features.member_import.repeated_lines import (
-    MemberImportMatches,
-    SuspectedDuplicate,
-    build_line_candidate,
-    flag_repeated_lines,
-    has_conflicting_values,
-    is_shortened_name,
-)
+from secretariat.features.member_import.matches import MemberImportMatches, SuspectedDuplicate, build_line_candidate
+from secretariat.features.member_import.repeated_lines import flag_repeated_lines
+from secretariat.features.member_import.value_comparison import has_conflicting_values, is_shortened_name
 from secretariat.features.members.rules.members import PartyKind
 
 _NEIGHBOURS = 5

@@ -16,16 +16,15 @@ from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEY
 from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEditsByParty
+from secretariat.features.member_import.matches import MemberImportMatches, SuspectedDuplicate
 from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
-from secretariat.features.member_import.repeated_lines import (
+from secretariat.features.member_import.rows import ImportDuplicateCandidate
+from secretariat.features.member_import.value_comparison import (
     ALL_DISTINGUISHING_KEYS,
     DISTINGUISHING_KEYS,
-    MemberImportMatches,
-    SuspectedDuplicate,
     has_conflicting_values,
     strip_leading_zeros,
 )
-from secretariat.features.member_import.rows import ImportDuplicateCandidate
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.former_identities import FormerIdentities

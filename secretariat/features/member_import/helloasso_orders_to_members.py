@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from secretariat.core.i18n import _
-from secretariat.features.member_import.rows import MemberImportSource
+from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords

@@ -29,6 +29,7 @@ from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
 from secretariat.features.member_import.column_summary import has_contact_detail_columns
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.duplicate_detection import match_drafts
@@ -67,6 +68,7 @@ from secretariat.features.member_import.known_member_warnings import (
 from secretariat.features.member_import.line_prices import LinePriceReader
 from secretariat.features.member_import.manual_edits import load_manual_edits
 from secretariat.features.member_import.match_evidence import iter_match_evidence
+from secretariat.features.member_import.matches import MemberImportMatches, SuspectedDuplicate, format_postcode_and_city
 from secretariat.features.member_import.member_comparison import (
     compare_with_member,
     describe_new_member,
@@ -79,19 +81,12 @@ from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY
 from secretariat.features.member_import.opt_out_list import match_opt_out_lines
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.parent_groups import resolve_parent_groups
-from secretariat.features.member_import.repeated_lines import (
-    MemberImportMatches,
-    SuspectedDuplicate,
-    format_postcode_and_city,
-    merge_repeated_draft,
-    strip_leading_zeros,
-)
+from secretariat.features.member_import.repeated_lines import merge_repeated_draft
 from secretariat.features.member_import.row_parser import MemberRowParser
 from secretariat.features.member_import.rows import (
     Difference,
     ImportDuplicateCandidate,
     ImportLine,
-    ImportMembers,
     ImportProposal,
     ImportReport,
     LazyLines,
@@ -103,6 +98,7 @@ from secretariat.features.member_import.rows import (
     get_default_payment_date,
 )
 from secretariat.features.member_import.total_rows import compute_stated_due, read_column_totals
+from secretariat.features.member_import.value_comparison import strip_leading_zeros
 from secretariat.features.member_import.wrong_file_detection import (
     build_no_name_error,
     drop_foreign_numbers,

@@ -13,7 +13,8 @@ from secretariat.db.change_journal import journal_change, journal_entry, unpack_
 from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft, load_previous_matches
 from secretariat.features.member_import.exact_matching import MemberIdentity
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.repeated_lines import (
+from secretariat.features.member_import.matches import (
+    CERTAIN_SCORE,
     MemberImportMatches,
     SuspectedDuplicate,
     build_line_candidate,
@@ -24,7 +25,6 @@ from secretariat.features.members.rules.members import PartyKind, State
 
 _MAX_LISTED_NAMES = 5
 _FULL_LIST_RATIO = 0.8  # a list with a smaller share of the active members is a partial list
-_CERTAIN_SCORE = 100
 
 
 def flag_deleted_members(
@@ -50,7 +50,7 @@ def flag_deleted_members(
         else:
             continue
         matches.doubts[index] = SuspectedDuplicate(
-            candidate=build_line_candidate(draft, _CERTAIN_SCORE), reason=reason, is_repeat=True
+            candidate=build_line_candidate(draft, CERTAIN_SCORE), reason=reason, is_repeat=True
         )
 
 

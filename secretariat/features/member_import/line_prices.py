@@ -16,6 +16,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_import.activity_cells import find_compound_names, split_activities
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
 from secretariat.features.member_import.club_columns import PRICE_ROLES, ColumnRole
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.exported_prices import propose_exported_prices
 from secretariat.features.member_import.exported_seasons import ExportedCells, load_exported_cells
@@ -23,6 +24,7 @@ from secretariat.features.member_import.family_links import FamilyLinks
 from secretariat.features.member_import.hookspecs import ListedMember, ListedOrders, ListedPayments, OrderedChoice
 from secretariat.features.member_import.import_groups import build_category_finder
 from secretariat.features.member_import.imported_lines import ImportedLines
+from secretariat.features.member_import.matches import MemberImportMatches
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.price_proposals import PriceProposals, find_section_prices
@@ -32,8 +34,7 @@ from secretariat.features.member_import.rate_matching import (
     RateMatcher,
     find_rate_by_price,
 )
-from secretariat.features.member_import.repeated_lines import MemberImportMatches
-from secretariat.features.member_import.rows import ImportMembers, RateQuestion
+from secretariat.features.member_import.rows import RateQuestion
 from secretariat.features.member_import.total_rows import find_column_prices
 from secretariat.features.members.fields.importable_fields import get_price_headers
 from secretariat.features.members.queries.dues_options import load_rate_names

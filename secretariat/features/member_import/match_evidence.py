@@ -9,7 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.features.member_import.member_update import (
     is_equivalent_value,
 )
-from secretariat.features.member_import.repeated_lines import is_same_value
+from secretariat.features.member_import.value_comparison import is_same_value
 from secretariat.features.members.fields.existing_member_values import (
     format_field_value,
 )

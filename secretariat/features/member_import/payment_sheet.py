@@ -14,8 +14,8 @@ from secretariat.core.total_row_detection import mentions_total
 from secretariat.features.member_import.amount_cells import is_blank, mark_means, parse_written_amounts
 from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.dues_columns import NAME_KEYS
-from secretariat.features.member_import.rows import MemberImportSource
 from secretariat.formats.table_reader import ParsedTable, Row, format_unread_sheets
 
 _SHEET_NAME = re.compile(r"(?:(?:suivi|detail|journal) (?:des )?)?(?:encaisse|paie|regle|verse)ments?(?: recus)?[ \d]*")

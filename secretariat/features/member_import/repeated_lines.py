@@ -3,64 +3,37 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping as Dictionary
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import date
-from itertools import zip_longest
 from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.core.name_recognition import LEGAL_FORMS
-from secretariat.core.postcode_lookup import matches_any_town
 from secretariat.core.text_normalization import is_same_name, name_key_from_normalized, normalize, split_words
 from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.image_answers import IMAGE_KEY
 from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
+from secretariat.features.member_import.matches import (
+    CERTAIN_SCORE,
+    MemberImportMatches,
+    SuspectedDuplicate,
+    build_line_candidate,
+)
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY
-from secretariat.features.member_import.rows import ImportDuplicateCandidate
+from secretariat.features.member_import.value_comparison import (
+    ALL_DISTINGUISHING_KEYS,
+    has_conflicting_values,
+    is_same_value,
+)
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
-from secretariat.features.members.rules.field_definitions import LOCATION, PERSONAL_ID, REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import LOCATION, REGISTRY_ID, list_fields_tagged
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import FullName
 
-# Fields that distinguish two namesakes at the same location, and at any location. An organisation's e-mail is not
-# among the former: it changes more often than a namesake appears next door.
-_IDENTIFIER_KEYS = list_fields_tagged(REGISTRY_ID, PERSONAL_ID)
-DISTINGUISHING_KEYS = {PartyKind.ORGANISATION: _IDENTIFIER_KEYS, PartyKind.PERSON: (*_IDENTIFIER_KEYS, "email")}
-ALL_DISTINGUISHING_KEYS = (*_IDENTIFIER_KEYS, *CONTACT_DETAIL_KEYS, "postcode", "city")
 _STATE_DATE_KEYS = ("state_since", "left_on")  # the first that is filled dates the state
 _PER_CONTACT_KEYS = frozenset((*CONTACT_DETAIL_KEYS, "contacts", IMAGE_KEY, NEWSLETTER_KEY, *LARGE_VALUE_KEYS))
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SuspectedDuplicate:
-    """Explain why a line may be a duplicate. With ``is_repeat``, the line is skipped by default."""
-
-    candidate: ImportDuplicateCandidate
-    reason: str
-    is_repeat: bool = False
-
-
-@dataclass(slots=True)
-class MemberImportMatches:
-    """Hold the match results by draft index. ``folded`` lines were merged into an earlier draft."""
-
-    party_ids: dict[int, int] = field(default_factory=dict)
-    doubts: dict[int, SuspectedDuplicate] = field(default_factory=dict)
-    folded: set[int] = field(default_factory=set)
-    repeated: dict[int, int] = field(default_factory=dict)
-    """Index of the earlier draft that a line repeats."""
-    namesakes: dict[int, int] = field(default_factory=dict)
-    """Index of the earlier organisation of the same name, for lines with no location or registry number."""
-    matched_by_user: set[int] = field(default_factory=set)
-    """Lines that the user once matched to a member although the names differ."""
-
-    def list_unmatched(self, drafts: Sequence[MemberImportDraft]) -> list[int]:
-        """Return the indexes of the valid lines that are not yet matched, flagged or merged."""
-        handled = self.party_ids.keys() | self.doubts.keys() | self.folded
-        return [index for index, draft in enumerate(drafts) if not draft.reasons and index not in handled]
 
 
 def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImportMatches) -> None:
@@ -92,7 +65,7 @@ def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImpo
             if not has_conflict and not _have_different_streets(draft, first):
                 reason = _("This line repeats line {line}.", line=first.line)
                 matches.doubts[index] = SuspectedDuplicate(
-                    candidate=build_line_candidate(first, 100), reason=reason, is_repeat=True
+                    candidate=build_line_candidate(first, CERTAIN_SCORE), reason=reason, is_repeat=True
                 )
                 matches.repeated[index] = other
                 _keep_earliest_joining_date(first, draft)
@@ -196,75 +169,11 @@ def _append_notes(values: dict[str, Any], notes: Sequence[str]) -> None:
 
 def _keep_earliest_joining_date(first: MemberImportDraft, draft: MemberImportDraft) -> None:
     """Keep the earlier joining date, since a file may hold a member's orders of several years."""
-    current = first.values.get("joined_on")
-    other = draft.values.get("joined_on")
-    if other and (current is None or other < current):
-        first.values["joined_on"] = other
+    first_day = first.values.get("joined_on")
+    day = draft.values.get("joined_on")
+    if day and (first_day is None or day < first_day):
+        first.values["joined_on"] = day
         first.is_ordered = draft.is_ordered
-
-
-def has_conflicting_values(
-    values: Dictionary[str, Any], other: Dictionary[str, Any], keys: Sequence[str], *, by_register: bool = True
-) -> bool:
-    """Return whether two records have different non-empty values for any of ``keys``.
-
-    With ``by_register``, different SIRENs also conflict.
-    """
-    siren = _get_siren(values)
-    other_siren = _get_siren(other)
-    if by_register and siren and other_siren and siren != other_siren:
-        return True
-
-    for key in keys:
-        value = values.get(key)
-        other_value = other.get(key)
-        if value and other_value and not is_same_value(key, value, other_value):
-            return True
-    return False
-
-
-def is_same_value(key: str, value: Any, other_value: Any) -> bool:
-    """Return whether two field values are equal, ignoring e-mail case, town spelling and leading zeros.
-
-    Spreadsheets strip the leading zeros of member numbers.
-    """
-    if value == other_value:
-        return True
-    if key == "email":
-        return bool(value.lower() == other_value.lower())
-    if key == "city":
-        return matches_any_town(value, (other_value,))
-    return key == "number" and strip_leading_zeros(value) == strip_leading_zeros(other_value)
-
-
-def is_shortened_name(name: str, other: str) -> bool:
-    """Return whether two names match word by word as prefixes, e.g. « Écume Carto » and « Écume Cartographie »."""
-    pairs = list(zip_longest(name.split(), other.split(), fillvalue=""))
-    return all(
-        min(left, right, key=len) and (left.startswith(right) or right.startswith(left)) for left, right in pairs
-    )
-
-
-def strip_leading_zeros(number: str) -> str:
-    """Return a member number without its leading zeros."""
-    return number.lstrip("0") or number
-
-
-def build_line_candidate(draft: MemberImportDraft, score: int) -> ImportDuplicateCandidate:
-    """Describe an earlier line as a possible duplicate of another line."""
-    return ImportDuplicateCandidate(
-        name=draft.name, place=format_postcode_and_city(draft.values), line=draft.line, score=score
-    )
-
-
-def format_postcode_and_city(values: dict[str, Any]) -> str:
-    """Format the location of an imported line, e.g. « 16000 Angoulême »."""
-    return f"{values.get('postcode', '')} {values.get('city', '')}".strip()
-
-
-def _get_siren(values: Dictionary[str, Any]) -> str:
-    """Return the SIREN, from its own field or from the start of the SIRET."""
-    return values.get("siren") or (values.get("siret") or "")[:9]
 
 
 def _adds_another_contact(draft: MemberImportDraft, first: MemberImportDraft) -> bool:

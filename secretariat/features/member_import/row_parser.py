@@ -4,23 +4,21 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Container, Iterator, Sequence
-from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from itertools import chain, repeat, starmap
 from typing import Any, Literal, NamedTuple
 
-from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
-from secretariat.core.name_recognition import is_person_name
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.column_summary import ImportColumnSummary
-from secretariat.features.member_import.couples import WHOLE_NAME_KEYS, split_couple_line
+from secretariat.features.member_import.column_summary import summarize_columns
+from secretariat.features.member_import.couples import split_couple_line
+from secretariat.features.member_import.date_cells import parse_date_cell, parse_partial_date
 from secretariat.features.member_import.imported_line_draft import (
     LARGE_VALUE_KEYS,
     MemberImportDraft,
@@ -52,46 +50,18 @@ from secretariat.features.members.fields.importable_fields import (
 )
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import PartyKind, State
-from secretariat.features.members.rules.name_parsing import NameOrder, detect_name_order
-from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable, Row
 from secretariat.formats.table_types import get_column_title
 from secretariat.importing.cells import (
     DITTO_MARKS,
-    SAMPLE_ROW_COUNT,
-    are_mixed_names,
     choose_phone_key,
     is_house_number,
 )
-from secretariat.importing.header_words import ORGANISATION_WORDS
 from secretariat.importing.headers import find_header_year, find_label_columns, get_vocabulary, normalize_header
 
 _ROWS_PER_BLOCK = 500
-_NO_DATES = frozenset(
-    (
-        "0001-01-01",
-        "0000-00-00",
-        "00/00/0000",
-        "01/01/0001",
-        "-",
-        "--",
-        "/",
-        "?",
-        "??",
-        "n/a",
-        "na",
-        "nc",
-        "n.c.",
-        "0/0/00",
-    )
-)
-_YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
-# « mars 2013 »; Excel shows « janv-15 »
-_MONTH = re.compile(r"(?P<month>[^\W\d_]{3,})\.?(?: (?P<year>(?:19|20)\d\d)|-(?P<short_year>\d\d))")
-_NUMBERED_MONTH = re.compile(r"(?P<month>0?[1-9]|1[0-2])[/.-](?P<year>(?:19|20)\d\d)", re.ASCII)
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
-_SERIAL_DATE_YEAR = 1905  # a spreadsheet reads « 2013 » in a date column as a day of 1905
-_SERIAL_DATE_ORIGIN = date(1899, 12, 30)
+_HOUSE_NUMBER_RANK = -1  # comes before the rest of the street
 _UNKNOWN_HEADER_RANK = 999
 _NOTHING = (
     "-",
@@ -163,13 +133,14 @@ class MemberRowParser:
         keys = [column.key for column in self._columns]
         self._label_columns = find_label_columns(table.headers)
         self._sorts_phones = keys.count("phone") > 1 or ("phone" in keys and bool(self._label_columns))
+        # Whether each column has a field of its own, which allows parsing column by column.
         self._is_one_to_one = len(set(keys)) == len(keys) and KEPT_AS_EXTRA not in keys and not self._sorts_phones
         self._titles = [mapping.get_extra_field_name(table, index) for index in range(len(mapping.keys))]
         self._address_groups = _group_address_columns(mapping.keys)
 
         has_only_persons = member_kind is MemberKind.PERSONS
         self._sections = ImportLineClassifier(table, mapping, members, names, has_only_persons=has_only_persons)
-        self._summary = _summarize_columns(table, mapping, has_only_persons=has_only_persons)
+        self._summary = summarize_columns(table, mapping, has_only_persons=has_only_persons)
 
         is_of_firms = "name" in keys and "function" in keys and not _OWN_RECORD_KEYS.isdisjoint(keys)
         self._firm_column = mapping.keys.index("name") if is_of_firms else None
@@ -455,7 +426,7 @@ class MemberRowParser:
         return first_email
 
     def _handle_invalid_cell(self, draft: MemberImportDraft, key: str, cell: str, error: UserError) -> None:
-        if day := self._parse_partial_date(key, cell):
+        if day := parse_partial_date(key, cell, self._today):
             draft.values[key] = day
             if key not in self._partial_date_keys:  # warn once, so as not to bury the other warnings
                 self._partial_date_keys.add(key)
@@ -465,28 +436,6 @@ class MemberRowParser:
                 draft.keep_in_notes(key, cell)
         else:
             draft.report_invalid_cell(key, cell, error)
-
-    def _parse_partial_date(self, key: str, cell: str) -> date | None:
-        """Return the date that a year, or a month and year, stands for in this field, or None."""
-        field = BY_KEY[key]
-        if field.day is None or field.tense is None:
-            return None
-        if _YEAR.fullmatch(cell):
-            return date(int(cell), *field.day)
-
-        match = _MONTH.fullmatch(cell) or _NUMBERED_MONTH.fullmatch(cell)
-        if match is None:
-            return None
-        if match["year"]:
-            year = int(match["year"])
-        else:  # the latest year with these two digits that is not in the future
-            year = self._today.year - (self._today.year - int(match["short_year"])) % 100
-
-        try:
-            first = parse_date(f"1 {match['month']} {year}", field.tense, self._today, require_year=True)
-        except InvalidDateError:
-            return None
-        return first if field.day == (1, 1) else add_months(first, 1) - timedelta(days=1)
 
     def _build_column_spec(self, index: int, key: str) -> _ColumnSpec:
         read = self._get_parser(get_base_field(key), index)
@@ -501,36 +450,9 @@ class MemberRowParser:
                 self.column_warnings.append(
                     _("In the column “{column}”, the month comes before the day.", column=title)
                 )
-                return lambda cell: self._parse_date_cell(swap_month_and_day(cell), tense)
-            return lambda cell: self._parse_date_cell(cell, tense)
+                return lambda cell: parse_date_cell(swap_month_and_day(cell), tense, self._today)
+            return lambda cell: parse_date_cell(cell, tense, self._today)
         return collapse_spaces if field.key == "departement" and self._is_caledonian else field.read
-
-    def _parse_date_cell(self, cell: str, tense: DateTense) -> date | None:
-        if cell.lower() in _NO_DATES or cell.startswith(("0001-01-01", "0000-00-00")):
-            return None
-        if _YEAR.fullmatch(cell):
-            raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=cell)
-        day = parse_date(cell, tense, self._today, require_year=True)
-        if day.year == _SERIAL_DATE_YEAR and tense is DateTense.ENTRY:
-            year = str((day - _SERIAL_DATE_ORIGIN).days)
-            raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=year)
-        return day
-
-
-def _summarize_columns(
-    table: ParsedTable, mapping: MemberColumnMapping, *, has_only_persons: bool
-) -> ImportColumnSummary:
-    summary = ImportColumnSummary.from_keys(
-        mapping.keys, _detect_name_orders(table, mapping), _infer_departure_state(table, mapping)
-    )
-    summary = replace(summary, has_only_persons=has_only_persons)
-    if "name" not in mapping.keys or summary.has_people or summary.has_kind or has_only_persons:
-        return summary
-
-    index = mapping.keys.index("name")
-    name_cells = [row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]
-    is_neutral = ORGANISATION_WORDS.isdisjoint(split_header_words(table.headers[index]))
-    return replace(summary, is_mixed=is_neutral and are_mixed_names(name_cells))
 
 
 def _find_status_columns(headers: Sequence[str], indexes: Sequence[int]) -> list[int]:
@@ -594,24 +516,6 @@ def _is_individual_member(values: dict[str, Any]) -> bool:
     return is_named and bool(values.keys() & {"number", "street"}) and not values.keys() & {"siret", "headcount"}
 
 
-def _infer_departure_state(table: ParsedTable, mapping: MemberColumnMapping) -> State:
-    """Return struck off or resigned, according to the header of the leaving date column."""
-    header = normalize_header(table.headers[mapping.keys.index("left_on")]) if "left_on" in mapping.keys else ""
-    return State.STRUCK_OFF if "radi" in header else State.RESIGNED
-
-
-def _detect_name_orders(table: ParsedTable, mapping: MemberColumnMapping) -> dict[str, NameOrder]:
-    """Return by field key the order of each column that may hold persons' whole names."""
-    orders = {}
-    for index, key in enumerate(mapping.keys):
-        cells = (row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT])
-        if key == "name":
-            orders[key] = detect_name_order(filter(is_person_name, cells), table.headers[index])
-        elif key in WHOLE_NAME_KEYS or (key.startswith("contact.") and key.endswith(".name")):
-            orders[key] = detect_name_order(cells, table.headers[index], is_listed=key == "listed_name")
-    return orders
-
-
 def _group_address_columns(keys: Sequence[str]) -> list[list[int]]:
     """Return the column indexes of each address if there are several. A street after a town starts a new one."""
     groups: list[list[int]] = [[]]
@@ -630,7 +534,7 @@ def _order_columns(table: ParsedTable, mapping: MemberColumnMapping) -> list[tup
 
     def rank(index: int, key: str) -> tuple[int, int]:
         if key == "street" and index in table.first_filled and is_house_number(table.first_filled[index].cells[index]):
-            return -1, index
+            return _HOUSE_NUMBER_RANK, index
         if BY_KEY[key].several is not MultiColumnMode.FILLED:
             return 0, index
         known = readings.get(normalize_header(table.headers[index]), ())

@@ -1,27 +1,19 @@
-"""Define the preview report of a member import and the command that runs it."""
+"""Define the preview report of a member import, with its questions and their answers."""
 
 from __future__ import annotations
 
 import enum
 from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import overload
 
 from secretariat.core.i18n import N_, _, document_language, for_document
-from secretariat.core.member_kind import MemberKind
-from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.column_detection import detect_column_mapping
-from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
-from secretariat.features.member_import.dues_columns import DuesColumnDetector
 from secretariat.features.member_import.imported_line_draft import build_line_key
-from secretariat.features.member_import.order_columns import OrderColumns
-from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
-from secretariat.formats.table_reader import ParsedTable
 from secretariat.formats.table_writer import write_table
 from secretariat.importing.values import ValueAnswers, ValueQuestion
 
@@ -49,60 +41,6 @@ class MemberImportAction(enum.StrEnum):
     CREATE = "create"
     MERGE = "merge"
     SKIP = "skip"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MemberImportSource:
-    """Hold a parsed file. ``digest`` hashes its bytes and sheet; ``was_imported`` means that both came before."""
-
-    file_name: str
-    digest: str
-    table: ParsedTable
-    mapping: MemberColumnMapping
-    was_imported: bool = False
-    custom_fields: tuple[str, ...] = ()
-    """Titles of the custom fields to which a column can be mapped."""
-    member_kind: MemberKind = MemberKind.BOTH
-    rate_names: tuple[str, ...] = ()
-    activity_names: tuple[str, ...] = ()
-    has_own_rates: bool = True
-    """False for a new association that has only the default category, so that the list's categories are its rates."""
-    currency: str = "EUR"
-    has_payment_sheet: bool = False
-    """Whether the last column holds the payments of another sheet."""
-    sheet_warning: str = ""
-    """Translated sentences on the lines of other sheets that are left out or added up."""
-    class_sheets: tuple[str, ...] = ()
-    """Names of the sheets that can be read as one list, this one included."""
-    sheet_column: int | None = None
-    """Position of the column that names each line's sheet; None unless they are read as one list."""
-
-    def detect_mapping(self) -> MemberColumnMapping:
-        """Detect the field of each column, as suits the association's kind of members."""
-        rate_names = self.rate_names if self.has_own_rates else ()
-        mapping = detect_column_mapping(self.table, self.custom_fields, self.member_kind, rate_names)
-        last = len(mapping.keys) - 1
-        if self.has_payment_sheet:
-            mapping = mapping.with_column(last, KEPT_AS_EXTRA)
-        if self.sheet_column is not None:
-            mapping = mapping.with_column(self.sheet_column, KEPT_AS_EXTRA, role=ColumnRole.INFORMATION)
-
-        lists_persons = self.member_kind.has_persons and "name" not in mapping.keys
-        lists_orders = "ordered_on" in mapping.keys or "order" in OrderColumns(self.table.headers).positions
-        if not lists_persons or lists_orders or not self.table.has_header:
-            return mapping
-
-        mapping = DuesColumnDetector(self.table, mapping, rate_names, self.activity_names).detect()
-        if self.has_payment_sheet:
-            # A « Payé » of the list itself is the total of these payments, not more money.
-            totals = {
-                position: ColumnRole.PAYMENT
-                for position, role in mapping.roles.items()
-                if role is ColumnRole.INSTALMENT
-            }
-            roles = {**mapping.roles, **totals, last: ColumnRole.INSTALMENT}
-            mapping = replace(mapping, roles=roles, asked=mapping.asked - {last})
-        return mapping
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -436,21 +374,6 @@ class ImportReport:
             reasons = line.reasons if line.status in (LineStatus.REFUSED, LineStatus.DOUBTFUL) else ()
             messages += [_("Line {line}: {reason}", line=line.line, reason=text) for text in (*reasons, *line.warnings)]
         return messages
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ImportMembers:
-    """Import the lines of a source. ``choices`` decides possible duplicates by ``ImportLine.key``.
-
-    With ``takes_doubtful``, undecided ones become new members unless they are repeats.
-    """
-
-    source: MemberImportSource
-    mapping: MemberColumnMapping
-    choices: Dictionary[int, MemberImportAction] = field(default_factory=dict)
-    takes_doubtful: bool = True
-    answers: ImportAnswers = field(default_factory=ImportAnswers)
-    may_set_amounts: bool = True
 
 
 class LazyLines(Sequence[ImportLine]):

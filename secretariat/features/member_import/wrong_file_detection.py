@@ -9,7 +9,8 @@ from secretariat.features.member_import.errors import NoNameColumnError, Stateme
 from secretariat.features.member_import.exact_matching import MemberIdentity
 from secretariat.features.member_import.hookspecs import TICKET_LIST_CHECKS
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.repeated_lines import MemberImportMatches, strip_leading_zeros
+from secretariat.features.member_import.matches import MemberImportMatches
+from secretariat.features.member_import.value_comparison import strip_leading_zeros
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY, REACH
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements.bank_keywords import are_statement_headers

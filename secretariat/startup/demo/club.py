@@ -39,7 +39,7 @@ from secretariat.features.meetings.demo.statutes import iter_customary_statutes
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.member_import.rows import ImportMembers
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.members.commands import (
     BulkChange,
     ChangeState,

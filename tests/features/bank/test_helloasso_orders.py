@@ -13,7 +13,7 @@ from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.ledger.rules.kinds import CategoryKey
-from secretariat.features.member_import.rows import ImportMembers
+from secretariat.features.member_import.commands import ImportMembers
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import prepare_with_dues
 

@@ -6,7 +6,8 @@ import pytest
 from xlsxwriter import Workbook
 
 from secretariat.application.facade import Application
-from secretariat.features.member_import.rows import ImportMembers, ImportReport
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.rows import ImportReport
 from tests.helpers.dues_sheets import create_school, format_dues
 
 TUESDAY = "Roy;Anne;60;60;01/02/1980;chq|Blin;Luc;60;20;03/04/1975"

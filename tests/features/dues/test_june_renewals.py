@@ -9,7 +9,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.meetings.queries.voters import load_voters
-from secretariat.features.member_import.rows import ImportMembers
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.members.queries.membership_cards import load_cards_draft
 from secretariat.features.members_tab.dashboard import load_member_figures
 from secretariat.features.members_tab.member_filter_evaluation import find_missing_member_fields

@@ -11,9 +11,10 @@ from sqlalchemy import event
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.errors import NoNameColumnError
 from secretariat.features.member_import.mapping_overrides import InvalidMemberMappingError
-from secretariat.features.member_import.rows import ImportMembers, LineStatus, MemberImportAction
+from secretariat.features.member_import.rows import LineStatus, MemberImportAction
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.formats.table_reader import UnreadableFileError

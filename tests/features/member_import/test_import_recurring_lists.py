@@ -12,8 +12,9 @@ import xlsxwriter
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.errors import NotMemberListError
-from secretariat.features.member_import.rows import ImportMembers, ImportReport, MemberImportAction
+from secretariat.features.member_import.rows import ImportReport, MemberImportAction
 from secretariat.features.members.commands import (
     AddMember,
     ChangeState,

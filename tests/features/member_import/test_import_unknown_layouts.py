@@ -8,8 +8,9 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.errors import NotMemberListError
-from secretariat.features.member_import.rows import ImportMembers, ImportReport, LineStatus, MemberImportAction
+from secretariat.features.member_import.rows import ImportReport, LineStatus, MemberImportAction
 from secretariat.features.members.commands import EditMember, SaveCategory
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import PartyKind, State

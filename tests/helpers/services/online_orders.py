@@ -6,7 +6,8 @@ from decimal import Decimal
 from typing import Any, NamedTuple
 
 from secretariat.application import Application
-from secretariat.features.member_import.rows import ImportAnswers, ImportMembers, ImportReport
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 
 Amount = Decimal | int | str

@@ -15,7 +15,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.club_columns import COLUMN_ROLE_LABELS, COMPANY_KEYS, ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.rows import MemberImportSource
+from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,
     FIELDS,

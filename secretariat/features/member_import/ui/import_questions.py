@@ -12,13 +12,13 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.money import get_currency
 from secretariat.features.member_import.amount_cells import split_priced_name
+from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.rows import (
     DepositQuestion,
     ImportProposal,
     ImportReport,
     ListedPaymentsSummary,
     ListedSeasonSummary,
-    MemberImportSource,
     RateAnswer,
     RateQuestion,
     get_default_payment_date,

@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QPushButton, QSizePolicy, QVBoxLayout, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.tones import Tone
+from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.rows import (
     STATUS_LABELS,
     ImportAnswers,
@@ -23,7 +24,6 @@ from secretariat.features.member_import.rows import (
     ImportReport,
     LineStatus,
     MemberImportAction,
-    MemberImportSource,
 )
 from secretariat.features.member_import.text import format_import_totals, format_totals_detail
 from secretariat.features.member_import.ui.column_questions import ImportColumnQuestions

@@ -15,13 +15,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import BankLinesRoute, MembersRoute
+from secretariat.features.member_import.commands import ImportMembers, MemberImportSource
 from secretariat.features.member_import.errors import NotMemberListError, TicketListError
-from secretariat.features.member_import.rows import (
-    ImportMembers,
-    ImportReport,
-    MemberImportAction,
-    MemberImportSource,
-)
+from secretariat.features.member_import.rows import ImportReport, MemberImportAction
 from secretariat.features.member_import.ui.import_columns_step import ImportColumnsStep
 from secretariat.features.member_import.ui.import_review import ImportReviewStep
 from secretariat.formats.pasted_list_to_tsv import convert_pasted_list

@@ -1,0 +1,88 @@
+"""Save the user's choices for a file's layout, and apply them to the next file that has it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.earlier_choices import MERGED_LINES_KEY, UNDECIDED_LINES_KEY
+from secretariat.features.member_import.imported_value_hashes import IMPORTED_HASHES_KEY
+from secretariat.features.member_import.importer import MemberImporter
+from secretariat.features.member_import.mapping_overrides import (
+    apply_saved_choices,
+    compute_layout_signature,
+)
+from secretariat.features.member_import.rate_matching import ACTIVITY_NAMES_KEY, RATE_NAMES_KEY
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.models import ImportMapping
+
+_MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported again
+
+
+def apply_saved_layout(
+    detected: MemberColumnMapping, saved: dict[str, Any], custom_titles: Collection[str]
+) -> MemberColumnMapping:
+    """Return a detected mapping changed by the choices that ``save_layout`` stored at the last import."""
+    keys = apply_saved_choices(saved["keys"], saved.get("told", saved["keys"]), detected)
+    custom_columns = {int(index): name for index, name in saved.get("own", {}).items() if name in custom_titles}
+
+    saved_roles = {int(index): ColumnRole(role) for index, role in saved.get("roles", {}).items()}
+    declined = set(saved.get("declined_roles", ()))
+    roles = {
+        index: role
+        for index, role in {**detected.roles, **saved_roles}.items()
+        if keys[index] == KEPT_AS_EXTRA and index not in declined
+    }
+
+    # Only the columns on which the user has not decided are asked about again.
+    undecided = {index for index, key in enumerate(keys) if key == KEPT_AS_EXTRA}
+    undecided -= {*saved_roles, *custom_columns, *declined}
+    return MemberColumnMapping(
+        keys=keys,
+        is_remembered=keys != detected.keys or bool(custom_columns) or roles != detected.roles,
+        records_dues=saved.get("records_dues"),
+        custom_columns=custom_columns,
+        roles=roles,
+        asked=frozenset(index for index in detected.asked if index in undecided),
+        schedule=detected.schedule & undecided,
+        activity_candidates={
+            index: roles[index] for index in undecided & roles.keys() & detected.activity_candidates.keys()
+        },
+    )
+
+
+def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporter) -> None:
+    """Save the mapping, file digest, user's matches and value hashes for the next file of the same layout."""
+    source = command.source
+    detected = source.detect_mapping()
+    signature = compute_layout_signature(source.table, detected)
+    row = unit.session.query(ImportMapping).filter_by(signature=signature).first()
+    saved = row.fields if row else {}
+
+    mapping = command.mapping
+    undecided = saved.get(UNDECIDED_LINES_KEY, {}) | {source.digest: importer.list_undecided_lines()}
+    fields: dict[str, Any] = {
+        "keys": list(mapping.keys),
+        "told": list(detected.keys),  # what was detected, to tell the user's changes from it
+        "records_dues": mapping.records_dues,
+        "own": {str(index): title for index, title in mapping.custom_columns.items()},  # the columns of custom fields
+        "roles": {str(index): str(role) for index, role in mapping.roles.items()},
+        "declined_roles": sorted(detected.roles.keys() - mapping.roles.keys()),
+        RATE_NAMES_KEY: saved.get(RATE_NAMES_KEY, {}) | importer.prices.rates.list_choices(),
+        ACTIVITY_NAMES_KEY: saved.get(ACTIVITY_NAMES_KEY, {}) | importer.prices.activities.list_choices(),
+        MERGED_LINES_KEY: saved.get(MERGED_LINES_KEY, {}) | importer.chosen_party_ids,
+        IMPORTED_HASHES_KEY: saved.get(IMPORTED_HASHES_KEY, {}) | importer.imported_hashes,
+        UNDECIDED_LINES_KEY: {digest: keys for digest, keys in undecided.items() if keys},
+        "digests": [row.source_digest, *saved.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else [],
+    }
+
+    digest = "" if importer.deciding.has_held_lines else source.digest  # the file will come again, with the answers
+    if row is None:
+        unit.add(ImportMapping(signature=signature, fields=fields, source_digest=digest))
+    else:
+        row.fields = fields
+        row.source_digest = digest
