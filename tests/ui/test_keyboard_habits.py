@@ -7,7 +7,7 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import MemberRoute
 from secretariat.features.members.commands import AddMember
 from secretariat.features.newsletter.rows import TenderRow
-from secretariat.features.newsletter.ui.blocks import TenderForm
+from secretariat.features.newsletter.ui.tenders import TenderForm
 from secretariat.features.volunteering.ui.page import GROUP
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.action_question import ActionQuestionDialog

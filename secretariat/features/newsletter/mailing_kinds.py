@@ -6,7 +6,8 @@ from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.newsletter import FEATURE
-from secretariat.features.newsletter.service import is_newsletter_opted_out, on_newsletter_queued
+from secretariat.features.newsletter.audience import is_newsletter_opted_out
+from secretariat.features.newsletter.issues import on_newsletter_queued
 from secretariat.features.newsletter.text import NEWSLETTER
 
 KINDS = (

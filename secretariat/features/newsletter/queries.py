@@ -1,11 +1,9 @@
-"""Load the current state of a weekly newsletter issue."""
+"""Load a weekly issue of the newsletter, with its blocks, tenders and newcomers."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, replace
-from datetime import date, datetime, time, timedelta
+from collections.abc import Collection
+from datetime import date, datetime, timedelta
 from hashlib import sha256
 from zoneinfo import ZoneInfo
 
@@ -13,35 +11,22 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.db.change_journal import journal_change, journal_entry, load_journal_history
+from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.queries import load_member_kind
-from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.events import load_event_rows
-from secretariat.features.events.rules.events import OCCUPYING_STATES, EventState, EventStatus, RegistrationState
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import UNSENT_STATES, MessageState
 from secretariat.features.mail.text.template_engine import render_subject
-from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
-from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.members.models import CompetenceDomain, Contact, Party, PartyDomain
-from secretariat.features.members.queries.addressees import (
-    AddressBook,
-    FamilyDirectory,
-    load_addressees,
-)
+from secretariat.features.members.models import CompetenceDomain, Party
 from secretariat.features.members.queries.consents import load_consent_states
-from secretariat.features.members.queries.season_members import load_members_on
-from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules.members import ContactRoleKind, Purpose, State
+from secretariat.features.members.rules.members import Purpose
+from secretariat.features.newsletter.audience import Audience, load_join_dates, load_newsletter_audience
 from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
-from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer, NewsletterProgrammeLine, TenderRow
+from secretariat.features.newsletter.programme import find_next_public_date, iter_cancelled_titles, load_programme
+from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer, TenderRow
 from secretariat.features.newsletter.rules import (
     PROGRAMME_HORIZON,
-    SECOND_PARENT_PURPOSE,
     STANDARD_BLOCKS,
     BlockKind,
     IssueState,
@@ -51,208 +36,7 @@ from secretariat.features.newsletter.rules import (
 )
 from secretariat.features.newsletter.text import NEWSLETTER
 
-_ADDRESSED_TO = (ContactRoleKind.COMMUNICATION, ContactRoleKind.CONVOCATIONS)
-_ANNOUNCED_EVENT_STATUSES = frozenset({EventStatus.OPEN, EventStatus.FULL})
-_UPCOMING_MEETING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
-_CALLED_OFF_STATES = (EventState.CANCELLED, EventState.POSTPONED)
-_YEAR = timedelta(days=365)
 _ACTIVE_EDIT_WINDOW = timedelta(minutes=5)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Audience:
-    """Hold the newsletter's readers on a date and the ids of their competence domains.
-
-    ``subscribed_contacts`` maps each person who subscribed individually to the member they work for. ``refusing`` holds
-    the members who opted out, and ``without_tenders`` the parties who opted out of tenders.
-    """
-
-    members: frozenset[int]
-    subscribed_contacts: Mapping[int, int]
-    refusing: frozenset[int]
-    without_tenders: frozenset[int]
-    domains: Mapping[int, frozenset[int]]
-
-    @property
-    def readers(self) -> frozenset[int]:
-        return self.members | self.subscribed_contacts.keys()
-
-    @property
-    def without_domains(self) -> frozenset[int]:
-        """Return the ids of the members without a competence domain, whom no call for tenders can reach."""
-        return frozenset(party_id for party_id in self.members if not self.domains.get(party_id))
-
-    def domains_of(self, party_id: int) -> frozenset[int]:
-        """Return the ids of a reader's competence domains. A contact has those of the employer."""
-        return self.domains.get(self.subscribed_contacts.get(party_id, party_id), frozenset())
-
-    def find_tender_readers(self, domain_ids: Collection[int]) -> frozenset[int]:
-        """Return the ids of the readers who accept calls for tenders and have one of these domains, if any."""
-        return frozenset(
-            party_id
-            for party_id in self.readers - self.without_tenders
-            if not domain_ids or not self.domains_of(party_id).isdisjoint(domain_ids)
-        )
-
-
-def _load_join_dates(session: Session, on: date) -> dict[int, date]:
-    """Load by party id when the active members of a date joined. Those who joined for next season read it already."""
-    join_dates = {}
-    for party_id, member in load_members_on(session, on).items():
-        joined_on = member.joined_on or date.min
-        if member.state is State.ACTIVE and not member.is_archived and joined_on <= on:
-            join_dates[party_id] = joined_on
-    return join_dates
-
-
-def load_newsletter_audience(session: Session, on: date) -> Audience:
-    """Load the newsletter's readers, opt-outs and competence domains on a date."""
-    members = frozenset(_load_join_dates(session, on))
-    consent_states = load_consent_states(session, Purpose.NEWSLETTER)
-    opted_out = {party_id for party_id, agrees in consent_states.items() if not agrees}
-    if opted_out:  # an address that unsubscribed gets no newsletter for a spouse or a child either
-        opted_out |= FamilyDirectory(session, on).find_mailbox_borrowers(opted_out)
-    refusing = members & opted_out
-
-    domains: dict[int, set[int]] = defaultdict(set)
-    for party_id, domain_id in session.execute(select(PartyDomain.party_id, PartyDomain.domain_id)):
-        domains[party_id].add(domain_id)
-
-    # Somebody who subscribed without being a member reads it as the contact of a member.
-    subscribed_contacts = {}
-    if agreed := {party_id for party_id, agrees in consent_states.items() if agrees} - members:
-        works_for = select(Contact.person_id, Contact.organisation_id).where(
-            Contact.person_id.in_(agreed), Contact.until.is_(None) | (Contact.until >= on)
-        )
-        subscribed_contacts = {person: member for person, member in session.execute(works_for) if member in members}
-
-    return Audience(
-        members=members - refusing,
-        subscribed_contacts=subscribed_contacts,
-        refusing=refusing,
-        without_tenders=frozenset(
-            party_id for party_id, agrees in load_consent_states(session, Purpose.TENDERS).items() if not agrees
-        ),
-        domains={party_id: frozenset(domain_ids) for party_id, domain_ids in domains.items()},
-    )
-
-
-def load_newsletter_recipients(session: Session, on: date, audience: Audience) -> dict[int, MemberAddressee]:
-    """Load the name and address of each reader, by party id.
-
-    An organisation is addressed through its communication contact if it has one.
-    """
-    recipients = load_addressees(session, on, _ADDRESSED_TO, audience.members)
-    for party_id, agrees in load_consent_states(session, SECOND_PARENT_PURPOSE).items():
-        child = recipients.get(party_id)
-        if not agrees and child and child.family:
-            recipients[party_id] = replace(child, family=replace(child.family, second_parent_email=""))
-
-    if not audience.subscribed_contacts:
-        return recipients
-    ids = {*audience.subscribed_contacts, *audience.subscribed_contacts.values()}
-    parties = {party.id: party for party in session.scalars(select(Party).where(Party.id.in_(ids)))}
-    book = AddressBook(session, on, ids)
-    for person_id, member_id in audience.subscribed_contacts.items():
-        recipients[person_id] = book.find_reader(parties[person_id], employer=parties[member_id])
-    return recipients
-
-
-def load_programme(
-    session: Session, first: date, now: datetime, left_out: Collection[str], ahead: timedelta = PROGRAMME_HORIZON
-) -> tuple[NewsletterProgrammeLine, ...]:
-    """Load the events and meetings from ``first`` to ``first + ahead``, earliest first.
-
-    Lines whose key is in ``left_out`` are marked as not chosen.
-    """
-    last = first + ahead
-    lines = []
-    for event in load_event_rows(session, first, last, now=now):
-        if event.status in _ANNOUNCED_EVENT_STATUSES and event.starts_on >= first:
-            key = _build_event_key(event.id)
-            line = NewsletterProgrammeLine(
-                key=key,
-                event_id=event.id,
-                on=event.starts_on,
-                at=event.starts_at.time(),
-                title=event.title,
-                is_chosen=key not in left_out,
-            )
-            lines.append(line)
-
-    coming = select(Meeting).where(Meeting.held_on.between(first, last), Meeting.state.in_(_UPCOMING_MEETING_STATES))
-    for meeting in session.scalars(coming):
-        key = _build_meeting_key(meeting.id)
-        line = NewsletterProgrammeLine(
-            key=key,
-            meeting_id=meeting.id,
-            on=meeting.held_on,
-            at=meeting.starts,
-            title=meeting.title,
-            is_chosen=key not in left_out,
-            is_for_all=meeting.kind in ASSEMBLIES,
-        )
-        lines.append(line)
-
-    return tuple(sorted(lines, key=lambda line: (line.on, line.at or time.min, line.title)))
-
-
-def _build_event_key(event_id: int) -> str:
-    return f"event:{event_id}"
-
-
-def _build_meeting_key(meeting_id: int) -> str:
-    return f"meeting:{meeting_id}"
-
-
-def find_next_public_date(session: Session, after: date, now: datetime) -> date | None:
-    """Return the date of the first event or general assembly in the year from ``after``, or None."""
-    return next((line.on for line in load_programme(session, after, now, (), _YEAR) if line.is_for_all), None)
-
-
-def iter_cancelled_titles(session: Session, first: date, since: datetime) -> Iterator[str]:
-    """Yield the titles of upcoming events and meetings that were cancelled or postponed since an instant."""
-    last = first + PROGRAMME_HORIZON
-    events = select(Event.title, Event.starts_at).where(Event.state.in_(_CALLED_OFF_STATES), Event.changed_at >= since)
-    yield from (
-        title
-        for title, starts_at in session.execute(events.order_by(Event.starts_at))
-        if first <= starts_at.date() <= last
-    )
-
-    cancelled = select(Meeting).where(Meeting.state == MeetingState.CANCELLED, Meeting.held_on.between(first, last))
-    for meeting in session.scalars(cancelled.order_by(Meeting.held_on)).all():
-        changes = load_journal_history(session, table=Meeting.__tablename__, row_id=meeting.id)
-        if any(change.at >= since and Meeting.state.key in change.changed for change in changes):
-            yield meeting.title
-
-
-def load_convened_by_meeting(
-    session: Session, lines: Collection[NewsletterProgrammeLine]
-) -> Mapping[str, frozenset[int]]:
-    """Load the ids of the parties convened to each meeting of the programme, by line key."""
-    ids = [line.meeting_id for line in lines if line.meeting_id is not None]
-    meetings = session.scalars(select(Meeting).where(Meeting.id.in_(ids))).all()
-    return {_build_meeting_key(meeting.id): load_convened_ids(session, meeting) for meeting in meetings}
-
-
-def load_programme_registrations(
-    session: Session, lines: Collection[NewsletterProgrammeLine]
-) -> Mapping[int, Mapping[str, Mapping[str, bool]]]:
-    """Load the registrations for the programme's events as ``{party id: {line key: {name: has place}}}``.
-
-    The flag is False for a person on the waiting list.
-    """
-    ids = [line.event_id for line in lines if line.event_id is not None]
-    states = OCCUPYING_STATES | {RegistrationState.WAITING}
-    query = select(Registration).where(Registration.event_id.in_(ids), Registration.state.in_(states))
-
-    registrations: dict[int, dict[str, dict[str, bool]]] = defaultdict(lambda: defaultdict(dict))
-    for row in session.scalars(query.order_by(Registration.id)):
-        key = _build_event_key(row.event_id)
-        for party_id in filter(None, (row.organisation_id, row.person_id)):
-            registrations[party_id][key][row.name] = row.state is not RegistrationState.WAITING
-    return registrations
 
 
 def find_issue(session: Session, week: date) -> Issue | None:
@@ -332,7 +116,7 @@ def load_block_rows(
             BlockRow,
             block,
             id=get_block_row_id(block.kind, block.id),
-            is_last_weeks=issue.week < week or block.version == 1,
+            is_last_weeks=issue.week < week or block.version == 1,  # a block starts as a copy of last week's
             typed_by=editors.get(block.id, ""),
         )
         for block in blocks
@@ -406,7 +190,7 @@ def load_newcomers(session: Session, since: date, on: date, readers: Audience) -
     """Load the active members who joined after ``since`` and consented to publication, sorted by name."""
     agreed = {party_id for party_id, agrees in load_consent_states(session, Purpose.PUBLICATION).items() if agrees}
     names = load_domain_names(session)
-    recent = [id_ for id_, joined_on in _load_join_dates(session, on).items() if joined_on > since and id_ in agreed]
+    recent = [id_ for id_, joined_on in load_join_dates(session, on).items() if joined_on > since and id_ in agreed]
     query = select(Party.id, Party.name, Party.city).where(Party.id.in_(recent)).order_by(Party.sort_key)
     return tuple(
         Newcomer(
@@ -416,7 +200,6 @@ def load_newcomers(session: Session, since: date, on: date, readers: Audience) -
             domains=tuple(domain for id_, domain in names.items() if id_ in readers.domains.get(party_id, ())),
         )
         for party_id, name, city in session.execute(query)
-        if party_id in agreed
     )
 
 
@@ -440,20 +223,12 @@ def load_issue_detail(
     previous_mailing = find_issue_mailing(session, Issue.week < week)
     since = previous_mailing.created_at.astimezone(zone) if previous_mailing else as_of - PROGRAMME_HORIZON
     coming = load_programme(session, first, as_of, latest.left_out if latest else ())
-    association = association_queries.load_association_detail(session).name
+    subject = _render_issue_subject(session, issue, week)
 
-    if sent:
-        state = IssueState.SENT
-    elif issue and issue.is_skipped:
-        state = IssueState.SKIPPED
-    else:
-        state = IssueState.DRAFT
-
-    template = (issue.subject if issue else "") or association_queries.load_template_subject(session, NEWSLETTER.name)
     return IssueDetail(
         week=week,
-        subject=render_subject(template, {"association": association, "week": str(week.isocalendar().week)}),
-        state=state,
+        subject=subject,
+        state=_get_issue_state(issue, sent),
         sent_at=as_of if sent else None,
         mailing_id=sent.id if sent else None,
         unsent_count=_count_unsent_messages(session, sent.id) if sent else 0,
@@ -467,6 +242,21 @@ def load_issue_detail(
         next_on=None if coming else find_next_public_date(session, first + PROGRAMME_HORIZON, as_of),
         dropped=() if sent else tuple(iter_cancelled_titles(session, first, max(since, as_of - timedelta(weeks=1)))),
     )
+
+
+def _render_issue_subject(session: Session, issue: Issue | None, week: date) -> str:
+    """Render the issue's own subject, or else the template's."""
+    association = association_queries.load_association_detail(session).name
+    template = (issue.subject if issue else "") or association_queries.load_template_subject(session, NEWSLETTER.name)
+    return render_subject(template, {"association": association, "week": str(week.isocalendar().week)})
+
+
+def _get_issue_state(issue: Issue | None, mailing: Mailing | None) -> IssueState:
+    if mailing is not None:
+        return IssueState.SENT
+    if issue is not None and issue.is_skipped:
+        return IssueState.SKIPPED
+    return IssueState.DRAFT
 
 
 def _count_unsent_messages(session: Session, mailing_id: int) -> int:

@@ -8,13 +8,16 @@ from datetime import date, datetime, time
 from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter.rules import BlockKind, IssueState
 
+NEW_TENDER_ID = 0
+"""Id of a ``TenderRow`` that only prefills the form, and is not saved yet."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockRow:
     """Describe one block of an issue. A block that is not ``is_on`` is omitted but not deleted.
 
-    ``id`` is negative for standard blocks. ``is_last_weeks`` is true if the block is unedited since the previous issue.
-    ``typed_by`` names the user who is editing it on another workstation.
+    ``id`` comes from ``rules.get_block_row_id``. ``is_last_weeks`` is true if the block is unedited since the previous
+    issue. ``typed_by`` names the user who is editing it on another workstation.
     """
 
     id: int
@@ -57,6 +60,10 @@ class TenderRow:
     domains: tuple[str, ...] = ()
     is_for_all: bool = False  # not when its domains have been deleted
     reader_count: int = 0
+
+    @property
+    def is_saved(self) -> bool:
+        return self.id != NEW_TENDER_ID
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

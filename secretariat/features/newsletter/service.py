@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date, timedelta
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import UNCHANGED
 from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _, document_language
@@ -19,27 +19,24 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.mail.addressees import build_addressee
-from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.mail.text.template_engine import compile_template
-from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
-from secretariat.features.members.queries.consents import load_consent_states
-from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter import queries
-from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
-from secretariat.features.newsletter.documents import NewsletterLetters
-from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
-from secretariat.features.newsletter.queries import (
+from secretariat.features.newsletter.audience import (
     Audience,
-    load_convened_by_meeting,
+    find_children_copied_to,
+    find_readers_by_email,
     load_newsletter_audience,
     load_newsletter_recipients,
-    load_programme_registrations,
 )
-from secretariat.features.newsletter.rows import BlockRow, EndedConsent, IssueDetail, TenderRow
+from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
+from secretariat.features.newsletter.documents import NewsletterLetters
+from secretariat.features.newsletter.issues import check_issue_not_sent, get_or_create_issue
+from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
+from secretariat.features.newsletter.programme import load_convened_by_meeting, load_programme_registrations
+from secretariat.features.newsletter.rows import NEW_TENDER_ID, BlockRow, EndedConsent, IssueDetail, TenderRow
 from secretariat.features.newsletter.rules import (
     REMINDER_WEEKDAY,
     SECOND_PARENT_PURPOSE,
@@ -61,14 +58,6 @@ class UnknownReaderError(NotFoundError):
     """Raised when an unsubscribe request comes from an address that receives no newsletter."""
 
 
-class IssueSentError(UserError):
-    """Raised on an attempt to change or resend an issue that was already sent."""
-
-
-class IssueChangedError(StaleRecordError):
-    """Raised when an announcement was cancelled, moved or added after the issue was loaded."""
-
-
 class NewsletterLettersActions(LetterServiceBase):
     """Build the letters of an issue and record unsubscriptions."""
 
@@ -86,10 +75,10 @@ class NewsletterLettersActions(LetterServiceBase):
             recipients = load_newsletter_recipients(session, on, readers)
 
             greeting = next(block.text for block in issue.blocks if block.kind is BlockKind.GREETING)
-            frame = self._load_letter_fields(unit, NEWSLETTER, recipients.values())
-            frame["stationery"] = fall_back_on_sending_address(unit, frame["stationery"])
+            letter_fields = self._load_letter_fields(unit, NEWSLETTER, recipients.values())
+            letter_fields["stationery"] = fall_back_on_sending_address(unit, letter_fields["stationery"])
             letters = NewsletterLetters(
-                **frame | {"subject": issue.subject, "body": greeting, "enclosures": ()},
+                **letter_fields | {"subject": issue.subject, "body": greeting, "enclosures": ()},
                 title=_("Newsletter"),
                 outbox_title=_("Newsletter, week {week}", week=issue.number),
                 about_table=Issue.__tablename__,
@@ -106,7 +95,7 @@ class NewsletterLettersActions(LetterServiceBase):
                     for reader in sorted(recipients.values(), key=lambda reader: reader.sort_key)
                 ),
             )
-            return letters.without_empty_letters(frame["body"])
+            return letters.without_empty_letters(letter_fields["body"])
 
     def process_unsubscribe_reply(self, content: bytes, *, is_automatic: bool = False) -> EndedConsent | None:
         """Withdraw the sender's consent if a raw e-mail unsubscribes from the newsletter or from tenders.
@@ -125,8 +114,8 @@ class NewsletterLettersActions(LetterServiceBase):
                 unit.workstation = ""
                 unit.is_undoable = False
             on = min(answer.on or date.max, self._today(unit))
-            parties = _find_readers_by_email(unit.session, answer.sender, self._today(unit))
-            children = _find_children_copied_to(unit.session, answer.sender)
+            parties = find_readers_by_email(unit.session, answer.sender, self._today(unit))
+            children = find_children_copied_to(unit.session, answer.sender)
             if not parties and not children:
                 raise UnknownReaderError(
                     N_("No newsletter recipient has the address “{address}”."), address=answer.sender
@@ -159,35 +148,6 @@ def _load_reader_domains(session: Session, readers: Audience) -> Mapping[int, fr
     }
 
 
-def _find_children_copied_to(session: Session, address: str) -> Sequence[Party]:
-    """Return the children whose second parent was sent copies at an address."""
-    copies = select(Message.relative_ids).where(Message.is_parent_copy, func.lower(Message.address) == address.lower())
-    child_ids: set[int] = set()
-    for relative_ids in session.scalars(copies):
-        child_ids.update(relative_ids or ())
-    return session.scalars(select(Party).where(Party.id.in_(child_ids)).order_by(Party.sort_key)).all()
-
-
-def _find_readers_by_email(session: Session, address: str, on: date) -> Sequence[Party]:
-    """Return the parties that were sent the newsletter at an address, or else the readers who have it."""
-    address = address.lower()
-    past_recipients = (
-        select(Message.party_id)
-        .join(Mailing, Mailing.id == Message.mailing_id)
-        .where(Mailing.kind == NEWSLETTER.name, func.lower(Message.address) == address)
-    )
-
-    works_for = select(Contact.organisation_id).join(Party, Party.id == Contact.person_id)
-    works_for = works_for.where((func.lower(Contact.email) == address) | (func.lower(Party.email) == address))
-    in_order = select(Party).order_by(Party.sort_key, Party.id)
-    if parties := session.scalars(in_order.where(Party.id.in_(past_recipients))).all():
-        return parties
-
-    readers = load_newsletter_audience(session, on).readers
-    by_address = in_order.where((func.lower(Party.email) == address) | Party.id.in_(works_for))
-    return [party for party in session.scalars(by_address) if party.id in readers]
-
-
 class NewsletterService(NewsletterLettersActions):
     """Manage the weekly issues, identified by their Monday, and the calls for tenders they announce.
 
@@ -207,10 +167,9 @@ class NewsletterService(NewsletterLettersActions):
         with self._store.read() as unit:
             today = self._today(unit)
             week = monday_of_week(today)
-            if (
-                today.weekday() < REMINDER_WEEKDAY
-                or queries.find_issue_mailing(unit.session, Issue.week < week) is None
-            ):
+            if today.weekday() < REMINDER_WEEKDAY:
+                return None
+            if queries.find_issue_mailing(unit.session, Issue.week < week) is None:
                 return None
             detail = self._load_detail(unit, week)
         return detail if detail.state is IssueState.DRAFT else None
@@ -246,7 +205,7 @@ class NewsletterService(NewsletterLettersActions):
             today = self._today(unit)
             names = queries.load_domain_names(unit.session).values()
         return TenderRow(
-            id=0,
+            id=NEW_TENDER_ID,
             title=title,
             link=link,
             answer_by=find_tender_deadline(text, today),
@@ -272,6 +231,7 @@ class NewsletterService(NewsletterLettersActions):
             if command.is_on is not UNCHANGED:
                 block.is_on = bool(command.is_on)
 
+            # There is no conflict if the stored text is the one that the user started from, the new one, or empty.
             expected_texts = {text.strip() for text in (command.over, command.text, "") if isinstance(text, str)}
             has_conflict = command.over is not None and block.text.strip() not in expected_texts
             if isinstance(command.text, str):
@@ -362,51 +322,6 @@ class NewsletterService(NewsletterLettersActions):
             issue = get_or_create_issue(unit, week)
             check_issue_not_sent(unit, issue)
             yield unit, issue
-
-
-def get_or_create_issue(unit: WriteUnit, week: date) -> Issue:
-    """Return the stored issue of a week, creating it from the previous issue if it does not exist."""
-    issue = queries.find_issue(unit.session, week)
-    if issue is None:
-        before = queries.find_latest_issue(unit.session, week)
-        blocks = queries.load_block_rows(unit.session, week)
-        issue = unit.add(Issue(week=week, left_out=before.left_out if before else []))
-        for position, row in enumerate(blocks):
-            unit.add(IssueBlock(**IssueBlock.column_values(row), issue_id=issue.id, position=position))
-    return issue
-
-
-def check_issue_not_sent(unit: WriteUnit, issue: Issue) -> None:
-    """Raise ``IssueSentError`` if the issue was sent or is queued."""
-    if queries.find_issue_mailing(unit.session, Issue.id == issue.id) is not None:
-        message = N_("The newsletter for week {week} has already been sent. Prepare next week’s.")
-        raise IssueSentError(message, week=issue.week.isocalendar().week)
-
-
-def is_newsletter_opted_out(outgoing: PendingMessage) -> bool:
-    """Return whether all recipients of a queued message have unsubscribed from the newsletter."""
-    purpose = SECOND_PARENT_PURPOSE if outgoing.is_parent_copy else Purpose.NEWSLETTER
-    consent_states = load_consent_states(outgoing.session, purpose)
-    return all(consent_states.get(party_id) is False for party_id in outgoing.party_ids)
-
-
-def on_newsletter_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
-    """Link a newsletter mailing to its issue when it enters the outbox.
-
-    Raises ``IssueSentError`` if the issue was already sent, and ``IssueChangedError`` if its announcements no longer
-    match ``stamp``.
-    """
-    issue = get_or_create_issue(unit, queries.parse_stamp_week(stamp))
-    unit.session.refresh(issue, with_for_update=True)  # another workstation may be sending it
-    check_issue_not_sent(unit, issue)
-    if queries.compute_issue_stamp(queries.load_issue_detail(unit.session, issue.week, unit.now)) != stamp:
-        raise IssueChangedError(
-            N_("The newsletter’s content has changed in the meantime. Read it again, then send it.")
-        )
-
-    mailing.about_table = Issue.__tablename__
-    mailing.about_id = issue.id
-    issue.is_skipped = False
 
 
 def _sanitize_picture(content: bytes) -> bytes:

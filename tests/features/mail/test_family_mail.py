@@ -19,7 +19,7 @@ from secretariat.features.mail.rules.message_states import MessageState, StaleRe
 from secretariat.features.members.commands import AddConsent, ChangeState, EditMember, NewGuardian
 from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.features.members_tab.ui.address_labels_dialog import load_address_labels
-from secretariat.features.newsletter.queries import load_newsletter_audience
+from secretariat.features.newsletter.audience import load_newsletter_audience
 from tests.helpers.club import create_club
 from tests.helpers.families import SENDER, Families, add_families, add_person, send_emails, write_to
 

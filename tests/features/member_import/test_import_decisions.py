@@ -19,7 +19,7 @@ from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import Channel, Purpose, State
-from secretariat.features.newsletter.queries import load_newsletter_audience
+from secretariat.features.newsletter.audience import load_newsletter_audience
 from secretariat.formats.table_reader import read_table
 from tests.helpers.club import create_club
 from tests.helpers.services.duplicates_sample import merge

@@ -11,7 +11,7 @@ from secretariat.features.member_import.text import format_import_totals
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.members import Purpose, State
-from secretariat.features.newsletter.queries import load_newsletter_audience
+from secretariat.features.newsletter.audience import load_newsletter_audience
 from tests.helpers.club import create_club
 from tests.helpers.services.import_files import counts, names
 

@@ -22,14 +22,10 @@ from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.documents import NewsletterLetters
+from secretariat.features.newsletter.issues import IssueChangedError, IssueSentError
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.rules import BlockKind, IssueState, standard_block_id
-from secretariat.features.newsletter.service import (
-    IssueChangedError,
-    IssueSentError,
-    NewsletterService,
-    UnknownReaderError,
-)
+from secretariat.features.newsletter.service import NewsletterService, UnknownReaderError
 from secretariat.formats.eml_writer import Attachment, ComposedMail, build_eml_bytes
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.proofreading import extract_pdf_text

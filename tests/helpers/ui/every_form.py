@@ -98,8 +98,8 @@ from secretariat.features.members_tab.ui.filter_controller import open_saved_lis
 from secretariat.features.members_tab.ui.headcount_dialog import open_headcount_dialog
 from secretariat.features.members_tab.ui.state_dialogs import open_departure_dialog
 from secretariat.features.newsletter.routes import NewsletterRoute
-from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
+from secretariat.features.newsletter.ui.tenders import TenderForm
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.press.ui import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute

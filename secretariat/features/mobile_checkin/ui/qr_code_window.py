@@ -6,8 +6,8 @@ from datetime import timedelta
 from functools import partial
 from typing import NamedTuple
 
-from PySide6.QtCore import QRect, Qt, QTimer, Signal
-from PySide6.QtGui import QCloseEvent, QGuiApplication, QImage, QKeyEvent, QPainter, QPaintEvent, QShowEvent
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QCloseEvent, QGuiApplication, QKeyEvent, QShowEvent
 from PySide6.QtNetwork import QAbstractSocket, QNetworkInterface
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
@@ -20,8 +20,8 @@ from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.events import EventRow, PromotedParticipant
 from secretariat.features.events.ui.shared.checkin_messages import build_promotion_message
 from secretariat.features.mobile_checkin.server import MobileCheckInServer
+from secretariat.features.mobile_checkin.ui.link_qr_code import CODE_SIDE, LinkQrCode
 from secretariat.net.local_web_server import is_local_address
-from secretariat.pdf.qr import QUIET_MODULES, qr_code
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
@@ -43,7 +43,6 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 REFRESH_INTERVAL_MS = 2_000
 _SILENT_AFTER = timedelta(seconds=30)
 _FIREWALL_ADVICE_AFTER = timedelta(minutes=1)
-_CODE_SIDE = 264
 _WIDTH = 760
 _HEIGHT = 410
 
@@ -84,40 +83,6 @@ def _is_usable(interface: QNetworkInterface) -> bool:
 def _set_preferred_height(*widgets: QWidget) -> None:
     for widget in widgets:
         widget.setSizePolicy(widget.sizePolicy().horizontalPolicy(), QSizePolicy.Policy.Preferred)
-
-
-class LinkQrCode(QWidget):
-    """Paint a link's QR code, black on white in any theme, with whole pixels per module."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.link = ""
-        self.setFixedSize(_CODE_SIDE, _CODE_SIDE)
-        self.setAccessibleName(_("QR code of the check-in link"))
-
-    def set_link(self, link: str) -> None:
-        """Show the QR code of a link, or nothing for an empty link."""
-        self.link = link
-        self.update()
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint the link's QR code in black on white, aligned on device pixels."""
-        if not self.link:
-            return
-
-        code = qr_code(self.link)
-        ratio = self.devicePixelRatioF()
-        image = QImage(code.bitmap, code.size, code.size, (code.size + 7) // 8, QImage.Format.Format_Mono)
-        image.setColorTable([0xFFFFFFFF, 0xFF000000])
-
-        whole = int(_CODE_SIDE * ratio)
-        side = whole // (code.size + 2 * QUIET_MODULES) * code.size
-
-        painter = QPainter(self)
-        painter.fillRect(self.rect(), Qt.GlobalColor.white)
-        painter.scale(1 / ratio, 1 / ratio)
-        painter.drawImage(QRect((whole - side) // 2, (whole - side) // 2, side, side), image)
-        painter.end()
 
 
 class _ServerHandle:
@@ -178,7 +143,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.title = label("", "title")
         self.until = label("", "small", wrap=True)
         self.code = LinkQrCode()
-        self.network = with_accessible_name(ComboField(), _("Network"), width=_CODE_SIDE)
+        self.network = with_accessible_name(ComboField(), _("Network"), width=CODE_SIDE)
         self.network.activated.connect(lambda _index: self._start_server())
 
         self.trouble = label("", "medium", tone="warn", wrap=True)

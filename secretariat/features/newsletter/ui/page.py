@@ -41,19 +41,17 @@ from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, TenderRow
 from secretariat.features.newsletter.rules import STANDARD_BLOCKS, WITH_FILE, BlockKind, IssueState
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.newsletter.ui.blocks import (
-    BlockFrame,
+from secretariat.features.newsletter.ui.blocks import BlockFrame, NewsletterBlockList
+from secretariat.features.newsletter.ui.generated_blocks import (
     NewcomersBlock,
-    NewsletterBlockList,
-    NewsletterTextField,
-    TendersBlock,
     UpcomingDatesBlock,
     format_newcomer_count,
     format_programme_summary,
-    get_clipboard_link,
 )
 from secretariat.features.newsletter.ui.issue_widgets import NewsletterIssueHeader, SentIssueFooter, SubjectField
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
+from secretariat.features.newsletter.ui.tenders import TendersBlock
+from secretariat.features.newsletter.ui.text_field import NewsletterTextField, get_clipboard_link
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
