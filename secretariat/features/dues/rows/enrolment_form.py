@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
 
 
@@ -20,6 +21,16 @@ class SeasonOffer:
     enrolled_ids: frozenset[int]
     can_enrol: bool  # none of them is enrolled, and some can be
     is_over: bool
+
+    @property
+    def discounts(self) -> set[Discount | None]:
+        """Return the members' distinct discounts, with None for those who have none."""
+        return {choice.discount for choice in self.choices.values()}
+
+    @property
+    def has_mixed_discounts(self) -> bool:
+        """Return whether the members' discounts differ, so that one field cannot show them."""
+        return len(self.discounts) > 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,6 +46,19 @@ class EnrolmentDraft:
     activity_names: Mapping[int, str]
     currency: str
     today: date
+
+    @property
+    def is_for_new_member(self) -> bool:
+        return not self.party_ids
+
+    @property
+    def is_for_several_members(self) -> bool:
+        return len(self.party_ids) > 1
+
+    @property
+    def next_year(self) -> int:
+        """Return the starting year of the season after ``year``, which is the other choice with ``asks_season``."""
+        return self.year + 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

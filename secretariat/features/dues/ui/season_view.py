@@ -141,16 +141,16 @@ class SeasonView(QWidget):
 
         self.activity = with_accessible_name(ComboField(), _("Activity"))
         self.activity.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
-        self.has_left = button(_("Record the departure…"), compact=True, on=self.record_departures)
+        self.departure_button = button(_("Record the departure…"), compact=True, on=self.record_departures)
         self.enrol = button(_("Renew"), on=self.enrol_selection)
-        self.has_paid = button(
+        self.paid_button = button(
             _("Has paid"), "secondary" if self._has_calls else "primary", icon="check", on=self.mark_selection_paid
         )
 
-        self.list.chips.add_widget(self.has_left)
-        for widget in (self.activity, self.enrol, self.has_paid):
+        self.list.chips.add_widget(self.departure_button)
+        for widget in (self.activity, self.enrol, self.paid_button):
             self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), widget)
-        for widget in (self.activity, self.enrol, self.has_left):
+        for widget in (self.activity, self.enrol, self.departure_button):
             widget.hide()
         self.list.columns.setVisible(self._has_calls)
         self.list.select_filter("all")
@@ -229,7 +229,7 @@ class SeasonView(QWidget):
         self.card.show_season(season)
         self.list.table.set_title(_("Dues {year}", year=season.label))
         self.list.set_rows(season.rows)
-        self._show_what_is_used(season)
+        self._show_relevant_controls(season)
 
         is_empty = self._is_empty(season)
         self._split.set_empty(is_empty)
@@ -239,7 +239,7 @@ class SeasonView(QWidget):
         elif is_first and self._has_calls:
             self._select_first_debtor()
 
-    def _show_what_is_used(self, season: SeasonList) -> None:
+    def _show_relevant_controls(self, season: SeasonList) -> None:
         """Show the filters, columns and offers that apply to a season, and hide the others."""
         totals = season.totals
         layout = self.list.table.column_layout
@@ -280,7 +280,8 @@ class SeasonView(QWidget):
     def _is_empty(self, season: SeasonList) -> bool:
         if self._has_calls:
             return not season.has_any_dues
-        return not (season.rows and season.has_rates) and len(season.labels) < 2
+        has_other_seasons = len(season.labels) > 1
+        return not (season.rows and season.has_rates) and not has_other_seasons
 
     def _show_empty_state(self, season: SeasonList) -> None:
         if not season.has_members:
@@ -329,7 +330,7 @@ class SeasonView(QWidget):
             if total := self.list.get_total_if_filtered():
                 count = ngettext("{count} member of {total}", "{count} members of {total}", len(members), total=total)
         self.list.footer.set_texts(count, *self._format_totals(members))
-        self.has_left.setVisible(self.list.chips.current() == TO_RENEW)
+        self.departure_button.setVisible(self.list.chips.current() == TO_RENEW)
 
     # Navigation
 
@@ -511,7 +512,8 @@ class SeasonView(QWidget):
 
     @needs(Permission.MONEY)
     def _add_past_season(self) -> None:
-        open_new_season_dialog(self, self._context, min(self.season.labels) - 1)
+        earlier_year = min(self.season.labels) - 1
+        open_new_season_dialog(self, self._context, earlier_year)
 
     @needs(Permission.MONEY)
     def enter_payment(self, party_id: int) -> None:
@@ -698,8 +700,10 @@ class SeasonView(QWidget):
         call = self.season.call
         if call is None:
             return actions
-        if call == self.season.calls[0] and call.starts_on <= self.season.on:
-            actions.append((_("Request next year’s dues"), partial(self.year_actions.call_year, call.year + 1)))
+        is_latest_call = call == self.season.calls[0]
+        if is_latest_call and call.starts_on <= self.season.on:
+            next_year = call.year + 1
+            actions.append((_("Request next year’s dues"), partial(self.year_actions.call_year, next_year)))
         if call.is_open and call.sent_on is None:
             actions.append((_("Mark the requests as sent"), self.year_actions.mark_sent))
         if call.is_open:

@@ -442,7 +442,7 @@ def test_a_read_only_file_disables_every_payment_button(window: MainWindow, home
         page.debts.card.pay,
         page.debts.inspector.pay,
         page.payments.entry_button,
-        page.season.has_paid,
+        page.season.paid_button,
         page.payments.inspector.cancel,
         get_members_page(window).inspector.payment,
     )

@@ -154,7 +154,7 @@ def test_marking_everybody_as_paid_records_each_rate_and_a_household_once(club: 
     assert club.totals() == (0, 130)
 
     club.view.list.table.selectAll()
-    club.view.has_paid.click()
+    club.view.paid_button.click()
     club.settle()
     dialog = club.page.findChild(MarkPaidDialog)
     assert dialog.title.text().split() == ["Paiement", "de", "130,00", "€"]
@@ -262,7 +262,7 @@ def test_everybody_who_did_not_renew_is_listed_and_can_leave_even_with_a_debt_or
 
     club.view.list.table.selectAll()
     club.context.choose = Mock(return_value=False)
-    club.click(club.view.has_left)
+    club.click(club.view.departure_button)
     assert club.statuses() == {}
     assert sum(row.earlier for row in club.view.season.rows) == 130
 
@@ -523,7 +523,7 @@ def test_one_cheque_takes_three_clicks(club: Club) -> None:
     club.qtbot.mouseClick(
         table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(table.model().index(0, 1)).center()
     )
-    club.click(club.view.has_paid)
+    club.click(club.view.paid_button)
     club.click(club.page.findChild(MarkPaidDialog).save_button)
     (payment,) = club.app.dues.payments()
     assert (payment.name, payment.amount, payment.method) == ("Alice Martin", 40, PaymentMethod.CHEQUE)
@@ -540,7 +540,7 @@ def test_children_may_share_a_cheque_which_the_slip_lists_under_their_guardian(
 
     club.view.list.search.setText("chevalier")
     club.view.list.table.selectAll()
-    club.click(club.view.has_paid)
+    club.click(club.view.paid_button)
     club.click(club.page.findChild(MarkPaidDialog).save_button)
 
     assert flat(club.context.choose.call_args.args[1].title) == "Un seul chèque ?"
@@ -581,7 +581,7 @@ def test_ticks_are_cleared_once_members_are_enrolled_or_have_paid(club: Club, ac
     for name in ("Alice", "Bruno")[:count]:
         tick(name)
 
-    club.click(club.view.enrol if action == "enrol" else club.view.has_paid)
+    club.click(club.view.enrol if action == "enrol" else club.view.paid_button)
     if action == "form":
         club.click(open_form_from_dialog(club).record)
     else:

@@ -1,4 +1,8 @@
-"""Provide the fields of an enrolment, with their running total, for its dialog and for a new member's form."""
+"""Provide the fields of an enrolment, with their running total.
+
+They serve three forms: that of a new member, the dialog of one member, and the dialog of several, in which a field that
+is left alone keeps each member's own value.
+"""
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
@@ -6,7 +10,6 @@ from datetime import date
 from decimal import Decimal
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QButtonGroup, QRadioButton, QWidget
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -18,6 +21,7 @@ from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.rates import propose_rate_for_age
+from secretariat.features.dues.ui.shared.season_field import SeasonField
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.discounts import Discount
@@ -25,7 +29,6 @@ from secretariat.features.members.ui.shared.dues_option_fields import Activities
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -33,38 +36,7 @@ from secretariat.ui.widgets.value_edits import MoneyEdit
 
 QuotedCommand = SaveEnrolment | AddMember
 
-
-class SeasonField(QWidget):
-    """Offer one radio button per season. The value is its starting year, or None until one is chosen."""
-
-    value_changed = Signal(int)
-
-    def __init__(self, labels: Mapping[int, str]) -> None:
-        super().__init__()
-        self._labels = labels
-        self._group = QButtonGroup(self)
-        self.buttons = {year: QRadioButton(text) for year, text in labels.items()}
-
-        layout = FlowLayout(self, spacing=16)
-        for year, radio in self.buttons.items():
-            layout.addWidget(radio)
-            self._group.addButton(radio, year)
-        self.setFocusProxy(self.buttons[max(labels)])
-        self._group.idClicked.connect(self.value_changed)
-
-    def value(self) -> int | None:
-        return self._group.checkedId() if self._group.checkedButton() else None
-
-    def set_value(self, year: int | None) -> None:
-        self._group.setExclusive(False)  # an exclusive group cannot be cleared
-        for offered, radio in self.buttons.items():
-            radio.setChecked(offered == year)
-        self._group.setExclusive(True)
-
-    def show_amounts(self, amounts: Mapping[int, str]) -> None:
-        """Write amounts beside the seasons, by starting year."""
-        for year, text in self._labels.items():
-            self.buttons[year].setText(f"{text} ({amounts[year]})" if year in amounts else text)
+_SAME_RATE = None  # the option « No change », and the ``category_id`` of an edit that keeps each member's rate
 
 
 class EnrolmentFields(QObject):
@@ -87,8 +59,8 @@ class EnrolmentFields(QObject):
         self.quote: EnrolmentQuote | None = None
 
         rates: list[tuple[int | None, str]] = list(draft.rate_names.items())
-        if len(draft.party_ids) > 1:
-            rates.insert(0, (None, _("No change")))
+        if draft.is_for_several_members:
+            rates.insert(0, (_SAME_RATE, _("No change")))
         offered_ids = {id_ for offer in draft.seasons.values() for id_ in offer.activity_prices}
         currency = get_currency(draft.currency)
 
@@ -107,18 +79,18 @@ class EnrolmentFields(QObject):
     def add_season(self) -> None:
         """Add the choice of the season. A new member's total names it anyway, so a lone season is hidden there."""
         field = self._form.add("season_year", _("Season"), self.season, missing=_("Choose the season."))
-        if len(self._draft.seasons) == 1 and not self._draft.party_ids:
+        if len(self._draft.seasons) == 1 and self._draft.is_for_new_member:
             field.hide()
 
     def add_rate(self, title: str, span: int, help_text: str = "") -> None:
-        self._form.add("category_id", title, self.rate, span, required=not self._draft.party_ids, help=help_text)
+        self._form.add("category_id", title, self.rate, span, required=self._draft.is_for_new_member, help=help_text)
 
     def add_activities(self) -> None:
         if self.activities.boxes:
             self._form.add("activity_ids", _("Activities"), self.activities)
 
     def add_discount(self) -> None:
-        help_text = _("Enter 0 to remove all their discounts.") if len(self._list_discounts()) > 1 else ""
+        help_text = _("Enter 0 to remove all their discounts.") if self.offer.has_mixed_discounts else ""
         self._form.add("discount", _("Discount"), self.discount, help=help_text)
 
     def add_amount(self, span: int) -> None:
@@ -144,31 +116,30 @@ class EnrolmentFields(QObject):
 
     def read_edit(self, year: int) -> EnrolmentEdit:
         """Return what the user has changed, as it applies to the season that starts in ``year``."""
-        choices = self.offer.choices.values()
-        category_id = self.rate.value()
-        if {choice.category_id for choice in choices} == {category_id}:
-            category_id = None
-
         ticked_ids = frozenset(self.activities.value())
-        common_ids, taken_ids = _compare_activities([choice.activity_ids for choice in choices])
+        common_ids, taken_ids = _compare_activities([choice.activity_ids for choice in self.offer.choices.values()])
         return EnrolmentEdit(
-            category_id=category_id,
+            category_id=self._read_rate(),
             added_ids=(ticked_ids - common_ids).intersection(self._draft.seasons[year].activity_prices),
             removed_ids=taken_ids - ticked_ids - self.activities.get_mixed_ids(),
             discount=self._read_discount(year),
         )
 
+    def _read_rate(self) -> int | None:
+        """Return the id of the chosen rate, or ``_SAME_RATE`` if all the members have it already."""
+        rate_id: int | None = self.rate.value()
+        former_ids = {choice.category_id for choice in self.offer.choices.values()}
+        return _SAME_RATE if former_ids == {rate_id} else rate_id
+
     def _read_discount(self, year: int) -> Discount | Unchanged | None:
+        """Return the discount for the season that starts in ``year``, None to remove theirs, or ``UNCHANGED``."""
         discount = self.discount.value()
-        former = self._list_discounts()
-        if former == {discount} or (len(former) > 1 and not self.discount.number.text().strip()):
+        is_left_blank = not self.discount.number.text().strip()
+        if self.offer.discounts == {discount} or (self.offer.has_mixed_discounts and is_left_blank):
             return UNCHANGED
         if discount is not None and discount.year is not None:
             return replace(discount, year=year)
         return discount
-
-    def _list_discounts(self) -> set[Discount | None]:
-        return {choice.discount for choice in self.offer.choices.values()}
 
     # Showing a season
 
@@ -208,7 +179,7 @@ class EnrolmentFields(QObject):
         self.offer = offer
         prices = dict(offer.activity_prices)
         if self.season.value() is None and self._draft.asks_season:
-            prices = {**self._draft.seasons[self._draft.year + 1].activity_prices, **prices}
+            prices = {**self._draft.seasons[self._draft.next_year].activity_prices, **prices}
 
         self.activities.show_prices({id_: self._format(price) for id_, price in prices.items()})
         self.discount.set_season(offer.period)
@@ -220,13 +191,12 @@ class EnrolmentFields(QObject):
             return
 
         rate_ids = {choice.category_id for choice in choices}
-        self.rate.set_value(rate_ids.pop() if len(rate_ids) == 1 else None)
+        self.rate.set_value(rate_ids.pop() if len(rate_ids) == 1 else _SAME_RATE)
         common_ids, taken_ids = _compare_activities([choice.activity_ids for choice in choices])
         self.activities.set_value(common_ids, taken_ids - common_ids)
 
         if isinstance(edit.discount, Unchanged):
-            discounts = self._list_discounts()
-            self.discount.set_value(discounts.pop() if len(discounts) == 1 else None)
+            self.discount.set_value(None if self.offer.has_mixed_discounts else self.offer.discounts.pop())
 
     # The running total
 
@@ -234,7 +204,7 @@ class EnrolmentFields(QObject):
         app = self._context.app
         years = {self.offer.period.year}
         if self._draft.asks_season:
-            years |= {self._draft.year, self._draft.year + 1}
+            years |= {self._draft.year, self._draft.next_year}
         try:
             commands = {year: self._build_command(year) for year in years}
         except UserError as error:
@@ -251,26 +221,29 @@ class EnrolmentFields(QObject):
             known = {year: quote for year, quote in quotes.items() if isinstance(quote, EnrolmentQuote)}
             self.season.show_amounts({year: self._format(quote.after) for year, quote in known.items()})
 
-        quote = quotes.get(self.season.value() or 0)
-        self.quote = quote if isinstance(quote, EnrolmentQuote) else None
-        if self.quote is not None and not self.quote.has_price:
-            self.total.set_result("info", "")
-        elif self.quote is not None:
-            self._show_total(self.quote)
+        year = self.season.value()
+        outcome = None if year is None else quotes.get(year)
+        self.quote = outcome if isinstance(outcome, EnrolmentQuote) else None
+        if outcome is None:
+            self.total.set_result("warn", _("Choose the season."))
+        elif isinstance(outcome, UserError):
+            self.total.set_result("warn", str(outcome))
+        elif outcome.has_price:
+            self._show_total(outcome)
         else:
-            self.total.set_result("warn", str(quote or _("Choose the season.")))
+            self.total.set_result("info", "")
 
         self._form.fields["amount"].setVisible(self._can_set_amount() or bool(self.amount.text()))
         self.updated.emit()
 
     def _can_set_amount(self) -> bool:
-        if self.quote is None or len(self._draft.party_ids) > 1:
+        if self.quote is None or self._draft.is_for_several_members:
             return False
         return self.quote.is_protected or self.offer.can_enrol or bool(self.offer.enrolled_ids)
 
     def _show_total(self, quote: EnrolmentQuote) -> None:
         amount = self._format(quote.after)
-        if quote.is_shared and len(self._draft.party_ids) <= 1:
+        if quote.is_shared and not self._draft.is_for_several_members:
             text = _("Household’s total for {year}: {amount}", year=self.offer.period.label, amount=amount)
         else:
             text = _("Total for {year}: {amount}", year=self.offer.period.label, amount=amount)
@@ -285,7 +258,7 @@ class EnrolmentFields(QObject):
     def _warn_of_replaced_discounts(self) -> str:
         """Say that a group's discount takes the place of some that the form cannot show, or return nothing."""
         discount = self._read_discount(self.offer.period.year)
-        if len(self._list_discounts()) < 2 or not isinstance(discount, Discount):
+        if not self.offer.has_mixed_discounts or not isinstance(discount, Discount):
             return ""
 
         count = sum(choice.discount not in (None, discount) for choice in self.offer.choices.values())
@@ -301,7 +274,8 @@ class EnrolmentFields(QObject):
         season = self.offer.period.label
         if quote.cancels_invoice:
             return _("Changing an invoiced due cancels its invoice by a credit note.")
-        if self.offer.enrolled_ids == self.offer.choices.keys():
+        is_everybody_enrolled = self.offer.enrolled_ids == self.offer.choices.keys()
+        if is_everybody_enrolled:
             return ""
         if self.offer.enrolled_ids:
             return _(

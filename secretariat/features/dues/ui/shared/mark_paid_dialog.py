@@ -97,7 +97,8 @@ def _load_proposal(
 
     plan = app.dues.preview_mark_paid(party_ids, year, choices)
     if seasons and not plan.charges:  # nothing is left to pay for the running season
-        year = seasons[-1].year
+        _running, following = seasons
+        year = following.year
         plan = app.dues.preview_mark_paid(party_ids, year, choices)
 
     return _Proposal(
@@ -138,6 +139,7 @@ class MarkPaidDialog(ModalDialog):
         self._proposal = proposal
         self._past_on: date | None = None  # the payment's date, if it is old enough to choose the season
         self._has_chosen_season = False
+        self._can_save = False
 
         if proposal.seasons:
             options = [(str(season.year), season.label) for season in proposal.seasons]
@@ -161,7 +163,7 @@ class MarkPaidDialog(ModalDialog):
         self.save_button = self.add_form_buttons(pgettext("payment", "Record"), on=self.submit, is_default=True)
 
         self._show_plan(proposal.plan)
-        if proposal.asks_date and self.form.isEnabled():
+        if proposal.asks_date and self._has_money_to_date:
             self.paid_on.setFocus()
         else:
             self.save_button.setFocus()
@@ -180,9 +182,14 @@ class MarkPaidDialog(ModalDialog):
         self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=missing, help=hint)
         self.form.submitted.connect(self.submit)
 
+    @property
+    def _has_money_to_date(self) -> bool:
+        """Return whether something is paid. If not, the method and the date are disabled."""
+        return self._plan.total > 0
+
     def submit(self) -> None:
         """Record the payments and close, or show why they were refused."""
-        if not self.save_button.isEnabled():
+        if not self._can_save:
             return
         if not self._plan.total and self.paid_on.value() is None:  # no money to date, and the field is disabled
             self.paid_on.set_value(self._context.today())
@@ -225,9 +232,14 @@ class MarkPaidDialog(ModalDialog):
         for box in self.housemate_boxes.values():
             set_shown(box, self._choices.with_season)
 
-        self.form.setEnabled(plan.total > 0)
+        self.form.setEnabled(self._has_money_to_date)
         set_shown(self.full_form_link, len(plan.names) == 1)
-        self.save_button.setEnabled(bool(plan.charges))
+        self._set_can_save(bool(plan.charges))
+
+    def _set_can_save(self, can_save: bool) -> None:
+        """Allow saving, or forbid it while there is nothing to pay or the amount is being computed."""
+        self._can_save = can_save
+        self.save_button.setEnabled(can_save)
 
     def _add_boxes(self, plan: FullPaymentPlan) -> None:
         if plan.debts and plan.season_years:
@@ -285,7 +297,7 @@ class MarkPaidDialog(ModalDialog):
                 self._reload()
 
         self._past_on = past_on
-        self.save_button.setEnabled(False)
+        self._set_can_save(False)
         if past_on is None:
             show(None)
         else:
@@ -311,7 +323,7 @@ class MarkPaidDialog(ModalDialog):
         with_season = self.season_box is None or self.season_box.isChecked()
         choices = replace(self._choices, left_out_ids=left_out_ids, debt_years=debt_years, with_season=with_season)
         self._choices = choices
-        self.save_button.setEnabled(False)
+        self._set_can_save(False)
         preview = partial(self._context.opened.dues.preview_mark_paid, self._party_ids, self._year, choices)
 
         def show(plan: FullPaymentPlan) -> None:
