@@ -92,7 +92,7 @@ def test_minutes_open_already_generated_and_typed_text_is_saved_after_a_pause(
 
     write_below(view, user, HUGO, "Il s’excuse.")
     assert "au vote. Il s’excuse. [15 h 30] **Deuxième" in flat(read_rendered_minutes(app, meeting))
-    assert view.outline.saved.whole_text().startswith("Enregistré à ")
+    assert view.outline.save_status.whole_text().startswith("Enregistré à ")
 
     user.press("Return")
     user.type("- un")
@@ -480,7 +480,7 @@ def test_text_is_kept_as_a_local_draft_while_saving_fails(
         patch.setattr(Store, "write", fail_to_write)
         write_below(view, user, HUGO, "Un")
     assert "Un" in (context.drafts.get(f"minutes:{meeting}") or {})["body"]
-    assert view.outline.saved.whole_text() == "Enregistré seulement sur cet ordinateur"
+    assert view.outline.save_status.whole_text() == "Enregistré seulement sur cet ordinateur"
 
     user.type(" mot")
     user.wait(600)

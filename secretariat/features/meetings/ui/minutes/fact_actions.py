@@ -37,8 +37,6 @@ from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKi
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
-from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
 from secretariat.features.meetings.ui.minutes.annex_dialogs import open_annex_dialog, open_annex_title_dialog
 from secretariat.features.meetings.ui.minutes.attendance_dialogs import (
     open_missed_checkin_dialog,
@@ -47,13 +45,32 @@ from secretariat.features.meetings.ui.minutes.attendance_dialogs import (
 )
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter
 from secretariat.features.meetings.ui.minutes.convocation_dialogs import correct_convocation
+from secretariat.features.meetings.ui.minutes.decision_dialog import open_decision_dialog
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
+from secretariat.features.meetings.ui.minutes.mandate_end_dialog import open_mandate_end_dialog
 from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
 from secretariat.features.meetings.ui.minutes.note_dialog import open_note_dialog
 from secretariat.features.meetings.ui.minutes.opening_dialog import open_opening_dialog
 from secretariat.features.meetings.ui.minutes.pause_dialog import open_pause_dialog
+from secretariat.features.meetings.ui.minutes.resolution_text_dialog import open_resolution_text_dialog
+from secretariat.features.meetings.ui.minutes.sentence_dialogs import (
+    open_movement_sentence_dialog,
+    open_pause_sentence_dialog,
+)
 from secretariat.features.meetings.ui.minutes.suggestion_list import MinutesSuggestion
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.features.meetings.ui.minutes.topic_dialog import open_topic_dialog
+from secretariat.features.meetings.ui.minutes.vote_corrections import (
+    Correction,
+    iter_election_corrections,
+    iter_resolution_corrections,
+)
+from secretariat.features.meetings.ui.minutes.vote_dialog_parts import format_resolution_label
+from secretariat.features.meetings.ui.minutes.vote_dialogs import (
+    open_minutes_election_dialog,
+    open_result_dialog,
+    open_vote_count_dialog,
+)
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -81,7 +98,7 @@ _FIELD_BY_MISSING_ITEM = {  # by the untranslated message of the check
 _CursorAction = Callable[[MinutesLocation], object]
 
 
-def _offer_only(action: _CursorAction) -> list[votes.Correction]:
+def _offer_only(action: _CursorAction) -> list[Correction]:
     """Return a single correction. It needs no label, since it opens without a choice."""
     return [("", action)]
 
@@ -102,13 +119,13 @@ def _list_all_resolutions(page: MinutesEditorData) -> list[ResolutionFact]:
     return [resolution for item in page.facts.all_items for resolution in item.resolutions]
 
 
-def _list_resolution_corrections(fact: ResolutionFact, *, is_meeting_open: bool) -> list[votes.Correction]:
-    open_text = partial(votes.open_resolution_text_dialog, fact=fact)
-    corrections: list[votes.Correction] = [(_("Text of the resolution"), open_text)]
+def _list_resolution_corrections(fact: ResolutionFact, *, is_meeting_open: bool) -> list[Correction]:
+    open_text = partial(open_resolution_text_dialog, fact=fact)
+    corrections: list[Correction] = [(_("Text of the resolution"), open_text)]
     if fact.text and not fact.presented_text:
         corrections.append((_("Text changed in the meeting"), partial(open_text, is_changed=True)))
     if not is_meeting_open:
-        corrections += votes.iter_resolution_corrections(fact)
+        corrections += iter_resolution_corrections(fact)
     return corrections
 
 
@@ -193,7 +210,7 @@ class MinutesFactActions(QObject):
     def _correct_vote_count(self, fact: ResolutionFact, edit: FieldEdit) -> None:
         location = self._save_and_locate_cursor()
         if fact.is_typed_up or (fact.instant is not None and not _is_meeting_open(location.page)):
-            votes.open_vote_count_dialog(location, fact).continue_edit(edit)
+            open_vote_count_dialog(location, fact).continue_edit(edit)
         else:
             self.correct_current_fact()
 
@@ -201,7 +218,7 @@ class MinutesFactActions(QObject):
         def enter(item_id: int) -> None:
             self._text.go_to_new_fact(build_entry_key(MinutesEntryKind.ITEM, item_id))
 
-        typed_up.open_topic_dialog(location).saved.connect(enter)
+        open_topic_dialog(location).saved.connect(enter)
 
     @needs(Permission.SECRETARIAT)
     def move_topic(self, item_id: int, position: int) -> None:
@@ -214,7 +231,7 @@ class MinutesFactActions(QObject):
         """Open the boxes of the vote or election under the cursor, if it has no result yet."""
         entry = self._text.current_fact()
         if entry is not None and is_result_missing(entry.fact):
-            self._run_at_cursor(partial(votes.open_result_dialog, fact=entry.fact))
+            self._run_at_cursor(partial(open_result_dialog, fact=entry.fact))
 
     def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
         """Set the facts to work on and return the additions that can be inserted into the text."""
@@ -247,8 +264,8 @@ class MinutesFactActions(QObject):
         additions: tuple[tuple[str, str, str, _CursorAction, bool], ...] = (
             ("N", _("New item"), "plus", self._add_topic, can_type_up),
             ("V", _("Vote"), "vote", self._add_vote, can_type_up),
-            ("E", _("Election"), "usercheck", votes.open_minutes_election_dialog, can_type_up),
-            ("D", _("Decision"), "check", typed_up.open_decision_dialog, can_type_up),
+            ("E", _("Election"), "usercheck", open_minutes_election_dialog, can_type_up),
+            ("D", _("Decision"), "check", open_decision_dialog, can_type_up),
             ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
             ("P", _("Arrival or departure"), "user", add_movement, can_add_times),
             ("S", _("Suspension"), "pause", add_pause, can_add_times),
@@ -333,8 +350,8 @@ class MinutesFactActions(QObject):
         self._choose(
             [
                 MinutesSuggestion(
-                    votes.format_resolution_label(resolution),
-                    partial(votes.open_resolution_text_dialog, location, resolution, is_changed=True),
+                    format_resolution_label(resolution),
+                    partial(open_resolution_text_dialog, location, resolution, is_changed=True),
                     icon="edit",
                 )
                 for resolution in resolutions
@@ -350,23 +367,21 @@ class MinutesFactActions(QObject):
         ]
         suggestions = [
             MinutesSuggestion(
-                votes.format_resolution_label(resolution),
-                partial(votes.open_vote_count_dialog, location, resolution),
+                format_resolution_label(resolution),
+                partial(open_vote_count_dialog, location, resolution),
                 icon="vote",
             )
             for resolution in unvoted
         ]
 
-        other = MinutesSuggestion(
-            _("Another standard text"), partial(votes.open_vote_count_dialog, location), icon="plus"
-        )
+        other = MinutesSuggestion(_("Another standard text"), partial(open_vote_count_dialog, location), icon="plus")
         self._choose([*suggestions, other])
 
     def _write_movement(self, location: MinutesLocation) -> object:
-        return typed_up.open_movement_sentence_dialog(location, self._insert_sentence)
+        return open_movement_sentence_dialog(location, self._insert_sentence)
 
     def _write_pause(self, location: MinutesLocation) -> object:
-        return typed_up.open_pause_sentence_dialog(location, self._insert_sentence)
+        return open_pause_sentence_dialog(location, self._insert_sentence)
 
     def _add_sentence(self, location: MinutesLocation) -> None:
         meeting = location.page.live_meeting.meeting
@@ -404,19 +419,19 @@ class MinutesFactActions(QObject):
             for text, call in self._list_corrections(entry, page)
         ]
 
-    def _list_corrections(self, entry: MinutesEntry, page: MinutesEditorData) -> list[votes.Correction]:
+    def _list_corrections(self, entry: MinutesEntry, page: MinutesEditorData) -> list[Correction]:
         fact = entry.fact
         is_open = _is_meeting_open(page)
 
         # Agenda items, votes and elections.
         if is_result_missing(fact):
-            return _offer_only(partial(votes.open_result_dialog, fact=fact))
+            return _offer_only(partial(open_result_dialog, fact=fact))
         if isinstance(fact, ItemFact) and fact.id and not is_open:
-            return _offer_only(partial(typed_up.open_topic_dialog, item_id=fact.id))
+            return _offer_only(partial(open_topic_dialog, item_id=fact.id))
         if isinstance(fact, ResolutionFact) and fact.is_typed_up and is_for_or_against(fact):
-            return _offer_only(partial(votes.open_vote_count_dialog, fact=fact))
+            return _offer_only(partial(open_vote_count_dialog, fact=fact))
         if isinstance(fact, ElectionFact) and (fact.is_typed_up or not (is_open or fact.rounds)):
-            return _offer_only(partial(votes.open_minutes_election_dialog, election_id=fact.id))
+            return _offer_only(partial(open_minutes_election_dialog, election_id=fact.id))
         if entry.kind is MinutesEntryKind.DECISIONS:
             return _offer_only(partial(self._go_to_step, MeetingStep.DECISIONS))
         if entry.kind is MinutesEntryKind.ATTENDANCE:
@@ -424,7 +439,7 @@ class MinutesFactActions(QObject):
         if isinstance(fact, ResolutionFact):
             return _list_resolution_corrections(fact, is_meeting_open=is_open)
         if isinstance(fact, ElectionFact):
-            return list(votes.iter_election_corrections(fact))
+            return list(iter_election_corrections(fact))
 
         # Notes and annexes.
         if isinstance(fact, NoteFact):
@@ -436,7 +451,7 @@ class MinutesFactActions(QObject):
 
         return self._list_proceedings_corrections(entry, is_meeting_open=is_open)
 
-    def _list_proceedings_corrections(self, entry: MinutesEntry, *, is_meeting_open: bool) -> list[votes.Correction]:
+    def _list_proceedings_corrections(self, entry: MinutesEntry, *, is_meeting_open: bool) -> list[Correction]:
         """List the corrections of the convocation, opening, closing, suspensions, arrivals and departures."""
         if entry.kind is MinutesEntryKind.CONVOCATION:
             return _offer_only(correct_convocation)
@@ -453,14 +468,14 @@ class MinutesFactActions(QObject):
             return _offer_only(partial(_correct_movement, entry.key))
         return []
 
-    def _list_attendance_corrections(self, page: MinutesEditorData) -> list[votes.Correction]:
+    def _list_attendance_corrections(self, page: MinutesEditorData) -> list[Correction]:
         show_list = partial(self._go_to_step, MeetingStep.ATTEND)
         if page.live_meeting.opened_at is None:
             return _offer_only(lambda location: self.correct_attendance(partial(show_list, location)))
         if page.live_meeting.closed_at is None:
             return []
 
-        corrections: list[votes.Correction] = [
+        corrections: list[Correction] = [
             (_("Arrival or departure"), open_missed_checkin_dialog),
             (_("Observer"), open_observer_dialog),
             (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),
@@ -513,19 +528,19 @@ class MinutesFactActions(QObject):
         elif check.goal in (MinutesFixTarget.CONVOCATION, MinutesFixTarget.NOTICE):
             correct_convocation(location)
         elif check.goal is MinutesFixTarget.ITEM:
-            typed_up.open_topic_dialog(location, check.subject_id)
+            open_topic_dialog(location, check.subject_id)
         elif check.goal is MinutesFixTarget.ANNEX:
             open_annex_dialog(location)
         elif check.goal is MinutesFixTarget.MANDATES:
-            votes.open_mandate_end_dialog(
+            open_mandate_end_dialog(
                 location, check.subject_id, check.suggestion if isinstance(check.suggestion, date) else None
             )
         elif check.goal is MinutesFixTarget.RESULT:
             fact_to_complete = next(entry.fact for entry in location.page.entries if entry.key == check.key)
             assert isinstance(fact_to_complete, (AwaitedFact, ResolutionFact, ElectionFact))
-            votes.open_result_dialog(location, fact_to_complete)
+            open_result_dialog(location, fact_to_complete)
         elif check.goal is MinutesFixTarget.RESOLUTION:
-            votes.open_resolution_text_dialog(location, find_resolution())
+            open_resolution_text_dialog(location, find_resolution())
         else:
             self._open_vote_fix(location, find_resolution())
 
@@ -534,7 +549,7 @@ class MinutesFactActions(QObject):
         if fact.state is ResolutionState.OPEN or _is_meeting_open(location.page):
             self._context.go_to(LiveMeetingRoute(location.meeting_id))
         else:
-            votes.open_vote_count_dialog(location, fact)
+            open_vote_count_dialog(location, fact)
 
     @needs(Permission.SECRETARIAT)
     def apply_default(self, check: MinutesCheck) -> None:

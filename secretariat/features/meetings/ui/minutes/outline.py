@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPen, QTextCursor
@@ -31,6 +31,11 @@ class MinutesOutlineSection(NamedTuple):
     cursor: QTextCursor
     keys: list[str]
 
+    @property
+    def heading_key(self) -> str:
+        """Return the key of the paragraph that starts the section."""
+        return self.keys[0]
+
 
 class _MinutesOutlineDelegate(QStyledItemDelegate):
     def __init__(self, outline: MinutesOutline) -> None:
@@ -40,7 +45,9 @@ class _MinutesOutlineDelegate(QStyledItemDelegate):
     def sizeHint(self, _option: QStyleOptionViewItem, _index: QModelIndex | QPersistentModelIndex) -> QSize:
         return QSize(0, theme.current().px(32))
 
-    def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
+    def paint(
+        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
         look = theme.current()
         section = self._outline.sections[index.row()]
         box = QRectF(option.rect).adjusted(1, 1, -1, -1)
@@ -54,8 +61,8 @@ class _MinutesOutlineDelegate(QStyledItemDelegate):
             painter.drawRoundedRect(box, 6, 6)
 
         badges = [badge for key in section.keys for badge in self._outline.numbers.get(key, ())]
-        first_badge = min(badges, default=0)
-        if first_badge:
+        first_badge = min(badges, default=None)
+        if first_badge is not None:
             paint_badge(painter, QPointF(box.right() - look.px(16), box.center().y()), first_badge)
 
         middle = int(Qt.AlignmentFlag.AlignVCenter)
@@ -64,7 +71,7 @@ class _MinutesOutlineDelegate(QStyledItemDelegate):
         painter.drawText(box.adjusted(7, 0, 0, 0), middle, section.number)
         painter.setPen(look.color("accent_text" if is_current else "text"))
         painter.setFont(look.font("bodyb" if is_current else "body"))
-        text_rect = box.adjusted(look.px(29), 0, -look.px(30 if first_badge else 4), 0)
+        text_rect = box.adjusted(look.px(29), 0, -look.px(4 if first_badge is None else 30), 0)
         elided = painter.fontMetrics().elidedText(section.title, Qt.TextElideMode.ElideRight, int(text_rect.width()))
         painter.drawText(text_rect, middle, elided)
         painter.restore()
@@ -90,19 +97,19 @@ class MinutesOutline(Panel):
         self.lines.setItemDelegate(_MinutesOutlineDelegate(self))
         self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
 
-        self.sign = ThemedIcon("clock", "text2", 14)
-        self.saved = ElidedLabel("", "small")
+        self.save_icon = ThemedIcon("clock", "text2", 14)
+        self.save_status = ElidedLabel("", "small")
         self.move_up = icon_button("up", _("Move up"), on=lambda: self._move_item(-1), compact=True)
         self.move_down = icon_button("down", _("Move down"), on=lambda: self._move_item(1), compact=True)
         self._moved_key = ""  # stays selected, so that it can be moved again
         self.lines.selectionModel().currentRowChanged.connect(self._update_move_buttons)
         title = row(8, label(_("Plan"), "strong"), None, self.move_up, self.move_down, spacing=2)
-        self.add(title, (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
+        self.add(title, (self.lines, 1), row(self.save_icon, (self.save_status, 1), spacing=6))
 
-        self._is_syncing = False
+        self._is_syncing = False  # The selection is following the text, and must not scroll it.
         self.lines.selectionModel().currentRowChanged.connect(self._scroll_to_section)
         self.lines.clicked.connect(self._activate_section)
-        self._is_jumping = False
+        self._is_jumping = False  # The text is following the selection, and must not change it.
         text.edited.connect(self._forget_move)
         text.laid_out.connect(self._rebuild)
         text.verticalScrollBar().valueChanged.connect(self._sync_with_scroll)
@@ -116,7 +123,7 @@ class MinutesOutline(Panel):
         """Return the agenda item of a line, or None for any other line."""
         if not 0 <= index < len(self.sections):
             return None
-        entry = self._text.page.entries.get(self.sections[index].keys[0])
+        entry = self._text.page.entries.get(self.sections[index].heading_key)
         return entry.fact if entry and isinstance(entry.fact, ItemFact) and entry.fact.id else None
 
     def _update_move_buttons(self) -> None:
@@ -127,7 +134,7 @@ class MinutesOutline(Panel):
 
     def _move_item(self, step: int) -> None:
         if item := self._get_item(self.lines.currentRow()):
-            self._moved_key = self.sections[self.lines.currentRow()].keys[0]
+            self._moved_key = self.sections[self.lines.currentRow()].heading_key
             self.move_requested.emit(item.id, item.number + step)
 
     def _forget_move(self) -> None:
@@ -135,10 +142,10 @@ class MinutesOutline(Panel):
 
     def set_save_status(self, text: str, icon: str = "clock") -> None:
         """Show the save status of the minutes under the outline."""
-        if text != self.saved.whole_text():
-            self.saved.setText(text)
-        self.sign.set_picture(icon, "text2")
-        self.sign.setVisible(bool(text))
+        if text != self.save_status.whole_text():
+            self.save_status.setText(text)
+        self.save_icon.set_picture(icon, "text2")
+        self.save_icon.setVisible(bool(text))
 
     def show_numbers(self, numbers: Mapping[str, tuple[int, ...]]) -> None:
         """Show the missing-item badges. ``numbers`` maps each fact key to its badge numbers."""

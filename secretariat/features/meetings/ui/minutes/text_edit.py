@@ -123,8 +123,8 @@ class MinutesTextEdit(RichTextEdit):
         text_format = self.currentCharFormat()
         height = self.cursorRect().top()
         scrolled = bar.value()
-        was_typing = not get_fact_key(self.textCursor().block())
         key = get_fact_key(self.textCursor().block())
+        was_typing = not key
 
         self._is_loading = True
         self.page.render(body, entries, titles, is_locked=is_locked)
@@ -168,11 +168,11 @@ class MinutesTextEdit(RichTextEdit):
         self.scroll_to(self.page.restore_cursor(position), share=3)
         self.setFocus()
 
-    def scroll_to(self, cursor: QTextCursor, share: int = 0) -> None:
+    def scroll_to(self, cursor: QTextCursor, share: int | None = None) -> None:
         """Move the cursor and scroll it to the top of the view, or to ``1 / share`` of the view's height."""
         self.setTextCursor(cursor)
-        self.document().documentLayout().documentSize()
-        above = self.viewport().height() // share if share else theme.current().px(16)
+        self.document().documentLayout().documentSize()  # force a full layout for the scroll range
+        above = theme.current().px(16) if share is None else self.viewport().height() // share
         self.verticalScrollBar().setValue(self.verticalScrollBar().value() + self.cursorRect().top() - above)
 
     def go_to_fact(self, key: str, *, to_write: bool = False) -> None:
@@ -260,9 +260,8 @@ class MinutesTextEdit(RichTextEdit):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Pass the key to the key filter first, and keep it from merging or splitting facts."""
         if not self.isReadOnly():
-            if self.key_filter(event):
-                return
-            if self._protect_facts(event):
+            is_handled = self.key_filter(event) or self._protect_facts(event)
+            if is_handled:
                 return
         super().keyPressEvent(event)
 

@@ -1,22 +1,15 @@
-"""Open the dialogs that type up topics, decisions and movements in the minutes."""
+"""Write the sentence of an arrival, a departure or a suspension, for a meeting that was not run live."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import partial
 from typing import Any
 
-from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_time
-from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
-from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _MOVEMENTS = (  # the label of each choice, and its sentence
@@ -26,54 +19,6 @@ _MOVEMENTS = (  # the label of each choice, and its sentence
     (N_("Takes over the minutes"), N_("{name} takes over the minutes.")),
     (N_("Takes no part in the vote"), N_("{name} takes no part in the vote.")),
 )
-
-
-def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> FactDialog:
-    """Open a dialog to change or remove the agenda item ``item_id``, or to add one.
-
-    A new item follows that of the cursor. Outside any item, it goes last, but before other business.
-    """
-    minutes = location.context.opened.minutes
-    meeting = location.page.live_meeting.meeting
-    items = {row.id: row for row in meeting.agenda}
-    item = None if item_id is None else items.get(item_id)
-    previous = None if location.item_id is None else items.get(location.item_id)
-
-    dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=660)
-    fields = AgendaItemFields(location.context, dialog.form, location.build_person_field())
-    part = previous.part if previous else AssemblyPart.ORDINARY
-    values = fields.prepare(meeting, item, part=part, ballot=Ballot.NONE)
-
-    if item is not None:
-        if not any(fact.presenter for fact in location.page.facts.items if fact.id == item.id):
-            values["presenter"] = ""
-        dialog.add_secondary_action(_("Delete the item"), partial(minutes.remove_topic, item.id))
-        dialog.add_secondary_action(_("Not dealt with"), partial(minutes.skip_topic, item.id), "minus")
-
-    def build_command(typed: dict[str, Any]) -> SaveAgendaItem:
-        if typed["presenter"] != values["presenter"]:
-            typed["presenter"] = location.resolve_full_name("presenter", typed["presenter"])
-        return fields.build_command(typed | {"position": previous.position + 1 if previous else None})
-
-    draft_name = location.build_draft_name("topic", item_id)
-    return dialog.open_with(draft_name, values, build_command, minutes.write_topic, "title")
-
-
-def open_decision_dialog(location: MinutesLocation) -> FactDialog:
-    """Open a dialog to record a decision to follow up, with who carries it out and by when."""
-    dialog = location.build_dialog(
-        _("Decision"), _("With a person in charge or a due date, a task is created too."), 410
-    )
-    dialog.form.add_paragraphs("text", _("Decision"), required=True)
-    dialog.form.add("responsible", _("In charge"), location.build_person_field(), 7)
-    held_on = location.page.facts.held_on
-    dialog.form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: held_on), 5)
-    return dialog.open_with(
-        location.build_draft_name("decision"),
-        {},
-        lambda typed: SaveDecision(meeting_id=location.meeting_id, **typed),
-        location.context.opened.decisions.save_decision,
-    )
 
 
 def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[str], None]) -> FactDialog:
