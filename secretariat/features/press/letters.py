@@ -19,13 +19,8 @@ from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.press import queries
-from secretariat.features.press.documents import (
-    RELEASE_PDF_KEY,
-    PressReleaseLetters,
-    build_release_document,
-    format_press_contact,
-    write_release,
-)
+from secretariat.features.press.correspondence import RELEASE_PDF_KEY, PressReleaseLetters
+from secretariat.features.press.documents import build_release_document, format_press_contact, write_release
 from secretariat.features.press.models import PressRelease
 from secretariat.features.press.report_figures import load_press_release_figures
 from secretariat.features.press.rows import PressContactRow, PressFigures, ReleaseDefaults, ReleaseRow

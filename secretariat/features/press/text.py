@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from datetime import datetime
+from datetime import datetime, tzinfo
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import N_, _, document_language, ngettext
@@ -40,7 +40,7 @@ _PARIS = "Europe/Paris"
 _NOUMEA = "Pacific/Noumea"
 
 
-def _get_zone_city(zone: object) -> str:
+def _get_zone_city(zone: tzinfo | str | None) -> str:
     """Return the city after which a time zone is named: « Paris » for ``Europe/Paris``."""
     if str(zone) == _NOUMEA:
         return "Nouméa"
@@ -48,23 +48,23 @@ def _get_zone_city(zone: object) -> str:
     return city.replace("_", " ")
 
 
-def format_embargo(moment: datetime) -> str:
+def format_embargo(ends_at: datetime) -> str:
     """Format the end of an embargo: « mardi 9 mars 2027 à 6 h, heure de Paris ».
 
     In another time zone, Paris time is appended (NET-74).
     """
     text = _(
         "{moment}, {city} time",
-        moment=format_date_and_time(moment.date(), moment.time()),
-        city=_get_zone_city(moment.tzinfo),
+        moment=format_date_and_time(ends_at.date(), ends_at.time()),
+        city=_get_zone_city(ends_at.tzinfo),
     )
-    return text if str(moment.tzinfo) == _PARIS else f"{text} ({format_time_in_zone(moment, _PARIS)})"
+    return text if str(ends_at.tzinfo) == _PARIS else f"{text} ({format_time_in_zone(ends_at, _PARIS)})"
 
 
-def format_time_in_zone(moment: datetime, zone: str) -> str:
+def format_time_in_zone(instant: datetime, zone: str) -> str:
     """Format a time in another zone (« 16 h à Nouméa »), with the date if it differs."""
-    local = moment.astimezone(ZoneInfo(zone))
-    if local.date() == moment.date():
+    local = instant.astimezone(ZoneInfo(zone))
+    if local.date() == instant.date():
         hour = format_time(local.time())
     else:
         hour = format_date_and_time(local.date(), local.time())

@@ -2,25 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from datetime import date
-from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QObject, Qt, QTimer
+from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QHideEvent, QKeySequence, QResizeEvent, QShortcut
-from PySide6.QtWidgets import QApplication, QPushButton, QTextEdit, QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount
-from secretariat.features.mail.mail_merge import read_mail_attachment
 from secretariat.features.mail.ui.shared.composer_page import (
     NARROW_COMPOSER_WIDTH,
     BaseComposerPage,
@@ -32,41 +30,28 @@ from secretariat.features.mail.ui.shared.recipients import (
     ComposerRecipient,
     RecipientExclusion,
     build_composer_recipients,
-    format_exclusion_reason,
 )
 from secretariat.features.mail.ui.shared.validation import MailValidationResult
-from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.documents import NOTHING_TO_READ, NewsletterLetters
 from secretariat.features.newsletter.routes import NewsletterRoute
-from secretariat.features.newsletter.rows import BlockRow, IssueDetail, TenderRow
-from secretariat.features.newsletter.rules import STANDARD_BLOCKS, WITH_FILE, BlockKind, IssueState
+from secretariat.features.newsletter.rows import IssueDetail
+from secretariat.features.newsletter.rules import IssueState
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.newsletter.ui.blocks import BlockFrame, NewsletterBlockList
-from secretariat.features.newsletter.ui.generated_blocks import (
-    NewcomersBlock,
-    UpcomingDatesBlock,
-    format_newcomer_count,
-    format_programme_summary,
-)
+from secretariat.features.newsletter.ui.block_editor import NewsletterBlockEditor
 from secretariat.features.newsletter.ui.issue_widgets import NewsletterIssueHeader, SentIssueFooter, SubjectField
-from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
-from secretariat.features.newsletter.ui.tenders import TendersBlock
-from secretariat.features.newsletter.ui.text_field import NewsletterTextField, get_clipboard_link
+from secretariat.features.newsletter.ui.text_drafts import NewsletterTextDrafts
+from secretariat.features.newsletter.ui.text_field import get_clipboard_link
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
     divider_line,
-    label,
     make_stack,
     row,
-    set_shown,
-    wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
@@ -76,7 +61,6 @@ _CARD_WIDTH = 640
 _UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
 _BLOCKS_PAGE = 0
 _EMPTY_PAGE = 1
-_IMAGE_PATTERNS = "*.png *.jpg *.jpeg"
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,12 +91,13 @@ class NewsletterPage(BaseComposerPage):
         self._pending_changes = 0
         self._deferred_action: Callable[[], object] | None = None
         self._write_anyway_week: date | None = None
-        self._is_new = True
-        self._is_checked = False
+        self._is_first_load = True
+        self._are_letters_checked = False
+        self._is_empty = False
 
         self.head = NewsletterIssueHeader()
         self.sent_footer = SentIssueFooter()
-        self.parts = NewsletterBlockEditor(self)
+        self.parts = NewsletterBlockEditor(self, self.typed, parent=self)
         self.subject = SubjectField(self.message.mail.subject, self.message.mail.card)
         self.empty = EmptyState("mail", "")
         self._stack = make_stack(self.parts.view, make_centred_panel(self.empty))
@@ -173,8 +158,8 @@ class NewsletterPage(BaseComposerPage):
             return
 
         field = self.parts.texts[block.id]
-        is_new = block.is_last_weeks and block.id not in self.typed.texts
-        QTimer.singleShot(0, field, lambda: field.focus_at_end(on_last_sentence=is_new))  # after layout
+        is_unedited = block.is_last_weeks and block.id not in self.typed.texts
+        QTimer.singleShot(0, field, lambda: field.focus_at_end(on_last_sentence=is_unedited))  # after layout
 
     def focus_areas(self) -> list[QWidget]:
         return [self.parts.view, self.message, self.foot]
@@ -206,7 +191,7 @@ class NewsletterPage(BaseComposerPage):
             return  # this result predates a pending change; a reload follows
 
         self.page_data = data
-        if self._is_new:
+        if self._is_first_load:
             self.typed.restore()
         self.correspondence = self.typed.apply_to(data.letters)
         self.recipients.set_recipients(build_composer_recipients(data.letters.addressees))
@@ -215,7 +200,7 @@ class NewsletterPage(BaseComposerPage):
         self.show_senders()
         self.refresh_view()
         self.start_validation()
-        self._is_new = False
+        self._is_first_load = False
 
     def refresh_view(self) -> None:
         """Redisplay the issue from the data already loaded."""
@@ -239,20 +224,20 @@ class NewsletterPage(BaseComposerPage):
         issue = self.issue
         has_no_content = not issue.dates and not issue.tenders and all(block.is_last_weeks for block in issue.blocks)
         is_skipped = issue.state is IssueState.SKIPPED
-        is_empty = is_skipped or (
-            issue.state is IssueState.DRAFT and has_no_content and self._write_anyway_week != issue.week
-        )
+        is_blank_draft = issue.state is IssueState.DRAFT and has_no_content and self._write_anyway_week != issue.week
+        self._is_empty = is_skipped or is_blank_draft
 
-        if is_empty:
-            until = (
-                _("No date before {day}", day=format_day_month(issue.next_on)) if issue.next_on else _("No date yet")
-            )
+        if self._is_empty:
+            if issue.next_on:
+                until = _("No date before {day}", day=format_day_month(issue.next_on))
+            else:
+                until = _("No date yet")
             self.empty.set_texts(_("No newsletter this week") if is_skipped else until)
             actions = [button(_("Write anyway"), icon="edit", on=self._write_anyway)]
             if not is_skipped:
                 actions.append(button(_("Skip this week"), "primary", on=self._skip))
             self.empty.set_actions(actions if self.context.can_write(Permission.SECRETARIAT) else [])
-        self._stack.setCurrentIndex(_EMPTY_PAGE if is_empty else _BLOCKS_PAGE)
+        self._stack.setCurrentIndex(_EMPTY_PAGE if self._is_empty else _BLOCKS_PAGE)
 
     @needs(Permission.SECRETARIAT)
     def _prepare_next(self) -> None:
@@ -299,9 +284,9 @@ class NewsletterPage(BaseComposerPage):
     def step(self, by: int) -> None:
         """Move the preview by the given number of readers, stopping at either end."""
         chosen = self.recipients.selected()
-        current = self.current_recipient()
-        if current is not None:
-            index = min(max(chosen.index(current) + by, 0), len(chosen) - 1)
+        previewed = self.current_recipient()
+        if previewed is not None:
+            index = min(max(chosen.index(previewed) + by, 0), len(chosen) - 1)
             self.preview_recipient(chosen[index].id)
 
     def enclosure_keys(self) -> Collection[str]:
@@ -325,12 +310,12 @@ class NewsletterPage(BaseComposerPage):
     def start_validation(self) -> None:
         """Start checking every reader's letter. Earlier results stay visible, and sending waits for the new ones."""
         if self.correspondence is not None:
-            self._is_checked = False
+            self._are_letters_checked = False
             self.validator.start(self.correspondence, self.recipients.eligible_addressees())
             self.refresh_summary()
 
     def _on_validated(self, checked: MailValidationResult) -> None:
-        self._is_checked = True
+        self._are_letters_checked = True
         super()._on_validated(checked)
         if self._reader_id is None and checked.versions:
             self._show_version(max(checked.versions.values(), key=_parse_tender_count))
@@ -343,6 +328,10 @@ class NewsletterPage(BaseComposerPage):
         """Keep a block's edited text and cancel any pending request to send."""
         self._deferred_action = None
         self.typed.update_text(block_id, text)
+
+    def show_text_error(self, error: UserError) -> None:
+        """Show above the preview why the edited text cannot be rendered."""
+        self.message.fault.set_result("bad", str(error))
 
     def keep_draft(self) -> None:
         """Flush the latest input of all text fields, so that it survives closing the window."""
@@ -359,7 +348,7 @@ class NewsletterPage(BaseComposerPage):
         app = self.context.opened
         week = self.issue.week
         self._pending_changes += 1
-        self._is_checked = False
+        self._are_letters_checked = False
         self.validator.stop()
 
         job = act(
@@ -412,7 +401,7 @@ class NewsletterPage(BaseComposerPage):
     def _run_deferred_action(self) -> None:
         action = self._deferred_action
         is_saved = not self.typed.texts and not self._pending_changes
-        if action is not None and is_saved and self._is_checked:
+        if action is not None and is_saved and self._are_letters_checked:
             self._deferred_action = None
             action()
 
@@ -442,8 +431,8 @@ class NewsletterPage(BaseComposerPage):
             return
 
         is_narrow = self.width() < NARROW_COMPOSER_WIDTH
-        is_empty = self._stack.currentIndex() == _EMPTY_PAGE
-        is_read_only = not self.context.can_write(Permission.SECRETARIAT)
+        is_empty = self._is_empty
+        can_write = self.context.can_write(Permission.SECRETARIAT)
         is_sent = self.issue.state is IssueState.SENT
         is_preview = is_narrow and self.head.preview.isChecked() and not is_empty
 
@@ -459,10 +448,10 @@ class NewsletterPage(BaseComposerPage):
             (self.message, not is_empty and (is_preview or not is_narrow)),
             (self._edge, not is_narrow and not is_empty),
             (self.foot, not is_empty and not is_sent),
-            (self.foot.send, not is_read_only),
+            (self.foot.send, can_write),
             (self.sent_footer, is_sent),
-            (self.foot.key, not is_narrow and not is_read_only),
-            (self.sent_footer.next_button, not is_read_only),
+            (self.foot.key, not is_narrow and can_write),
+            (self.sent_footer.next_button, can_write),
             (self.message.mail.edit, not self.is_read_only),
             (self.message.change, not self.is_read_only),
         ):
@@ -483,298 +472,3 @@ def _parse_tender_count(version: str) -> int:
     """Return the number of calls for tenders in a version label such as « 2 offres »."""
     count, _space, _rest = version.partition(" ")
     return int(count) if count.isdecimal() else 0
-
-
-class NewsletterBlockEditor(QObject):
-    """Show the saved blocks of an issue and run the user's actions on them."""
-
-    def __init__(self, page: NewsletterPage) -> None:
-        super().__init__(page)
-        self._page = page
-        self._context = page.context
-        self.programme = UpcomingDatesBlock()
-        self.newcomers = NewcomersBlock()
-        self.tenders = TendersBlock(page.context)
-        self.texts: dict[int, NewsletterTextField] = {}
-
-        self.add_button = self._build_add_button()
-        self._add_row = wrap_layout(row(self.add_button, None, margins=(58, 10, 16, 10)))
-        self.view = NewsletterBlockList(self._add_row)
-        self._frames: dict[int, BlockFrame] = {}
-
-        self.view.moved.connect(self._move_block)
-        self.programme.chosen.connect(self._choose_dates)
-        self.tenders.readers_requested.connect(self._list_readers)
-        self.tenders.unreached_members_requested.connect(self._list_without_domains)
-
-    # Showing
-
-    def show_issue(self, letters: NewsletterLetters, values: dict[str, Any], domains: tuple[str, ...]) -> None:
-        """Show the blocks of a week's issue, without overwriting a text that is being typed."""
-        issue = letters.issue
-        is_read_only = self._page.is_read_only
-
-        self.programme.show_dates(issue.dates, issue.dropped)
-        self.newcomers.show_newcomers(issue.newcomers)
-        self.tenders.show_tenders(issue, domains, is_read_only=is_read_only)
-
-        frames = [self._get_or_create_frame(block) for block in issue.blocks]
-        for frame, block in zip(frames, issue.blocks, strict=True):
-            frame.show_block(block, is_read_only=is_read_only)
-            frame.set_header_texts(*self._format_block_header(issue, block))
-            if block.id in self.texts:
-                self.texts[block.id].set_read_only(is_read_only)
-                self._show_text(block, letters, values)
-
-        if not self.view.is_moving:
-            self.view.show_frames(frames)
-        self._frames = {frame.block.id: frame for frame in frames}
-        self.texts = {id_: field for id_, field in self.texts.items() if id_ in self._frames}
-        set_shown(self._add_row, not is_read_only)
-
-    def _show_text(self, block: BlockRow, letters: NewsletterLetters, values: dict[str, Any]) -> None:
-        """Show the draft or saved text of a block, unless the user is typing in it."""
-        field = self.texts[block.id]
-        typed = self._page.typed.texts
-        text = typed.get(block.id, block.text)
-        has_cursor = field.has_cursor
-        is_typed = has_cursor and (field.is_typing or block.id in typed)
-        if field.is_new or (field.text() != text and not is_typed):
-            field.set_template(letters.template, text, values, letters.stationery.association.member_kind)
-            if has_cursor:
-                field.focus_at_end(on_last_sentence=False)
-
-    def _format_block_header(self, issue: IssueDetail, block: BlockRow) -> tuple[str, str]:
-        """Return the caption and the link label of a block's header; either may be empty."""
-        is_draft = issue.state is IssueState.DRAFT and not self._page.is_read_only
-        match block.kind:
-            case BlockKind.PROGRAMME:
-                link_label = pgettext("dates", "Done") if self.programme.is_choosing else _("Choose")
-                return format_programme_summary(issue), link_label if is_draft and issue.dates else ""
-            case BlockKind.TENDERS:
-                return _("according to each recipient’s fields"), ""
-            case BlockKind.NEWCOMERS:
-                return format_newcomer_count(issue), ""
-            case BlockKind.POLL:
-                return _("write the question, then one answer per line"), ""
-        return "", ""
-
-    def _get_or_create_frame(self, block: BlockRow) -> BlockFrame:
-        existing = self._frames.get(block.id)
-        if existing is not None:
-            return existing
-
-        frame = BlockFrame(block, self._build_block_body(block))
-        frame.switched.connect(partial(self._set_block_enabled, block.id))
-        frame.removed.connect(
-            lambda: self._page.run_change(lambda app, week: app.service(NewsletterService).remove_block(week, block.id))
-        )
-        if block.kind is BlockKind.PROGRAMME:
-            frame.link.clicked.connect(self.toggle_date_selection)
-        return frame
-
-    def _build_block_body(self, block: BlockRow) -> QWidget:
-        match block.kind:
-            case BlockKind.PROGRAMME:
-                return self.programme
-            case BlockKind.TENDERS:
-                return self.tenders
-            case BlockKind.NEWCOMERS:
-                return self.newcomers
-        if block.kind in WITH_FILE:
-            return label(block.file_name, wrap=True)
-
-        field = NewsletterTextField(_(block.kind.label), self._page)
-        self.texts[block.id] = field
-        field.typed.connect(lambda: self._page.on_text_edited(block.id, field.text()))
-        field.left.connect(self._page.typed.save)
-        field.editor.link_pasted.connect(self.start_tender_from_link)
-        return field
-
-    # User actions
-
-    def _move_block(self, block_id: int, index: int) -> None:
-        self._page.run_change(lambda app, week: app.service(NewsletterService).move_block(week, block_id, index))
-
-    def _choose_dates(self, keys: Collection[str]) -> None:
-        self._page.run_change(lambda app, week: app.service(NewsletterService).choose_dates(week, keys))
-
-    def _set_block_enabled(self, block_id: int, is_on: bool) -> None:
-        self._page.run_change(
-            lambda app, week: app.service(NewsletterService).set_block(
-                SetBlock(week=week, block_id=block_id, is_on=is_on)
-            )
-        )
-
-    def toggle_date_selection(self) -> None:
-        """Show or hide the check boxes that select the dates to announce."""
-        self.programme.set_selection_mode(not self.programme.is_choosing)
-        self._page.refresh_view()
-
-    def start_tender_from_link(self, link: str) -> None:
-        """Start a new call for tenders from its URL, and enable the tenders block if it is off."""
-        frame = next((candidate for candidate in self._frames.values() if candidate.body is self.tenders), None)
-        if frame is not None:
-            frame.box.setChecked(True)
-            self.tenders.start_new_tender(link)
-        elif isinstance(editor := QApplication.focusWidget(), QTextEdit):  # a club has no calls for tenders
-            editor.insertPlainText(link)
-
-    def _list_readers(self, tender: TenderRow) -> None:
-        NewsletterReadersDialog(
-            self._page,
-            self._context,
-            _("Recipients"),
-            tender.title,
-            _("See the letter"),
-            lambda app: app.service(NewsletterService).list_tender_readers(tender.id),
-            self._page.open_letter,
-        ).open()
-
-    def _list_without_domains(self) -> None:
-        """List the members who get no call for tenders because they have no domain of competence."""
-        NewsletterReadersDialog(
-            self._page,
-            self._context,
-            _("Members without a domain"),
-            _("These members receive no calls for tenders."),
-            _("Complete"),
-            lambda app: app.service(NewsletterService).list_readers_without_domains(),
-            lambda party_id: self._context.go_to(MemberRoute(party_id)),
-        ).open()
-
-    def show_unreachable_readers(self, left_out: Sequence[RecipientExclusion]) -> None:
-        """Open a dialog of the readers the newsletter cannot reach, to complete their records."""
-        addressees = tuple(exclusion.recipient.addressee for exclusion in left_out)
-        NewsletterReadersDialog(
-            self._page,
-            self._context,
-            _("Left out"),
-            format_exclusion_reason(left_out[0]),
-            _("Open") if left_out[0].reason == NOTHING_TO_READ else _("Complete"),
-            lambda _app: addressees,
-            lambda party_id: self._context.go_to(MemberRoute(party_id)),
-        ).open()
-
-    def _build_add_button(self) -> QPushButton:
-        add_button = button(_("Add"), "link", icon="plus")
-        menu = PlainMenu(add_button)
-        for kind in BlockKind:
-            if kind not in STANDARD_BLOCKS:
-                menu.addAction(_(kind.label), partial(self._add_block, kind))
-        add_button.setMenu(menu)
-        return add_button
-
-    def _add_block(self, kind: BlockKind) -> None:
-        """Append a block to the issue, first asking for the file of an image or document."""
-        if kind not in WITH_FILE:
-            self._append_block(kind)
-            return
-
-        pattern = _IMAGE_PATTERNS if kind is BlockKind.IMAGE else "*"
-        path = self._context.ask_open(self._page, _(kind.label), ((_(kind.label), pattern),))
-        if path is not None:
-            act(
-                self._context,
-                lambda _progress: read_mail_attachment(path),
-                owner=self,
-                lane="files",
-                on_done=lambda file: self._append_block(kind, file.name, file.content),
-            )
-
-    def _append_block(self, kind: BlockKind, file_name: str = "", content: bytes = b"") -> None:
-        def add(app: Application, week: date) -> int:
-            command = AddBlock(week=week, kind=kind, file_name=file_name, content=content)
-            return app.service(NewsletterService).add_block(command)
-
-        self._page.run_change(add, self._focus_block)
-
-    def _focus_block(self, block_id: int) -> None:
-        """Focus the text of a new block once it is displayed."""
-
-        def focus_field() -> None:
-            field = self.texts.get(block_id)
-            if field is not None:
-                field.focus_at_end(on_last_sentence=False)
-
-        self._page.live.call_when_loaded(focus_field)
-
-
-class NewsletterTextDrafts:
-    """Track the unsaved texts of an issue; ``texts`` maps block ids to them."""
-
-    def __init__(self, page: NewsletterPage) -> None:
-        self._page = page
-        self._drafts = page.context.drafts
-        self.texts: dict[int, str] = {}
-        self._base_texts: dict[str, str] = {}  # saved text of each block when editing began
-        self._saving: dict[int, str] = {}
-
-    def restore(self) -> None:
-        """Reload the texts that were unsaved when the program was closed."""
-        draft = self._drafts.get(self._get_draft_key()) or {}
-        self._base_texts = dict(draft.get("over", {}))
-        self.texts = {
-            block.id: draft[str(block.id)]
-            for block in self._page.issue.blocks
-            if draft.get(str(block.id), block.text) != block.text
-        }
-
-    def apply_to(self, letters: NewsletterLetters) -> NewsletterLetters:
-        """Return the letters with the unsaved texts applied, dropping drafts of removed blocks."""
-        self.texts = {block.id: self.texts[block.id] for block in self._page.issue.blocks if block.id in self.texts}
-        for block_id, text in self.texts.items():
-            letters = letters.with_text(block_id, text)
-        return letters
-
-    def update_text(self, block_id: int, text: str) -> None:
-        """Store a block's text as a draft and refresh the preview, or show the template's error."""
-        page = self._page
-        recorded = next((block.text for block in page.issue.blocks if block.id == block_id), "")
-        if self.texts.pop(block_id, None) is None:
-            self._base_texts[str(block_id)] = recorded
-        if text != recorded:
-            self.texts[block_id] = text
-        self._store_draft()
-
-        assert isinstance(page.correspondence, NewsletterLetters)
-        try:
-            page.correspondence = page.correspondence.with_text(block_id, text)
-        except UserError as error:
-            page.message.fault.set_result("bad", str(error))
-        else:
-            page.refresh_preview()
-
-    def save(self) -> None:
-        """Save each unsaved text as a separate undoable action."""
-        if self._page.context.app is None:
-            return  # the association file was closed: the texts remain drafts
-        for block_id, text in self.texts.items():
-            if self._saving.get(block_id) != text:
-                base_text = self._saving.get(block_id, self._base_texts.get(str(block_id)))
-                self._saving[block_id] = text
-                self._save_block(SetBlock(week=self._page.issue.week, block_id=block_id, text=text, over=base_text))
-
-    def _save_block(self, command: SetBlock) -> None:
-        def on_saved(had_conflict: bool) -> None:
-            self._base_texts[str(command.block_id)] = str(command.text)
-            if had_conflict:
-                self._page.cancel_send_with_error(
-                    _("Somebody else edited this section in the meantime. Both texts were kept: read them again.")
-                )
-            if self.texts.get(command.block_id) == command.text:
-                del self.texts[command.block_id]
-                self._store_draft()
-
-        job = self._page.run_change(lambda app, _week: app.service(NewsletterService).set_block(command), on_saved)
-        job.ended.connect(lambda: self._saving.pop(command.block_id, None))
-
-    def _get_draft_key(self) -> str:
-        return f"newsletter:{self._page.issue.week}"
-
-    def _store_draft(self) -> None:
-        if self.texts:
-            typed = {str(block_id): text for block_id, text in self.texts.items()}
-            self._drafts.save(self._get_draft_key(), {**typed, "over": dict(self._base_texts)})
-        else:
-            self._drafts.discard(self._get_draft_key())
