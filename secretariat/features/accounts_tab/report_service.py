@@ -28,9 +28,10 @@ from secretariat.features.meetings.models.meetings import MeetingAgendaItem, Mee
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.agenda_titles import find_accounts_year, guess_subject
 from secretariat.features.meetings.service.meetings import MeetingsService
-from secretariat.features.reports.queries.report_versions import find_next_report_assembly
+from secretariat.features.reports.queries.report_assemblies import find_next_report_assembly
 from secretariat.features.reports.rows import ReportAssembly
 
+# An auditor's report is also about the accounts, but the financial report must not take its place.
 _AUDITOR = re.compile(r"commissaire|verificat|control|auditor")
 
 

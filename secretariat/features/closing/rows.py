@@ -290,6 +290,16 @@ class PeriodAccounts:
         return self.wants_fec and bool(self.association.siret)
 
     @property
+    def lacks_siret(self) -> bool:
+        """Return whether only the association's SIRET is missing to produce a FEC."""
+        return self.wants_fec and not self.has_fec
+
+    @property
+    def is_start_locked(self) -> bool:
+        """Return whether the lock reaches the first day of the period."""
+        return self.locked_until is not None and self.locked_until >= self.span.first_on
+
+    @property
     def last_export(self) -> AccountantExportRow | None:
         """Return the latest export of this period, or None."""
         return next(iter(self.files), None)

@@ -55,14 +55,16 @@ class _Remedy(NamedTuple):
     icon: str
     verb: str
     route: Route
+    is_serious: bool = False
 
 
 def _get_remedy(kind: ClosingIssueKind) -> _Remedy:
     see = pgettext("books", "See")
+    import_statement = _Remedy("bank", pgettext("books", "Import"), BankLinesRoute(), is_serious=True)
     remedies = {
         ClosingIssueKind.NO_OPENING: _Remedy("euro", pgettext("books", "Enter"), AccountListRoute()),
-        ClosingIssueKind.NO_STATEMENT: _Remedy("bank", pgettext("books", "Import"), BankLinesRoute()),
-        ClosingIssueKind.STATEMENT: _Remedy("bank", pgettext("books", "Import"), BankLinesRoute()),
+        ClosingIssueKind.NO_STATEMENT: import_statement,
+        ClosingIssueKind.STATEMENT: import_statement,
         ClosingIssueKind.DISAGREEING: _Remedy("alert", _("Resolve"), BankLinesRoute()),
         ClosingIssueKind.LINES: _Remedy("link", _("Reconcile"), BankLinesRoute()),
         ClosingIssueKind.BANK_DIFFERENCE: _Remedy("alert", see, BankLinesRoute()),
@@ -102,7 +104,7 @@ class ClosingIssuesCard(CardPanel):
         self.title = label("", "sub")
         self.note = _build_wrapped_label("", "small")
         self._lines = column(spacing=10)
-        self._displayed_state: object = None
+        self._shown_issues: tuple[ClosingIssue, ...] | None = None
         self.add(self.title, self._lines, self.note)
 
     def show_accounts(self, accounts: PeriodAccounts) -> None:
@@ -124,23 +126,24 @@ class ClosingIssuesCard(CardPanel):
         set_shown(self, bool(warnings))
 
     def _show_issues(self, issues: tuple[ClosingIssue, ...], currency: str) -> None:
-        if self._displayed_state != issues:  # rebuild only on change, to keep the focus
-            self._displayed_state = issues
+        if self._shown_issues != issues:  # rebuild only on change, to keep the focus
+            self._shown_issues = issues
             clear_layout(self._lines)
             for issue in issues:
                 self._lines.addWidget(self._build_issue_row(issue, currency))
             show_added_widgets(self._lines)
 
     def _build_issue_row(self, issue: ClosingIssue, currency: str) -> QWidget:
-        icon, verb, target = _get_remedy(issue.lack)
-        if issue.transactions is not None:
-            target = TransactionsRoute(issue.transactions)
+        remedy = _get_remedy(issue.lack)
+        route = remedy.route if issue.transactions is None else TransactionsRoute(issue.transactions)
 
         title, detail = format_closing_issue(issue, currency)
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
-        row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)
-        remedy = button(verb, compact=True, on=partial(self.remedy_requested.emit, target))
-        row_layout.addWidget(with_accessible_name(remedy, f"{verb}, {title}"))
+        row_layout = row(
+            IconTile(remedy.icon, "bad" if remedy.is_serious else "warn", 32), (text_column, 1), spacing=10
+        )
+        remedy_button = button(remedy.verb, compact=True, on=partial(self.remedy_requested.emit, route))
+        row_layout.addWidget(with_accessible_name(remedy_button, f"{remedy.verb}, {title}"))
         return wrap_layout(row_layout)
 
 
@@ -156,7 +159,7 @@ class ExportDocumentRow(QWidget):
         self.tick.setChecked(True)
         self.title = ElidedLabel("", "medium")
         self.detail = ElidedLabel("", "small")
-        self.complete = button(
+        self.siret_button = button(
             _("Give the SIRET"), "link", compact=True, on=self.siren_requested.emit, needs=Permission.COMMON
         )
         self.kind = Pill(small=True)
@@ -164,19 +167,19 @@ class ExportDocumentRow(QWidget):
         self.preview_button = icon_button("file", _("Look at it"), compact=True, on=self.preview_requested.emit)
 
         text_column = column(self.title, self.detail, spacing=0)
-        self.setLayout(row(self.tick, (text_column, 1), self.complete, self.kind, self.amount, self.preview_button))
+        self.setLayout(row(self.tick, (text_column, 1), self.siret_button, self.kind, self.amount, self.preview_button))
 
     def show_table(self, accounts: PeriodAccounts, document: AccountingDocumentKind, table: AccountingTable) -> None:
         """Show a document's summary, noting when a missing SIREN turns the FEC into a workbook."""
         kind = {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, document, table), "Excel")
         detail = table.detail
-        lacks_siren = document is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
+        lacks_siren = document is AccountingDocumentKind.JOURNAL and accounts.lacks_siret
         if lacks_siren:
             detail = _("Enter the SIRET to get the FEC file") + f" · {detail}"
         elif kind == "FEC":
             detail = f"{get_export_file_name(accounts, document, table)} · {detail}"
 
-        set_shown(self.complete, lacks_siren)
+        set_shown(self.siret_button, lacks_siren)
         self.title.setText(table.title)
         self.detail.setText(detail)
         self.kind.set_state(kind)
@@ -194,14 +197,14 @@ class ExportDocumentsCard(CardPanel):
         self.pill = Pill()
         tip = shortcut_hint(_("Create the file"), "Ctrl+E")
         self.export_button = button(_("Create the file"), "primary", icon="download", on=on_export, tip=tip)
-        self.choose = button(_("See the documents"), "link", compact=True, on=self.show_documents)
+        self.documents_button = button(_("See the documents"), "link", compact=True, on=self.show_documents)
         self.lines = {document: ExportDocumentRow() for document in AccountingDocumentKind}
         self._list = wrap_layout(column(*self.lines.values(), spacing=4))
 
         self.add(
             row(label(_("In the file"), "sub"), None, self.pill),
             self.text,
-            row(self.export_button, self.choose, None),
+            row(self.export_button, self.documents_button, None),
             self._list,
         )
         self._list.hide()
@@ -210,7 +213,7 @@ class ExportDocumentsCard(CardPanel):
         """Replace the link by the list of documents."""
         self._list.show()
         self.export_button.setFocus()
-        self.choose.hide()
+        self.documents_button.hide()
 
     def show_tables(self, accounts: PeriodAccounts, tables: Mapping[AccountingDocumentKind, AccountingTable]) -> None:
         """Describe the documents in ``tables`` and the last export, and hide the rows of the other documents."""
@@ -231,9 +234,9 @@ class ExportDocumentsCard(CardPanel):
             self.pill.set_state(_("Made on {date}", date=format_short_date(export.made_on)), "ok", "done")
 
         self.export_button.setText(_("Create the file again") if export else _("Create the file"))
-        if accounts.wants_fec and not accounts.has_fec and self._list.isHidden():  # its row asks for the SIRET
+        if accounts.lacks_siret and self._list.isHidden():  # the journal's row asks for it
             self._list.show()
-            self.choose.hide()
+            self.documents_button.hide()
 
     def selected_documents(self) -> list[AccountingDocumentKind]:
         """Return the documents that are visible and ticked."""
@@ -262,14 +265,14 @@ class PeriodLockCard(CardPanel):
         """Show whether the period is locked, and enable locking once it is over."""
         last_on = accounts.span.last_on
         locking = accounts.locking
-        until = accounts.locked_until
 
         status = ""
         if locking:
             status = format_lock_status(accounts)
             effect = _("Transactions up to {date} can no longer be changed.", date=format_short_date(locking.until))
         else:
-            if until is not None and until >= accounts.span.first_on:
+            until = accounts.locked_until
+            if until is not None and accounts.is_start_locked:
                 status = _("The accounts are already locked until {date}.", date=format_short_date(until))
             effect = _("Transactions up to {date} will no longer be editable.", date=format_short_date(last_on))
         later = _("A bounced cheque or a mistake found later is recorded after that date.")

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import date
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QPoint, QSize, Qt, Signal
+from PySide6.QtCore import QPoint, QSize, Qt
 from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
@@ -25,9 +23,10 @@ from secretariat.features.accounts_tab.ui.accountant_cards import (
     ExportDocumentsCard,
     PeriodLockCard,
 )
+from secretariat.features.accounts_tab.ui.period_field import PeriodField
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.routes import IdentitySettingsRoute
-from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
+from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
 from secretariat.features.closing.documents.accountant_archive import write_accounting_table
 from secretariat.features.closing.documents.export_tables import AccountingTable, build_accounting_tables
 from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
@@ -51,10 +50,7 @@ from secretariat.ui.widgets.basic_controls import (
     icon_button,
     label,
     make_stack,
-    with_accessible_name,
 )
-from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
@@ -62,72 +58,6 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _EMPTY_INDEX = 0  # in the page's stack
 _CARDS_INDEX = 1
-
-
-class PeriodField(ComboField):
-    """Offer the accounting periods in a combo box.
-
-    ``chosen`` emits the selected period; ``show_accounts`` makes that period the current one.
-    """
-
-    chosen = Signal(object)
-
-    def __init__(self, page: Page) -> None:
-        super().__init__()
-        with_accessible_name(self, _("Period"), width=220)
-        self._page = page
-        self._spans: list[AccountingPeriod] = []
-        self._current_index = 0
-        self.activated.connect(self._on_activated)
-
-    def show_accounts(self, accounts: PeriodAccounts) -> None:
-        """List the available years and quarters, and select the period of ``accounts``."""
-        years = accounts.association.financial_years
-        names = {span: _("Financial year {year}", year=years.find(span.first_on).title) for span in accounts.years}
-        for quarter in accounts.quarters:
-            year = years.find(quarter.first_on)
-            if AccountingPeriod.from_year(year) in accounts.years:
-                rank = _compute_quarter_rank(quarter.first_on, year.starts_on)
-                names.setdefault(quarter, _("Quarter {rank} of {year}", rank=rank, year=year.label))
-        names.setdefault(accounts.span, " – ".join(map(format_short_date, accounts.span)))
-
-        self._spans = list(names)
-        self._current_index = self._spans.index(accounts.span)
-        self.set_options(list(enumerate((*names.values(), _("Other dates…")))))
-        self.set_value(self._current_index)
-
-    def _on_activated(self, index: int) -> None:
-        if index < len(self._spans):
-            self.chosen.emit(self._spans[index])
-        else:
-            self.set_value(self._current_index)
-            self.ask_date_range()
-
-    def ask_date_range(self) -> None:
-        """Ask for a first and a last date, then emit ``chosen`` with that period."""
-        form = FormWidget()
-        today = self._page.context.today
-        entered_spans = list[AccountingPeriod]()
-        form.add("first_on", _("First day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
-        form.add("last_on", _("Last day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
-
-        FormDialog(
-            self._page,
-            form,
-            title=_("Period"),
-            verb=_("Show it"),
-            make=lambda values: build_accounting_period(**values),
-            send=entered_spans.append,
-            then=lambda: self.chosen.emit(entered_spans[-1]),
-            size=QSize(520, 260),
-            draft_name="period",
-        ).begin()
-
-
-def _compute_quarter_rank(first_on: date, year_starts_on: date) -> int:
-    """Return the rank, from 1, of the quarter that starts on a date within its financial year."""
-    months = (first_on.year - year_starts_on.year) * 12 + first_on.month - year_starts_on.month
-    return months // 3 + 1
 
 
 @needs(Permission.MONEY)
@@ -191,19 +121,19 @@ class AccountingExportView(Page):
         self.header.add_note(self.dates)
         self.header.add_actions(self.more)
 
-        self.gaps = ClosingIssuesCard()
-        self.pieces = ExportDocumentsCard(self.export_rows)
-        self.locking = PeriodLockCard(self.lock_period)
+        self.issues_card = ClosingIssuesCard()
+        self.documents_card = ExportDocumentsCard(self.export_rows)
+        self.lock_card = PeriodLockCard(self.lock_period)
         self._body = Panel("window", margins=(16, 12, 16, 12))
-        self._body.add(column(self.gaps, self.pieces, self.locking, spacing=12), None)
+        self._body.add(column(self.issues_card, self.documents_card, self.lock_card, spacing=12), None)
         self.empty = EmptyState("table", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), ScrollColumn(self._body))
         self.setLayout(column(self.header, (self._stack, 1), spacing=0))
 
         self.live = LiveQuery(self, context)
         self.period.chosen.connect(self.show_period)
-        self.gaps.remedy_requested.connect(self._open_remedy)
-        for document, document_row in self.pieces.lines.items():
+        self.issues_card.remedy_requested.connect(self._open_remedy)
+        for document, document_row in self.documents_card.lines.items():
             document_row.preview_requested.connect(partial(self.preview_document, document))
             document_row.siren_requested.connect(lambda: self.context.go_to(IdentitySettingsRoute()))
         self.show_period(None)
@@ -213,7 +143,7 @@ class AccountingExportView(Page):
 
     def _update_tab_order(self) -> None:
         """Make the tab order follow the cards. Must run again whenever a button is created."""
-        cards = (self.gaps, self.pieces, self.locking)
+        cards = (self.issues_card, self.documents_card, self.lock_card)
         buttons = [child for card in cards for child in card.findChildren(QAbstractButton)]
         set_tab_order(self, (self.period, self.more, *buttons))
 
@@ -256,9 +186,9 @@ class AccountingExportView(Page):
         self.empty.set_actions([])
         self._stack.setCurrentIndex(_EMPTY_INDEX if accounts.is_empty else _CARDS_INDEX)
 
-        self.gaps.show_accounts(accounts)
-        self.pieces.show_tables(accounts, self._tables)
-        self.locking.show_accounts(accounts)
+        self.issues_card.show_accounts(accounts)
+        self.documents_card.show_tables(accounts, self._tables)
+        self.lock_card.show_accounts(accounts)
         if self._body.isVisible():
             self._update_tab_order()
 
@@ -284,7 +214,7 @@ class AccountingExportView(Page):
             self._is_exporting = True
             act(
                 self.context,
-                partial(closing.export_archive, target, accounts.span, self.pieces.selected_documents()),
+                partial(closing.export_archive, target, accounts.span, self.documents_card.selected_documents()),
                 lane="files",
                 title=_("Making the accountant’s file"),
                 on_done=partial(self._on_exported, accounts, target),
@@ -307,7 +237,7 @@ class AccountingExportView(Page):
         )
 
         if accounts.is_over and accounts.locking is None:
-            scroll_into_view(self.locking)
+            scroll_into_view(self.lock_card)
 
     def _prepare_mail(self, accounts: PeriodAccounts, archive: Path) -> None:
         """Open a draft in the mail program with the archive attached and no recipient."""
@@ -367,7 +297,7 @@ class AccountingExportView(Page):
         question = _("Lock the accounts until {date}?", date=format_short_date(accounts.span.last_on))
 
         if self.context.ask(self, question, message, verb=pgettext("books", "Lock"), safe=_("Not now")):
-            self.pieces.export_button.setFocus()
+            self.documents_card.export_button.setFocus()
             act(self.context, lambda _progress: closing.lock(accounts.span.last_on))
 
     def build_more_menu(self) -> QMenu:
@@ -377,9 +307,8 @@ class AccountingExportView(Page):
         if accounts is None:
             return menu
 
-        is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
         unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
-        unlock.setVisible(is_locked)
+        unlock.setVisible(accounts.is_start_locked)
         menu.addAction(_("Account numbers") + "…", partial(open_account_numbers_dialog, self, accounts))
 
         exports = menu.add_group(_("Earlier files"))
@@ -413,4 +342,4 @@ class AccountingExportView(Page):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self.header, self.gaps, self.pieces, self.locking]
+        return [self.header, self.issues_card, self.documents_card, self.lock_card]

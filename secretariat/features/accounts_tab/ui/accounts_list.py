@@ -1,21 +1,16 @@
-"""Show and edit the accounts with their opening balances."""
+"""List and edit the accounts of the book."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import replace
-from datetime import date
 from functools import partial
-
-from PySide6.QtWidgets import QLineEdit
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, for_document, pgettext
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.features.accounts_tab.transaction_rows import BookLine
 from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.accounts_tab.ui.ledger_number_field import add_ledger_number
 from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import AccountRow, TransactionFilter
@@ -24,32 +19,12 @@ from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.widgets.basic_controls import button, wrap_layout
-from secretariat.ui.widgets.basic_controls import row as build_row
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
-def add_ledger_number(form: FormWidget, number: str) -> Callable[[], str]:
-    """Add the number that the accountant uses, behind a link.
-
-    Returns a function that reads the number, or gives an empty text if it is unchanged.
-    """
-    read = form.add_text("ledger_number", _("Number in the accountant’s file"), number)
-    field = form.fields["ledger_number"]
-
-    def reveal() -> None:
-        field.show()
-        more.hide()
-
-    more = button(_("More options"), "link", on=reveal)
-    form.add_widget(wrap_layout(build_row(more, None)))
-    field.hide()
-    form.get_control("ledger_number", QLineEdit).textChanged.connect(reveal)  # a draft was restored
-    return lambda: "" if read() == number else read()
-
-
-def _build_account_command(row: AccountRow) -> SaveAccount:
+def build_account_command(row: AccountRow) -> SaveAccount:
+    """Build the command that saves an account as it is, for the caller to change with ``replace``."""
     return SaveAccount(
         id=row.id,
         version=row.version,
@@ -117,7 +92,7 @@ class AccountsList(BookList[AccountRow]):
             message = _("This account still holds {amount}. Record a transfer to empty it first.")
             self.context.notify(message.format(amount=self.format_amount(row.balance)), kind="refused")
             return
-        command = replace(_build_account_command(row), is_closed=not row.is_closed)
+        command = replace(build_account_command(row), is_closed=not row.is_closed)
         ledger = self.context.opened.ledger
         act(self.context, lambda _progress: ledger.save_account(command), owner=self)
 
@@ -158,36 +133,3 @@ class AccountsList(BookList[AccountRow]):
 
     def delete(self, app: Application, row: AccountRow) -> None:
         app.ledger.delete_account(row.id)
-
-
-def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> None:
-    """Ask what each account held at the start, and what a savings account held if there is none yet."""
-    book = beside.host.book
-    ledger = beside.context.opened.ledger
-    form = FormWidget(beside.context, "opening_balances", None)
-    opened_on = form.add_date("opened_on", _("Date of the balances"), first_on, required=True, tense=DateTense.PAST)
-
-    accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
-    commands = {f"balance_{row.id}": _build_account_command(row) for row in accounts if row.opened_on is None}
-    if book.find_account(AccountKind.SAVINGS) is None:
-        commands["savings"] = SaveAccount(name=for_document(_(AccountKind.SAVINGS.label)), kind=AccountKind.SAVINGS)
-    for key, command in commands.items():
-        hint = "" if command.id else _("Leave empty if you do not have this account.")
-        form.add(key, command.name, MoneyEdit(currency=book.currency), help=hint)
-
-    def build_commands() -> tuple[SaveAccount, ...]:
-        amounts = {key: form.value(key) for key in commands}
-        if all(amount is None for amount in amounts.values()):
-            first_key = next(iter(commands))
-            raise ValidationError({first_key: UserError(N_("Enter the amount."))})
-
-        filled = []
-        for key, command in commands.items():
-            amount = amounts[key]
-            # A savings account is not created for a balance of zero.
-            if amount is not None and (command.id or amount):
-                filled.append(replace(command, opening_balance=amount, opened_on=opened_on()))
-        return tuple(filled)
-
-    hint = _("Choose the date on which your books start, then enter the balances on that morning.")
-    beside.pane.edit_beside(form, _("Opening balances"), build_commands, ledger.save_accounts, hint=hint)

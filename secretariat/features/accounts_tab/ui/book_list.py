@@ -82,9 +82,10 @@ class BookList(ListPage[R]):
     def list_receipt_actions(self, row: TransactionRow | ReceivableRow) -> list[MenuItem]:
         if not row.receipt_name:
             return [(_("Attach a receipt"), partial(self._choose_receipt, row), self.permission)]
+        empty_receipt = ReceiptFile  # attaching an empty file removes the receipt
         return [
             (_("Open the receipt"), partial(self._open_receipt, row), True),
-            (_("Remove the receipt"), partial(self._attach, row, ReceiptFile), self.permission),
+            (_("Remove the receipt"), partial(self._attach, row, empty_receipt), self.permission),
         ]
 
     @needs(Permission.MONEY)

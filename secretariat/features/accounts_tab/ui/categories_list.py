@@ -8,8 +8,8 @@ from functools import partial
 from secretariat.application import Application
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import join_details
-from secretariat.features.accounts_tab.ui.accounts_list import add_ledger_number
 from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.accounts_tab.ui.ledger_number_field import add_ledger_number
 from secretariat.features.ledger.commands import SaveFinanceCategory
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import FinanceCategoryRow, TransactionFilter
@@ -56,7 +56,7 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
             (text, partial(self._toggle_hidden, row), self.permission),
             (_("See the transactions"), partial(self.context.go_to, route), True),
         ]
-        if not row.key:
+        if not row.key:  # only a built-in category has a key
             actions.append(self.get_delete_action(row))
         return actions
 

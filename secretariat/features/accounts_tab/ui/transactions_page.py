@@ -25,9 +25,10 @@ from secretariat.features.accounts_tab.transaction_routes import (
     ReceivablesRoute,
 )
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview, format_conversion_notice
-from secretariat.features.accounts_tab.ui.accounts_list import AccountsList, open_opening_balances_form
+from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
 from secretariat.features.accounts_tab.ui.book_list import BookList
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
+from secretariat.features.accounts_tab.ui.opening_balances_form import open_opening_balances_form
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
 from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
 from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList

@@ -84,15 +84,15 @@ def test_the_page_fits_a_small_window_and_each_issue_button_opens_another_page(
     demo_window.resize(911, 485)
     view = open_last_year(demo_window)
 
-    assert view.gaps.y() < view.pieces.y() < view.locking.y()
-    assert view.gaps.height() >= view.gaps.minimumSizeHint().height()
+    assert view.issues_card.y() < view.documents_card.y() < view.lock_card.y()
+    assert view.issues_card.height() >= view.issues_card.minimumSizeHint().height()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
 
     assert view.accounts is not None
     assert {ClosingIssueKind.CHEQUES, ClosingIssueKind.CREDITS} <= {gap.lack for gap in view.accounts.gaps}
     for index in range(len(view.accounts.gaps)):
-        buttons = [button for button in view.gaps.findChildren(QPushButton) if button.isVisible()]
+        buttons = [button for button in view.issues_card.findChildren(QPushButton) if button.isVisible()]
         buttons[index].click()
         settle(demo_window)
         assert not view.isVisible()
@@ -111,11 +111,11 @@ def test_every_kind_of_closing_issue_has_its_own_text_and_button(demo_window: Ma
     gaps = tuple(
         ClosingIssue(lack=lack, count=2, amount=Decimal(5), days=year, account="Compte") for lack in ClosingIssueKind
     )
-    view.gaps.show_accounts(replace(view.accounts, gaps=gaps))
+    view.issues_card.show_accounts(replace(view.accounts, gaps=gaps))
     settle(demo_window)
 
     assert len({format_closing_issue(gap, "EUR")[0] for gap in gaps}) == len(ClosingIssueKind)
-    buttons = [button for button in view.gaps.findChildren(QPushButton) if button.isVisible()]
+    buttons = [button for button in view.issues_card.findChildren(QPushButton) if button.isVisible()]
     assert len(buttons) == len(ClosingIssueKind)
 
 
@@ -127,7 +127,7 @@ def test_the_tab_key_visits_the_areas_in_order_from_the_period_to_the_lock(
     visited = list[QWidget]()
     assert view.period.hasFocus()
 
-    while not view.locking.lock.hasFocus() and len(visited) < 30:
+    while not view.lock_card.lock.hasFocus() and len(visited) < 30:
         user.press("Tab")
         visited += [area for area in view.focus_areas() if area.isAncestorOf(demo_window.focusWidget())]
     assert list(dict.fromkeys(visited)) == view.focus_areas()
@@ -157,9 +157,9 @@ def test_ctrl_e_exports_the_ticked_documents_and_offers_an_email(
         lambda _context, path: opened_paths.append(path),
     )
 
-    view.pieces.choose.click()
+    view.documents_card.documents_button.click()
     settle(demo_window)
-    view.pieces.lines[AccountingDocumentKind.DUES].tick.click()
+    view.documents_card.lines[AccountingDocumentKind.DUES].tick.click()
     user.press("Ctrl+E")
     settle(demo_window)
 
@@ -168,7 +168,7 @@ def test_ctrl_e_exports_the_ticked_documents_and_offers_an_email(
         assert [Path(entry).suffix for entry in archive.namelist()[:3]] == [".pdf", ".txt", ".pdf"]
         assert not [entry for entry in archive.namelist() if entry.startswith("Cotisations")]
         assert "volat" in archive.namelist()[-1], "hours were given last year"
-    assert (notices[-1].written, view.pieces.export_button.text()) == (home / name, "Recréer le dossier")
+    assert (notices[-1].written, view.documents_card.export_button.text()) == (home / name, "Recréer le dossier")
 
     assert notices[-1].on_action is not None
     notices[-1].on_action()
@@ -178,9 +178,9 @@ def test_ctrl_e_exports_the_ticked_documents_and_offers_an_email(
 
     pay(demo_window)
     settle(demo_window)
-    assert view.pieces.pill.text == "À renvoyer au comptable"
+    assert view.documents_card.pill.text == "À renvoyer au comptable"
 
-    view.pieces.lines[AccountingDocumentKind.OWED].preview_button.click()
+    view.documents_card.lines[AccountingDocumentKind.OWED].preview_button.click()
     settle(demo_window)
     preview_shown().reject()
 
@@ -199,12 +199,12 @@ def test_locking_is_confirmed_blocks_undo_and_is_lifted_with_a_reason(
         demo_window.context.ask = lambda _parent, title, _text, answer=answer, **_options: (
             question_titles.append(title) or answer
         )
-        user.double_click(view.locking.lock)
+        user.double_click(view.lock_card.lock)
         user.wait(600)
         settle(demo_window)
         assert app.closing.locked_until() == (year.last_on if answer else None)
     assert [format_short_date(year.last_on) in title for title in question_titles] == [True, True]
-    assert (view.locking.text.text()[:13], view.locking.lock.isVisible()) == ("Verrouillé le", False)
+    assert (view.lock_card.text.text()[:13], view.lock_card.lock.isVisible()) == ("Verrouillé le", False)
 
     demo_window.undo(entry)
     settle(demo_window)
@@ -221,7 +221,7 @@ def test_locking_is_confirmed_blocks_undo_and_is_lifted_with_a_reason(
     user.type("Un chèque oublié")
     user.press("Return")
     settle(demo_window)
-    assert (app.closing.locked_until(), view.locking.lock.isVisible()) == (year.day_before, True)
+    assert (app.closing.locked_until(), view.lock_card.lock.isVisible()) == (year.day_before, True)
 
 
 def test_the_current_period_cannot_be_locked_and_a_custom_period_can_be_typed(
@@ -231,7 +231,7 @@ def test_the_current_period_cannot_be_locked_and_a_custom_period_can_be_typed(
     year = get_last_year(demo_window).first_on.year
     view.period.activated.emit(0)
     settle(demo_window)
-    assert (view.locking.lock.isEnabled(), "provisoire" in view.dates.text()) == (False, True)
+    assert (view.lock_card.lock.isEnabled(), "provisoire" in view.dates.text()) == (False, True)
 
     view.period.activated.emit(view.period.count() - 1)
     user.wait(200)
@@ -240,7 +240,7 @@ def test_the_current_period_cannot_be_locked_and_a_custom_period_can_be_typed(
         user.press("Return")
     settle(demo_window)
     assert view.period.currentText() == f"10/02/{year} – 20/03/{year}"
-    assert view.pieces.lines[AccountingDocumentKind.JOURNAL].kind.text == "Excel"
+    assert view.documents_card.lines[AccountingDocumentKind.JOURNAL].kind.text == "Excel"
 
 
 def test_the_exported_payments_add_up_to_the_amount_received_without_cancelled_ones(
