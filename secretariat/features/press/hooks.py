@@ -39,7 +39,7 @@ def _list_external_people(session: Session) -> Iterable[ExternalPerson]:
 
 
 def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.press.ui import PressPage
+    from secretariat.features.press.ui.page import PressPage
 
     return PressPage
 

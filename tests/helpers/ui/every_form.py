@@ -101,7 +101,9 @@ from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.newsletter.ui.tenders import TenderForm
 from secretariat.features.press.routes import PressRoute
-from secretariat.features.press.ui import PressContactList, PressCoverageList, PressReleaseList
+from secretariat.features.press.ui.contact_list import PressContactList
+from secretariat.features.press.ui.coverage_list import PressCoverageList
+from secretariat.features.press.ui.release_list import PressReleaseList
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute

@@ -1,0 +1,1 @@
+"""Show the screens of the press feature."""
