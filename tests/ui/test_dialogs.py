@@ -53,10 +53,11 @@ from secretariat.features.meetings.finished_minutes.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.extract_dialog import ExtractDialog
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
+from secretariat.features.meetings.ui.prefecture_pack_dialog import PrefecturePackDialog
 from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog

@@ -10,7 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.meetings.rules.presence import Elector
-from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.features.member_import.rows import LineStatus
 from secretariat.features.members.commands import SaveCategory
 from tests.helpers.services.import_files import counts, create_association, csv_file

@@ -23,7 +23,8 @@ from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportPreview
 from secretariat.features.evoting.rules.value_matching import MappingPrompt
 from secretariat.features.evoting.ui import import_preview as evoting_text
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.formats.table_types import VoteFile, get_column_title
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (

@@ -38,7 +38,7 @@ from secretariat.features.evoting.ui.mapping import BallotLinesTable, MappingPro
 from secretariat.features.evoting.ui.totals_form import VoteTotalsCard
 from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
-from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.formats.table_types import VoteFile
 from secretariat.ui.widgets.basic_controls import (

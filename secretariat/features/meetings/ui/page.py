@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass
-from datetime import date
+from collections.abc import Callable
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Literal, TypeVar
 
 from PySide6.QtCore import QObject, QPoint, QSignalBlocker, Qt
 from PySide6.QtWidgets import QWidget
 
-from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route, StatutesRoute, TaskMeetingRoute
@@ -19,7 +16,6 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
-from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.routes import (
     AttendanceSheetRoute,
     CertifiedExtractRoute,
@@ -30,8 +26,7 @@ from secretariat.features.meetings.routes import (
     NewMeetingRoute,
     NewShortMinutesRoute,
 )
-from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail, MeetingRow, RollDetail
-from secretariat.features.meetings.rules.presence import QuorumCount
+from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState, MinutesState
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
@@ -42,6 +37,14 @@ from secretariat.features.meetings.ui.meeting_menus import MeetingMenus
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change
 from secretariat.features.meetings.ui.minutes.search_highlight import MinutesSearchHighlighter
+from secretariat.features.meetings.ui.page_data import (
+    MeetingListData,
+    MeetingOverviewData,
+    NewMeetingData,
+    load_meeting_list,
+    load_meeting_overview,
+    load_new_meeting_data,
+)
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
@@ -73,45 +76,6 @@ P = TypeVar("P", bound="MeetingSubview | MinutesView")
 E = TypeVar("E", bound=FormPanel)
 
 _MIN_DETAIL_WIDTH = 640
-_EMPTY_PAGE = 0
-_OVERVIEW_PAGE = 1
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MeetingOverviewData:
-    """Hold everything that the page shows of one meeting."""
-
-    detail: MeetingDetail
-    roll: RollDetail
-    quorum: QuorumCount
-    plan: MeetingPlan
-    suggestions: tuple[AgendaSuggestion, ...]
-    later_statutes_on: date | None
-    offers_statutes: bool
-    minors_without_guardian: Mapping[int, str]
-    unrenewed_names: tuple[str, ...]
-
-
-def load_meeting_list(app: Application) -> tuple[tuple[MeetingRow, ...], date, Any]:
-    """Load all meetings, today's date, and the further searchable text by meeting id."""
-    return app.meetings.meetings(), app.clock.today(str(app.zone)), app.minutes.load_search_texts()
-
-
-def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewData:
-    """Load a meeting with its roll, quorum, deadlines and agenda suggestions."""
-    detail, roll = app.meetings.detail_and_roll(meeting_id)
-    is_to_convene = detail.kind in ASSEMBLIES and detail.state is MeetingState.DRAFT
-    return MeetingOverviewData(
-        detail=detail,
-        roll=roll,
-        quorum=app.meetings.quorum(meeting_id, roll),
-        plan=app.planning.plan(meeting_id),
-        suggestions=app.planning.agenda_suggestions(meeting_id),
-        later_statutes_on=app.statutes.later_statutes_date(meeting_id),
-        offers_statutes=is_to_convene and not app.statutes.is_interview_begun(),
-        minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
-        unrenewed_names=app.meetings.unrenewed_names(meeting_id) if is_to_convene else (),
-    )
 
 
 def _starts_with_attendance(detail: MeetingDetail) -> bool:
@@ -143,7 +107,8 @@ class MeetingsPage(Page, ScanHandler):
         self.record_menus = MeetingMenus(self, self.view, self.record_actions)
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."), has_help=False)
-        self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
+        self._empty_panel = make_centred_panel(self._empty, "window")
+        self.right = make_stack(self._empty_panel, self.view)
 
         self.header = PageHeader(_("Meetings"), export=self.export_rows)
         self.header.add_actions(
@@ -188,8 +153,8 @@ class MeetingsPage(Page, ScanHandler):
 
     def handle_scan(self, code: str) -> bool:
         """Pass a scanned code to the current sub-view. Return whether it was handled."""
-        current = self.right.currentWidget()
-        return isinstance(current, ScanHandler) and current.handle_scan(code)
+        subview = self.right.currentWidget()
+        return isinstance(subview, ScanHandler) and subview.handle_scan(code)
 
     def is_on_meeting(self) -> bool:
         """Return whether the current sub-view belongs to one existing meeting."""
@@ -201,19 +166,15 @@ class MeetingsPage(Page, ScanHandler):
     def new_record(self) -> None:
         """Open the form for a new meeting."""
         app = self.app
-
-        def read(_progress: object) -> Any:
-            return app.committees.committees(), app.today, app.meetings.last_venues()
-
-        act(self.context, read, on_done=self.editing.open_new, owner=self)
+        act(self.context, lambda _progress: load_new_meeting_data(app), on_done=self.editing.open_new, owner=self)
 
     @needs(Permission.SECRETARIAT)
     def edit_record(self) -> None:
         """Edit the meeting shown or, in the minutes editor, the fact under the cursor."""
         detail = self.view.detail
-        current = self.right.currentWidget()
-        if isinstance(current, MinutesView):
-            current.actions_.correct_current_fact()
+        subview = self.right.currentWidget()
+        if isinstance(subview, MinutesView):
+            subview.actions_.correct_current_fact()
             return
 
         short_minutes = self._get_shown_short_minutes()
@@ -270,7 +231,8 @@ class MeetingsPage(Page, ScanHandler):
     def show_record(self, record_id: int) -> None:
         """Show a meeting, clearing the filters if they hide it."""
         self._requested_id = record_id
-        if not self.list.select_meeting(record_id):
+        is_listed = self.list.select_meeting(record_id)
+        if not is_listed:
             self.list.clear_filters()
             self.list.select_meeting(record_id)
         self._show_selected(self.list.current())
@@ -332,10 +294,10 @@ class MeetingsPage(Page, ScanHandler):
 
     def get_exportable_list(self) -> ExportableList:
         """Return the table to print or export: that of the current sub-view, even if empty, or else the meetings."""
-        current = self.right.currentWidget() or self.view
+        subview = self.right.currentWidget() or self.view
         if exportable := super().get_exportable_list():
             return exportable
-        if tables := current.findChildren(RowTableView):
+        if tables := subview.findChildren(RowTableView):
             return build_exportable_list(next(iter(tables)))
         return ExportableList(title=_("Meetings"), columns=build_meeting_list_columns(), rows=self.list.shown_rows())
 
@@ -354,18 +316,17 @@ class MeetingsPage(Page, ScanHandler):
             super().print_rows()
 
     def _get_shown_minutes(self) -> MinutesView | ShortMinutesView | None:
-        current = self.right.currentWidget()
-        return current if isinstance(current, MinutesView) else self._get_shown_short_minutes()
+        subview = self.right.currentWidget()
+        return subview if isinstance(subview, MinutesView) else self._get_shown_short_minutes()
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        current = self.right.currentWidget()
-        return current.focus_areas() if isinstance(current, MinutesView) else [self.header, self.list, self.right]
+        subview = self.right.currentWidget()
+        return subview.focus_areas() if isinstance(subview, MinutesView) else [self.header, self.list, self.right]
 
     def on_escape(self) -> None:
         """Handle Escape: go from a sub-view back to the meeting, then to the list."""
-        current = self.right.currentWidget()
-        if current is self.view:
+        if self.right.currentWidget() is self.view:
             self.view.show_side(None)
             self.list.view.setFocus()
         elif self._get_shown_short_minutes() is not None:
@@ -379,9 +340,8 @@ class MeetingsPage(Page, ScanHandler):
         """Reload the list of meetings and the meeting shown."""
         self._list_query.reload()
 
-    def _show_rows(self, loaded: Any) -> None:
-        rows, today, search_texts = loaded
-        self.list.show_rows(rows, today, self._requested_id, search_texts)
+    def _show_rows(self, data: MeetingListData) -> None:
+        self.list.show_rows(data.rows, data.today, self._requested_id, data.search_texts)
 
     def on_meeting_selected(self, row: MeetingRow | None) -> None:
         """Load and show the meeting selected in the list. ``row`` is None if the list is empty."""
@@ -390,7 +350,7 @@ class MeetingsPage(Page, ScanHandler):
             return
         if row is None:  # the form of the very first meeting may be open
             if self.view.detail is not None:
-                self.right.setCurrentIndex(_EMPTY_PAGE)
+                self.right.setCurrentWidget(self._empty_panel)
             return
 
         is_other_meeting = self.view.detail is None or self.view.detail.id != row.id
@@ -414,13 +374,13 @@ class MeetingsPage(Page, ScanHandler):
         self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")
         self._watch_tool_alert(roll_tool, overview.detail)
 
-        if self.right.currentIndex() == _EMPTY_PAGE:
+        if self.right.currentWidget() is self._empty_panel:
             self.right.setCurrentWidget(self.view)
-        current = self.right.currentWidget()
-        if isinstance(current, MinutesView):
-            current.open_meeting(overview.detail)
-        elif isinstance(current, ElectoralRollView):
-            current.show_roll(overview.detail, overview.roll)
+        subview = self.right.currentWidget()
+        if isinstance(subview, MinutesView):
+            subview.open_meeting(overview.detail)
+        elif isinstance(subview, ElectoralRollView):
+            subview.show_roll(overview.detail, overview.roll)
 
     def _watch_tool_alert(self, tool: MeetingTool | None, meeting: MeetingDetail) -> None:
         """Keep a tool's alert up to date until the meeting ends. Its own query keeps it from delaying the page."""
@@ -522,17 +482,17 @@ class MeetingsPage(Page, ScanHandler):
     def show_meeting(self) -> None:
         """Return to the meeting overview and focus the list."""
         self._short_minutes_request += 1
-        self.right.setCurrentIndex(_OVERVIEW_PAGE if self.view.detail is not None else _EMPTY_PAGE)
+        self.right.setCurrentWidget(self.view if self.view.detail is not None else self._empty_panel)
         self.list.view.setFocus()
 
     def _on_subview_changed(self, _index: int) -> None:
         """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
-        is_writing = isinstance(self.right.currentWidget(), MinutesView)
-        self.list.setHidden(is_writing)
+        is_formal = isinstance(self.right.currentWidget(), MinutesView)
+        self.list.setHidden(is_formal)
         # These views bring their own header, and need the height.
         self.header.setHidden(isinstance(self.right.currentWidget(), (MinutesView, MeetingSubview)))
 
-        is_writing = is_writing or self._get_shown_short_minutes() is not None
+        is_writing = is_formal or self._get_shown_short_minutes() is not None
         was_writing = self._is_editing_minutes
         self._is_editing_minutes = is_writing
         for live in (self._list_query, self._meeting_query):
@@ -553,7 +513,7 @@ class MeetingsPage(Page, ScanHandler):
         self.right.addWidget(view)
         return view
 
-    def _connect_editor(self, editor: E, save: Any) -> E:
+    def _connect_editor(self, editor: E, save: Callable[..., None]) -> E:
         editor.closed.connect(self.editing.leave_editor)
         editor.recorded.connect(save)
         return editor
@@ -691,10 +651,10 @@ class MeetingEditorController(QObject):
         self._page = page
 
     @needs(Permission.SECRETARIAT)
-    def open_new(self, loaded: Any) -> None:
-        """Open the editor for a new meeting. ``loaded`` is ``(committees, today, last venues)``."""
+    def open_new(self, data: NewMeetingData) -> None:
+        """Open the editor for a new meeting."""
         page = self._page
-        page.editor.open_new(*loaded)
+        page.editor.open_new(data.committees, data.today, data.last_venues)
         page.right.setCurrentWidget(page.editor)
 
     @needs(Permission.SECRETARIAT)

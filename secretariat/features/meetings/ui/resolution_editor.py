@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from fractions import Fraction
 from typing import Any
 
 from PySide6.QtWidgets import QWidget
@@ -12,6 +11,12 @@ from secretariat.features.association.rules import MAJORITY_BASE_LABELS, Majorit
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, VoteProcedure
+from secretariat.features.meetings.ui.majority_options import (
+    AS_STATUTES,
+    format_majority_key,
+    list_majority_options,
+    parse_majority_key,
+)
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
@@ -20,16 +25,6 @@ from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-AS_STATUTES = ""
-_MAJORITIES = {  # by option key, the share of the votes and whether it must be exceeded
-    "1/2+": (Fraction(1, 2), True),
-    "2/3": (Fraction(2, 3), False),
-    "2/3+": (Fraction(2, 3), True),
-    "3/4": (Fraction(3, 4), False),
-    "3/4+": (Fraction(3, 4), True),
-    "1": (Fraction(1), False),
-}
-
 
 class ResolutionEditor(FormPanel):
     """Edit a resolution and emit a ``SaveResolution`` for the caller to run."""
@@ -37,7 +32,7 @@ class ResolutionEditor(FormPanel):
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         self._item: AgendaRow | None = None
         self._resolution: ResolutionRow | None = None
-        self._meeting_id = 0
+        self._meeting_id = 0  # set by ``open_resolution``, before the form is shown
 
         form = FormWidget()
         form.add_text("title", _("Title"), required=True)
@@ -129,27 +124,3 @@ class ResolutionEditor(FormPanel):
             resolution_id=resolution.id if resolution is not None else None,
             version=resolution.version if resolution is not None else None,
         )
-
-
-def list_majority_options() -> list[tuple[str, str]]:
-    """Return ``(key, label)`` for each majority that can be chosen, that of the statutes first."""
-    return [
-        (AS_STATUTES, _("As the statutes say")),
-        ("1/2+", _("More than half")),
-        ("2/3", _("Two thirds at least")),
-        ("2/3+", _("More than two thirds")),
-        ("3/4", _("Three quarters at least")),
-        ("3/4+", _("More than three quarters")),
-        ("1", _("Unanimity")),
-    ]
-
-
-def format_majority_key(rule: MajorityRule) -> str:
-    """Return the option key of a majority rule, e.g. ``2/3+``, or ``AS_STATUTES`` if no option matches."""
-    fraction = Fraction(1, 2) if rule.fraction is None else rule.fraction
-    return next((key for key, majority in _MAJORITIES.items() if majority == (fraction, rule.is_strict)), AS_STATUTES)
-
-
-def parse_majority_key(key: str) -> tuple[Fraction, bool]:
-    """Return ``(fraction, whether it must be exceeded)`` for an option key such as ``2/3+``."""
-    return _MAJORITIES[key]

@@ -10,7 +10,8 @@ import pytest
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier, build_card_code, build_proxy_code
 from secretariat.core.text_normalization import normalize
 from secretariat.features.meetings.rules.presence import Elector
-from secretariat.features.meetings.ui.shared.voter_picker import MAX_NUMBERED_RESULTS, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import MAX_NUMBERED_RESULTS
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 
 _FIRST = (
     "Alix", "Amélie", "Anne", "Basile", "Bérénice", "Camille", "Chloé", "Clémence", "Damien", "Denis", "Édith",

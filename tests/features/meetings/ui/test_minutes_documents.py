@@ -6,8 +6,8 @@ from __future__ import annotations
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
+from secretariat.features.meetings.ui.extract_dialog import ExtractDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
     Settle,

@@ -19,12 +19,13 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.ui import print_dialogs
+from secretariat.features.meetings.ui.extract_dialog import ExtractDialog
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
+from secretariat.features.meetings.ui.prefecture_pack_dialog import PrefecturePackDialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.services.after_the_assembly import held

@@ -15,7 +15,7 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions
-from secretariat.features.meetings.ui.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
+from secretariat.features.meetings.ui.majority_options import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts

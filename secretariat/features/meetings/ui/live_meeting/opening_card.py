@@ -17,7 +17,8 @@ from secretariat.features.meetings.ui.live_meeting.name_completion import comple
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.features.meetings.ui.shared.vote_text import format_quorum_margin
-from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -32,7 +32,8 @@ from secretariat.features.meetings.rules.proxies import (
 )
 from secretariat.features.meetings.ui.live_meeting.proxy_columns import COUNTING_STATUSES, build_proxy_columns
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
-from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext

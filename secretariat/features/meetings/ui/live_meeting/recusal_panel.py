@@ -7,7 +7,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
-from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import NOBODY, VoterPicker
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.ui.widgets.basic_controls import (
     button,

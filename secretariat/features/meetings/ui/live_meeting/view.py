@@ -24,7 +24,7 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeet
 from secretariat.features.meetings.ui.live_meeting.presence_column import PresenceColumn
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
-from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector
 from secretariat.ui.barcode_scanner import ScanHandler

@@ -32,7 +32,8 @@ from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOC
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.minutes_location import build_fact_draft_name
-from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
+from secretariat.features.meetings.ui.prefecture_pack_dialog import open_prefecture_pack_dialog
+from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.ui.context import UiContext
 from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.live_query import LiveQuery

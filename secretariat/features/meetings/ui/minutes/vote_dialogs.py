@@ -28,6 +28,7 @@ from secretariat.features.meetings.rules.standard_resolutions import get_standar
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
+from secretariat.features.meetings.ui.majority_options import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
 from secretariat.features.meetings.ui.minutes.vote_dialog_parts import (
@@ -36,7 +37,6 @@ from secretariat.features.meetings.ui.minutes.vote_dialog_parts import (
     format_resolution_label,
     read_vote_result,
 )
-from secretariat.features.meetings.ui.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.features.meetings.ui.shared.vote_text import BLANK_AND_NULL
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

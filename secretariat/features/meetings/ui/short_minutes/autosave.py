@@ -56,6 +56,7 @@ class ShortMinutesAutosaver(QObject):
         return f"notes:{self.page.meeting_id or 'unsaved'}"
 
     def edit(self, **values: Any) -> None:
+        """Replace the named fields of ``content``, and restart the autosave timer if that changes anything."""
         if (content := replace(self.content, **values)) != self.content:
             self.content = content
             self._timer.start()

@@ -26,7 +26,7 @@ class ShortMinutesEdit(RichTextEdit):
         """Make the selected paragraph a topic, or else start the next one."""
         if not self.textCursor().hasSelection():
             self._start_paragraph()
-        self._make_topic(self.textCursor().block(), self._find_topic_above(self.textCursor().block()) + 1)
+        self._make_topic(self.textCursor().block(), self._find_topic_number_above(self.textCursor().block()) + 1)
         self.setFocus()
 
     @document_language()
@@ -49,7 +49,7 @@ class ShortMinutesEdit(RichTextEdit):
         if is_editable and event.text() == " " and not cursor.currentList() and not cursor.hasSelection():
             match = _TYPED_NUMBER.fullmatch(block.text()[: cursor.positionInBlock()])
             # Under a topic, « 1. » starts a numbered list.
-            if match and (int(match["number"]) > 1 or not self._find_topic_above(block)):
+            if match and (int(match["number"]) > 1 or not self._find_topic_number_above(block)):
                 self.set_heading(_TOPIC_LEVEL)
 
         super().keyPressEvent(event)
@@ -83,24 +83,24 @@ class ShortMinutesEdit(RichTextEdit):
     def _find_topics(self, blocks: list[QTextBlock]) -> list[tuple[QTextBlock, int]]:
         """Find the short numbered lines whose numbers rise, leaving alone a list that starts again under a topic."""
         topics = []
-        last_number = self._find_topic_above(blocks[0]) if blocks else 0
-        list_number = 0
+        last_number = self._find_topic_number_above(blocks[0]) if blocks else 0
+        list_number: int | None = None  # of the previous line, if it is an item of a list under a topic
 
         for block in blocks:
             item_number = get_list_number(block)
             if item_number is not None and get_list_depth(block):
                 continue
-            number = read_topic_number(f"{item_number}. {block.text()}" if item_number else block.text()) or 0
-            continues_list = bool(list_number) and item_number == list_number + 1
-            if number > last_number and not continues_list:
+            number = read_topic_number(f"{item_number}. {block.text()}" if item_number else block.text())
+            continues_list = list_number is not None and item_number == list_number + 1
+            if number is not None and number > last_number and not continues_list:
                 topics.append((block, number))
                 last_number = number
-                list_number = 0
+                list_number = None
             else:
-                list_number = item_number or 0
+                list_number = item_number or None  # A bullet has the number 0.
         return topics
 
-    def _find_topic_above(self, block: QTextBlock) -> int:
+    def _find_topic_number_above(self, block: QTextBlock) -> int:
         """Return the number of the nearest numbered heading above a paragraph, or 0."""
         block = block.previous()
         while block.isValid():

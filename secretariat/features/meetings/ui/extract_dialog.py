@@ -1,0 +1,150 @@
+"""Ask what a certified extract of the minutes contains, and who certifies it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_list
+from secretariat.features.association.rows import SignatoryRow
+from secretariat.features.meetings.minutes.documents.quotable_minutes import (
+    WHOLE_TEXT_NOTICE,
+    VotePassage,
+    needs_whole_text,
+)
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.ui.icon_row import build_icon_row
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.name_picker import build_text_picker
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_SIZE = QSize(640, 560)
+
+_MAX_CHECKBOX_LENGTH = 72
+
+
+class ExtractDialog(ModalDialog):
+    """Ask for the contents and the signatory of a certified extract of the minutes.
+
+    ``chosen`` emits ``(resolution numbers, whether to include elections, signatory's name, signatory's title)``.
+    """
+
+    chosen = Signal(tuple, bool, str, str)
+
+    def __init__(
+        self,
+        parent: QWidget,
+        detail: MeetingDetail,
+        votes: Sequence[VotePassage],
+        signatories: Sequence[SignatoryRow],
+    ) -> None:
+        super().__init__(parent, _("Certified extract"), detail.title, size=_SIZE)
+        self._signatory_titles = {signatory.name: signatory.title for signatory in signatories}
+        secretary = detail.minutes.secretary
+        if secretary:
+            self._signatory_titles.setdefault(secretary, _("Secretary of the meeting"))
+
+        # Each resolution has its own box, by number. The elections, which have no number, share one.
+        self.boxes = {
+            vote.number: _build_checkbox(
+                _("No. {number}: {title}", number=vote.number, title=vote.title),
+                re.sub(r"[*\\]", "", vote.text) or vote.title,  # without its Markdown marks
+            )
+            for vote in votes
+            if vote.number is not None
+        }
+        self._all_boxes = list(self.boxes.values())
+        self._elections_box: QCheckBox | None = None
+        if election_titles := [vote.title for vote in votes if vote.number is None]:
+            self._elections_box = _build_checkbox(
+                format_list(election_titles), _("Candidates, votes, and who is elected")
+            )
+            self._all_boxes.append(self._elections_box)
+
+        self._votes = votes
+        self.whole_text_warning = wrap_layout(column(build_icon_row("alert", "warn", _(WHOLE_TEXT_NOTICE))))
+        holder = Panel("card", margins=(12, 8, 12, 8), spacing=6)
+        holder.add(*self._all_boxes, None)
+
+        self.all_button = button(pgettext("resolutions", "All"), "link", compact=True)
+        self.none_button = button(pgettext("resolutions", "None"), "link", compact=True)
+        self.all_button.clicked.connect(lambda: self._set_all_checked(is_ticked=True))
+        self.none_button.clicked.connect(lambda: self._set_all_checked(is_ticked=False))
+        self.all_button.setAccessibleName(_("Select all resolutions"))
+        self.none_button.setAccessibleName(_("Deselect all resolutions"))
+        self.count_label = label("", "small")
+
+        self.name = build_text_picker(self._signatory_titles)
+        self.quality = QLineEdit()
+        self.name.value_changed.connect(lambda: self._fill_signatory_title(self.name.text()))
+        self.name.editingFinished.connect(lambda: self._fill_signatory_title(self.name.text()))
+        form = FormWidget()
+        form.add("name", _("Certified by"), self.name, 6, required=True)
+        form.add("quality", _("Position held"), self.quality, 6)
+        self.form = form
+
+        fill_layout(
+            self.body,
+            row(label(_("Resolutions"), "field"), self.count_label, None, self.all_button, self.none_button),
+            (ScrollColumn(holder), 1),
+            self.whole_text_warning,
+            form,
+        )
+        self.submit_button = self.add_form_buttons(_("Show the extract"), icon="file", on=self.submit, is_default=True)
+
+        form.submitted.connect(self.submit)
+        for box in self._all_boxes:
+            box.toggled.connect(lambda _is_on: self._update_count())
+
+        default = next((signatory.name for signatory in signatories if signatory.is_default), secretary)
+        form.set_values({"name": default, "quality": self._signatory_titles.get(default, "")})
+        self._update_count()
+        self._all_boxes[0].setFocus()
+
+    def selected_numbers(self) -> tuple[int, ...]:
+        """Return the numbers of the ticked resolutions."""
+        return tuple(number for number, box in self.boxes.items() if box.isChecked())
+
+    @property
+    def _includes_elections(self) -> bool:
+        return self._elections_box is not None and self._elections_box.isChecked()
+
+    def _is_chosen(self, vote: VotePassage) -> bool:
+        return self._includes_elections if vote.number is None else self.boxes[vote.number].isChecked()
+
+    def submit(self) -> None:
+        """Close the dialog and emit ``chosen`` if the form is valid and at least one box is ticked."""
+        if self.form.validate_all() and self.submit_button.isEnabled():
+            self.accept()
+            self.chosen.emit(
+                self.selected_numbers(), self._includes_elections, self.name.text().strip(), self.quality.text().strip()
+            )
+
+    def _set_all_checked(self, *, is_ticked: bool) -> None:
+        for box in self._all_boxes:
+            box.setChecked(is_ticked)
+
+    def _fill_signatory_title(self, name: str) -> None:
+        title = self._signatory_titles.get(name.strip())
+        if title is not None:
+            self.quality.setText(title)
+
+    def _update_count(self) -> None:
+        count = sum(box.isChecked() for box in self._all_boxes)
+        self.count_label.setText(ngettext("{count} resolution selected", "{count} resolutions selected", count))
+        self.submit_button.setEnabled(count > 0)
+        self.whole_text_warning.setVisible(needs_whole_text(filter(self._is_chosen, self._votes)))
+
+
+def _build_checkbox(text: str, tip: str) -> QCheckBox:
+    elided = text if len(text) <= _MAX_CHECKBOX_LENGTH else f"{text[: _MAX_CHECKBOX_LENGTH - 1].rstrip()}…"
+    checkbox = QCheckBox(elided.replace("&", "&&"))
+    checkbox.setToolTip(tip)
+    checkbox.setAccessibleName(text)
+    return checkbox

@@ -1,0 +1,78 @@
+"""Load what the « Réunions » page shows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from secretariat.application import Application
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.rows import CommitteeRow
+from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
+from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
+from secretariat.features.meetings.rules.presence import QuorumCount
+from secretariat.features.meetings.rules.states import MeetingState
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingOverviewData:
+    """Hold everything that the page shows of one meeting."""
+
+    detail: MeetingDetail
+    roll: RollDetail
+    quorum: QuorumCount
+    plan: MeetingPlan
+    suggestions: tuple[AgendaSuggestion, ...]
+    later_statutes_on: date | None
+    offers_statutes: bool
+    minors_without_guardian: Mapping[int, str]
+    unrenewed_names: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingListData:
+    """Hold all meetings; ``search_texts`` maps their ids to further text that the search matches."""
+
+    rows: tuple[MeetingRow, ...]
+    today: date
+    search_texts: Mapping[int, str]
+
+
+def load_meeting_list(app: Application) -> MeetingListData:
+    return MeetingListData(
+        rows=app.meetings.meetings(), today=app.clock.today(str(app.zone)), search_texts=app.minutes.load_search_texts()
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewMeetingData:
+    """Hold what the form of a new meeting proposes; ``last_venues`` is by committee id."""
+
+    committees: tuple[CommitteeRow, ...]
+    today: date
+    last_venues: Mapping[int, Mapping[str, Any]]
+
+
+def load_new_meeting_data(app: Application) -> NewMeetingData:
+    return NewMeetingData(
+        committees=app.committees.committees(), today=app.today, last_venues=app.meetings.last_venues()
+    )
+
+
+def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewData:
+    """Load a meeting with its roll, quorum, deadlines and agenda suggestions."""
+    detail, roll = app.meetings.detail_and_roll(meeting_id)
+    is_to_convene = detail.kind in ASSEMBLIES and detail.state is MeetingState.DRAFT
+    return MeetingOverviewData(
+        detail=detail,
+        roll=roll,
+        quorum=app.meetings.quorum(meeting_id, roll),
+        plan=app.planning.plan(meeting_id),
+        suggestions=app.planning.agenda_suggestions(meeting_id),
+        later_statutes_on=app.statutes.later_statutes_date(meeting_id),
+        offers_statutes=is_to_convene and not app.statutes.is_interview_begun(),
+        minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
+        unrenewed_names=app.meetings.unrenewed_names(meeting_id) if is_to_convene else (),
+    )
