@@ -9,7 +9,7 @@ from PySide6.QtGui import QAction
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import BankLinesRoute, DuesRoute, HomeRoute
-from secretariat.features.accounts_tab.ui.transaction_forms import TransactionForm
+from secretariat.features.accounts_tab.ui.transaction_form import TransactionForm
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import (

@@ -15,7 +15,7 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.kept_versions import MissingActionsReport
-from secretariat.features.accounts_tab.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute

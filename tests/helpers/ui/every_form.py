@@ -24,16 +24,14 @@ from secretariat.features.accounts_tab.transaction_routes import (
 )
 from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
+from secretariat.features.accounts_tab.ui.book_form import ask_new_category
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
+from secretariat.features.accounts_tab.ui.claim_waiver_form import ClaimWaiverForm
+from secretariat.features.accounts_tab.ui.receivable_form import ReceivableForm
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
-from secretariat.features.accounts_tab.ui.transaction_forms import (
-    ClaimWaiverForm,
-    ReceivableForm,
-    RefundForm,
-    TransactionForm,
-    TransferForm,
-    ask_new_category,
-)
+from secretariat.features.accounts_tab.ui.refund_form import RefundForm
+from secretariat.features.accounts_tab.ui.transaction_form import TransactionForm
+from secretariat.features.accounts_tab.ui.transfer_form import TransferForm
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.approach_form import build_approach_form
 from secretariat.features.charters.ui.charter_dialog import open_charter_dialog

@@ -262,7 +262,7 @@ class Treasurer:
         assert view.accounts.year == str(year)
 
         lines = [_format_totals(view.accounts.totals)]
-        gaps = labels(view.gaps).split(" · ")[2:]  # after its title and its note
+        gaps = labels(view.issues_card).split(" · ")[2:]  # after its title and its note
         for title, explanation in zip(gaps[::2], gaps[1::2], strict=True):
             amount = "".join(re.findall(r"^Le montant \((\d+)\)", explanation))
             lines.append(f"{title}: {amount}".rstrip(": "))

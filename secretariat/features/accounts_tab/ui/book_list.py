@@ -14,7 +14,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.accounts_tab.transaction_list import TransactionListService, read_receipt_file
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
-from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
+from secretariat.features.accounts_tab.ui.book_form import FormSetting
 from secretariat.features.ledger.commands import ReceiptFile
 from secretariat.features.ledger.rows.book import ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import CategoryKind

@@ -16,8 +16,10 @@ from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, Route
 from secretariat.features.accounts_tab.transaction_list import read_receipt_file
+from secretariat.features.accounts_tab.ui.book_form import FormSetting
 from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
-from secretariat.features.accounts_tab.ui.transaction_forms import ClaimWaiverForm, FormSetting, ReceivableForm
+from secretariat.features.accounts_tab.ui.claim_waiver_form import ClaimWaiverForm
+from secretariat.features.accounts_tab.ui.receivable_form import ReceivableForm
 from secretariat.features.dues.routes import MemberDuesRoute, SendReceivableRemindersRoute, SendRemindersRoute
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, TransactionsRoute
@@ -104,19 +106,16 @@ class ReceivablesList(BookList[ReceivableRow]):
         return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)
 
     def list_actions(self, row: ReceivableRow) -> list[MenuItem]:
-        def link(text: str, route: Route) -> MenuItem:
-            return text, partial(self.context.go_to, route), True
-
         actions: list[MenuItem] = []
         if row.balance:
             kind = CategoryKind.INCOME if row.balance > 0 else CategoryKind.EXPENSE
             actions.append((_("Record a payment…"), partial(self.host.start_transaction, kind, row), Permission.MONEY))
-        if row.kind is ReceivableKind.OTHER:
+        if _is_edited_here(row):
             actions.append(self.get_edit_action(row))
         elif row.kind is ReceivableKind.DUE and row.party_id is not None:
-            actions.append(link(_("See the dues"), MemberDuesRoute(row.party_id)))
+            actions.append(self._build_link(_("See the dues"), MemberDuesRoute(row.party_id)))
 
-        if row.kind is ReceivableKind.OTHER and row.amount < 0:
+        if _is_edited_here(row) and row.amount < 0:
             actions += self.list_receipt_actions(row)
             if row.balance < 0:
                 # A name that is not in the directory may be a supplier's, and a company may give up its bill too.
@@ -124,21 +123,33 @@ class ReceivablesList(BookList[ReceivableRow]):
                 actions.append((text, partial(self.start_waiver, row), Permission.MONEY))
 
         if row.event_id is not None:
-            actions.append(link(_("See the event"), EventRoute(row.event_id)))
+            actions.append(self._build_link(_("See the event"), EventRoute(row.event_id)))
         if row.amount > 0 and row.kind is not ReceivableKind.GRANT and not row.is_cancelled:
-            if "invoices" in self.context.features:
-                actions.append(link(_("Invoice…"), InvoiceReceivablesRoute((row.id,))))
-            if row.balance > 0 and row.kind is ReceivableKind.DUE and row.party_id is not None:
-                actions.append(link(_("Send a reminder…"), SendRemindersRoute((row.party_id,))))
-            elif row.balance > 0:
-                actions.append(link(_("Send a reminder…"), SendReceivableRemindersRoute((row.id,))))
+            actions += self._list_request_actions(row)
 
         if row.paid:
             route = TransactionsRoute(TransactionFilter(receivable_id=row.id), row.reference)
-            actions.append(link(_("See the payments"), route))
-        if row.kind is ReceivableKind.OTHER and row.balance:
+            actions.append(self._build_link(_("See the payments"), route))
+        if _is_edited_here(row) and row.balance:
             actions.append((_("No longer owed…"), partial(self.start_cancellation, row), Permission.MONEY))
         return actions
+
+    def _list_request_actions(self, row: ReceivableRow) -> list[MenuItem]:
+        """List the ways to ask a debtor for the money: an invoice and a reminder."""
+        actions = []
+        if "invoices" in self.context.features:
+            actions.append(self._build_link(_("Invoice…"), InvoiceReceivablesRoute((row.id,))))
+        if row.balance <= 0:
+            return actions
+
+        if row.kind is ReceivableKind.DUE and row.party_id is not None:
+            reminder: Route = SendRemindersRoute((row.party_id,))
+        else:
+            reminder = SendReceivableRemindersRoute((row.id,))
+        return [*actions, self._build_link(_("Send a reminder…"), reminder)]
+
+    def _build_link(self, text: str, route: Route) -> MenuItem:
+        return text, partial(self.context.go_to, route), True
 
     def _run_first_action(self, row: ReceivableRow) -> None:
         if actions := self.list_actions(row):
@@ -164,6 +175,7 @@ class ReceivablesList(BookList[ReceivableRow]):
                 hint = _("For example a supplier’s bill or a volunteer’s expense claim.")
 
             ledger = self.context.opened.ledger
+            # The form is read in the GUI thread, and the file outside it.
             path: Path | None = None
 
             def build_command() -> SaveReceivable:
@@ -207,7 +219,7 @@ class ReceivablesList(BookList[ReceivableRow]):
         )
 
     def edit(self, row: ReceivableRow | None) -> None:
-        if row is not None and row.kind is ReceivableKind.OTHER:
+        if row is not None and _is_edited_here(row):
             self.start(CategoryKind.INCOME if row.amount > 0 else CategoryKind.EXPENSE, row)
         else:
             message = _("To change this amount, open its due, event or grant.")
@@ -217,6 +229,11 @@ class ReceivablesList(BookList[ReceivableRow]):
         if row.kind is ReceivableKind.VAT:
             raise UserError(N_("VAT is calculated from your invoices. It cannot be deleted."))
         app.ledger.cancel_receivable(row.id)
+
+
+def _is_edited_here(row: ReceivableRow) -> bool:
+    """Return whether a row is a sale, a promise, a bill or a claim, which no other feature owns."""
+    return row.kind is ReceivableKind.OTHER
 
 
 def _get_amount_to_receive(row: ReceivableRow) -> Decimal | None:

@@ -5,26 +5,27 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
+from secretariat.features.accounts_tab.text import (
+    TransactionFilterTexts,
+    describe_transaction_filter,
+    format_listing_totals,
+)
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute, ReceivablesRoute
 from secretariat.features.accounts_tab.transaction_rows import BookLine, BookListing
+from secretariat.features.accounts_tab.ui.book_form import FormSetting, ask_new_category
 from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
-from secretariat.features.accounts_tab.ui.transaction_forms import (
-    FormSetting,
-    RefundForm,
-    TransactionForm,
-    TransferForm,
-    ask_new_category,
-)
+from secretariat.features.accounts_tab.ui.refund_form import RefundForm
+from secretariat.features.accounts_tab.ui.transaction_form import TransactionForm
+from secretariat.features.accounts_tab.ui.transfer_form import TransferForm
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute, SlipPaymentsRoute
 from secretariat.features.dues.ui.shared.payment_dialog import IncomeOptions, open_payment_form
@@ -40,10 +41,8 @@ from secretariat.features.ledger.rows.book import (
 )
 from secretariat.features.ledger.rules.kinds import (
     EDITABLE_KINDS,
-    ZERO,
     AccountingBasis,
     AccountKind,
-    BookFigure,
     CategoryKind,
     PaymentMethod,
     ReceivableKind,
@@ -58,21 +57,13 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
 
+# The fields of the filter that removing a chip resets. The chip "other" stands for all the remaining fields.
 _CLEARED_BY_CHIP: dict[str, dict[str, None]] = {
     "year": {"first_on": None, "last_on": None},
     "by_account": {"account_id": None},
     "by_category": {"category_id": None, "category_kind": None},
 }
 _MAX_CHIP_LENGTH = 48
-
-
-class _FilterTexts(NamedTuple):
-    """Hold the texts of the chips, in their order; each is empty where nothing is chosen."""
-
-    period: str
-    account: str
-    category: str
-    other: str
 
 
 class _TransferNames(NamedTuple):
@@ -111,10 +102,16 @@ class TransactionsList(BookList[BookLine]):
         table = self.list.table
         assert isinstance(table, CheckableTableView)
         table.ticked.connect(self._tick)
-        table.notes = lambda rows: self.list.build_print_notes(*self._describe_filter(), self.format_footer(rows))
+        table.notes = self._build_print_notes
 
         self._years = FinancialYears.from_month(self.context.year_start_month)  # until the book is loaded
         self.filter = self._build_usual_filter()
+
+    def _build_print_notes(self, rows: Sequence[BookLine]) -> tuple[str, ...]:
+        texts = self._describe_filter()
+        return self.list.build_print_notes(
+            texts.period, texts.account, texts.category, texts.other, self.format_footer(rows)
+        )
 
     # Filters
 
@@ -193,44 +190,8 @@ class TransactionsList(BookList[BookLine]):
     def _format_year(self, year: AccountingPeriod) -> str:
         return self._years.find(year.first_on).title
 
-    def _describe_filter(self) -> _FilterTexts:
-        chosen = self.filter
-        book = self.host.book
-        account = next((row.name for row in book.accounts if row.id == chosen.account_id), "")
-        category = next((row.name for row in book.categories if row.id == chosen.category_id), "")
-        sides = {CategoryKind.INCOME: pgettext("book", "Income"), CategoryKind.EXPENSE: _("Expenses"), None: ""}
-        return _FilterTexts(
-            period=self._describe_period(),
-            account=account,
-            category=category or sides[chosen.category_kind],
-            other=self._describe_other_criteria(),
-        )
-
-    def _describe_period(self) -> str:
-        first_on = self.filter.first_on
-        last_on = self.filter.last_on
-        if not first_on and not last_on:
-            return ""
-        if first_on:
-            year = self.get_year(first_on)
-            if year.first_on == first_on and year.last_on == last_on:
-                return self._format_year(year)
-        return " – ".join(format_short_date(day) if day else "…" for day in (first_on, last_on))
-
-    def _describe_other_criteria(self) -> str:
-        """Name the part of the filter that has no chip of its own."""
-        chosen = self.filter
-        criteria = (chosen.ids, chosen.event_id, chosen.grant_id, chosen.party_id, chosen.receivable_id, chosen.figure)
-        text = ""
-        if chosen.figure is BookFigure.BALANCE:
-            text = _("Opening balance included")
-        elif any(criteria):
-            text = self._filter_title or _("Selection")
-
-        is_of_categories = chosen.is_report_figure and chosen.figure in (None, BookFigure.RESULT)
-        if chosen.basis is AccountingBasis.ACCRUAL and is_of_categories:
-            text = join_details(text, _("Amounts owed included"))
-        return text
+    def _describe_filter(self) -> TransactionFilterTexts:
+        return describe_transaction_filter(self.filter, self.host.book, self._years, self._filter_title)
 
     def _show_listing(self, listing: BookListing) -> None:
         self._listing = listing
@@ -243,7 +204,13 @@ class TransactionsList(BookList[BookLine]):
                 del self._ticks[line.id]
 
         texts = self._describe_filter()
-        for key, text in zip((*_CLEARED_BY_CHIP, "other"), texts, strict=True):
+        by_chip = {
+            "year": texts.period,
+            "by_account": texts.account,
+            "by_category": texts.category,
+            "other": texts.other,
+        }
+        for key, text in by_chip.items():
             shortened = text if len(text) <= _MAX_CHIP_LENGTH else f"{text[: _MAX_CHIP_LENGTH - 1]}…"
             self.list.chips.chip(key).set_value(shortened)
         self.list.chips.show_field("other", bool(texts.other))
@@ -300,51 +267,12 @@ class TransactionsList(BookList[BookLine]):
         return self._name_transfer(row).with_amount if row.is_transfer else row.destinations
 
     def format_footer(self, rows: Sequence[BookLine]) -> str:
-        income = sum((line.income for line in rows), ZERO)
-        expenses = sum((line.expense for line in rows), ZERO)
-        amounts = {"income": self.format_amount(income), "expenses": self.format_amount(expenses)}
-        count = ngettext("{count} line", "{count} lines", len(rows))
-
-        if self.filter.figure is BookFigure.BALANCE:
-            return join_details(count, _("Closing balance: {amount}", amount=self.format_amount(income - expenses)))
-        cleared = self._listing.cleared_balance
-        if cleared is not None:
-            ticked = _("Cleared balance: {amount}", amount=self.format_amount(cleared))
-            return join_details(ticked, _("In: {income} · Out: {expenses}", **amounts), count)
-
-        is_whole = len(rows) == len(self._listing.lines)
-        if is_whole and (self._listing.held_at_start or self._listing.held_at_end):
-            return join_details(count, self._format_totals_with_advances(income, expenses))
-        if income and expenses:
-            difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
-            return join_details(count, _("Income: {income} · Expenses: {expenses}", **amounts), difference)
-        return join_details(count, _("Total: {amount}", amount=self.format_amount(income or expenses)))
-
-    def _format_totals_with_advances(self, received: Decimal, expenses: Decimal) -> str:
-        """Format the income as the financial report counts it, with the advances that set it apart from its column."""
-        start = self._listing.held_at_start
-        end = self._listing.held_at_end
-        income = received + start - end
-        totals = _(
-            "Income: {income} · Expenses: {expenses}",
-            income=self.format_amount(income),
-            expenses=self.format_amount(expenses),
-        )
-        difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
-
-        if start:
-            held = _(
-                "Received in advance: {start} at the start, {end} at the end",
-                start=self.format_amount(start),
-                end=self.format_amount(end),
-            )
-        else:
-            held = _("Received in advance: {amount}", amount=self.format_amount(end))
-        return join_details(totals, difference, held)
+        return format_listing_totals(rows, self._listing, self.filter, self.host.book.currency)
 
     def summarize(self, row: BookLine) -> RecordSummary:
         transaction = row.transaction
         is_waiver = transaction.kind is TransactionKind.WAIVER
+        # A waiver moves no money, so its amount is read from its split.
         amount = self.format_amount(abs(transaction.splits[0].amount if is_waiver else transaction.amount))
         subtitles = [format_short_date(transaction.booked_on), amount, transaction.number]
         if transaction.is_bounced:
@@ -473,6 +401,7 @@ class TransactionsList(BookList[BookLine]):
             None: _("Transfer between your accounts"),
         }
 
+        # The form is read in the GUI thread, and the file outside it.
         receipt: Path | None = None
 
         def build_command() -> SaveTransaction:

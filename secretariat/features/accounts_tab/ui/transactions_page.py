@@ -1,4 +1,4 @@
-"""Show the page « Opérations »: the balances, the transactions, what is owed, the accounts and the categories."""
+"""Show the page « Opérations », which switches between four lists under the balances of the accounts."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from dataclasses import replace
 from functools import cached_property, partial
 from typing import Any, TypeVar
 
-from PySide6.QtCore import QSize, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
-from PySide6.QtWidgets import QPlainTextEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money
@@ -26,11 +26,12 @@ from secretariat.features.accounts_tab.transaction_routes import (
 )
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview, format_conversion_notice
 from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
+from secretariat.features.accounts_tab.ui.book_form import FormSetting
 from secretariat.features.accounts_tab.ui.book_list import BookList
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
+from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.accounts_tab.ui.opening_balances_form import open_opening_balances_form
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
-from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
 from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.dues.routes import NewDepositSlipRoute
@@ -41,7 +42,6 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKind, R
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.design_tokens import ButtonKind
-from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -311,8 +311,8 @@ class TransactionsPage(Page):
         if kind is not CategoryKind.INCOME or (settled is not None and settled.kind is ReceivableKind.VAT):
             self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
         elif settled is not None:
-            of_one_year = settled.balance if settled.kind is ReceivableKind.GRANT else None
-            open_payment_form(self, self.context, receivable_id=settled.id, amount=of_one_year)
+            amount = settled.balance if settled.kind is ReceivableKind.GRANT else None
+            open_payment_form(self, self.context, receivable_id=settled.id, amount=amount)
         else:
             self.prepare_form(self.transactions.record_income)
 
@@ -390,29 +390,3 @@ class TransactionsPage(Page):
 
     def focus_areas(self) -> list[QWidget]:
         return [self.header, self.summary, self.current_list.list, self.current_list.pane.side]
-
-
-class ConversionNotesDialog(ModalDialog):
-    """Show what the upgrade did where the earlier books disagreed, as a text that can be copied."""
-
-    def __init__(self, page: Page, notes: tuple[str, ...]) -> None:
-        subtitle = _("All money is now kept in one list. A copy of your file was saved before the update.")
-        super().__init__(page, _("Conversion of your accounts"), subtitle, size=QSize(720, 480))
-        self._context = page.context
-        self.text = QPlainTextEdit("\n\n".join(notes))
-        self.text.setReadOnly(True)
-        self.text.setTabChangesFocus(True)
-        self.text.setAccessibleName(self.windowTitle())
-        self.body.addWidget(self.text, 1)
-        self.add_button(_("Later"), on=self.reject)
-        self.read_button = self.add_button(_("Do not show again"), "primary", on=self._mark_read)
-
-    @needs(Permission.MONEY)
-    def _mark_read(self) -> None:
-        ledger = self._context.opened.ledger
-        act(
-            self._context,
-            lambda _progress: ledger.mark_conversion_notes_read(),
-            on_done=lambda _none: self.accept(),
-            owner=self,
-        )

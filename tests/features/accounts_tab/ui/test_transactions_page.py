@@ -19,7 +19,7 @@ from secretariat.features.accounts_tab.transaction_routes import (
     NewReceivableRoute,
     ReceivablesRoute,
 )
-from secretariat.features.accounts_tab.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft

@@ -1,0 +1,74 @@
+"""Enter an amount to receive or to pay."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.core.date_parsing import DateTense
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.accounts_tab.ui.book_form import BookForm, FormSetting
+from secretariat.features.ledger.commands import (
+    SaveReceivable,
+)
+from secretariat.features.ledger.rows.book import ReceivableRow
+from secretariat.features.ledger.rules.kinds import CategoryKind
+from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
+
+
+class ReceivableForm(BookForm):
+    """Enter or correct a sale or a promise (income), or a bill or an expense claim (expense)."""
+
+    def __init__(self, setting: FormSetting, kind: CategoryKind, edited: ReceivableRow | None) -> None:
+        super().__init__(setting.page.context, f"receivable:{kind}", edited)
+        self.prepare(setting)
+        self._sign = 1 if kind is CategoryKind.INCOME else -1  # what the association owes is negative
+        self._is_expanded = False
+
+        self.add_past_date("called_on", edited.called_on if edited else setting.on)
+        self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
+
+        label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
+        contacts = setting.choices.contacts if kind is CategoryKind.EXPENSE else ()
+        party_id = edited.party_id if edited else None
+        self.add_person(label, party_id, edited.name if edited else "", required=True, contacts=contacts)
+        self.set_required("party_id", True, _("Enter a name."))
+
+        self.add_text("description", pgettext("book", "Label"), edited.description if edited else "", required=True)
+        self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)
+        self.set_required("category_id", True, _("Choose a category."))
+        self.add_receipt(edited.receipt_name if edited else "")
+        self.show_field("receipt", kind is CategoryKind.EXPENSE)
+
+        due_on = edited.due_on if edited and edited.due_on != edited.called_on else None
+        self.add_date("due_on", _("Payment deadline"), due_on, tense=DateTense.COMING)
+        self.add_event(edited.event_id if edited else None)
+        self.more = button(_("More options"), "link", on=self._expand)
+        self.add_widget(wrap_layout(row(self.more, None)))
+        self.update_fields()
+
+    def _expand(self) -> None:
+        self._is_expanded = True
+        self.update_fields()
+        self.focus("due_on")
+
+    def update_fields(self) -> None:
+        if self.get_control("due_on", QLineEdit).text() or self.value("event_id"):
+            self._is_expanded = True
+        if self._is_expanded:
+            self.more.hide()
+        for key in ("due_on", "event_id"):
+            self.show_field(key, self._is_expanded)
+
+    def build_command(self) -> SaveReceivable:
+        return SaveReceivable(
+            id=self.record_id,
+            version=self.version,
+            called_on=self.value("called_on"),
+            due_on=self.value("due_on"),
+            amount=self.value("amount") * self._sign,
+            category_id=self.value("category_id"),
+            description=self.value("description"),
+            party_id=self.party_id,
+            counterparty=self.other_name,
+            event_id=self.value("event_id"),
+        )
