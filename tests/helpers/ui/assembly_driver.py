@@ -31,7 +31,7 @@ from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.ui.statutes.question_card import BlankField
+from secretariat.features.meetings.ui.statutes.fill_in_blanks import BlankField
 from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind
 from secretariat.startup.ui.app import make_window

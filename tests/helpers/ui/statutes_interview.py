@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.core.routes import StatutesRoute
-from secretariat.features.meetings.ui.statutes.question_card import BlankField
+from secretariat.features.meetings.ui.statutes.fill_in_blanks import BlankField
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.real_statutes import parse_answers

@@ -31,9 +31,10 @@ from secretariat.features.meetings.ui.election_dialog import open_election_dialo
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow, confirm_discarding_correction
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
+from secretariat.features.meetings.ui.short_minutes.attendance_ticks import AttendanceTicks
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
+from secretariat.features.meetings.ui.short_minutes.followed_task_ticks import FollowedTaskTicks
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
-from secretariat.features.meetings.ui.short_minutes.tick_lists import AttendanceTicks, FollowedTaskTicks
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui import theme
 from secretariat.ui.actions import act
@@ -85,7 +86,8 @@ class ShortMinutesView(Page):
         self._app = context.opened
         self.saver: ShortMinutesAutosaver | None = None
         self.meeting_id: int | None = None
-        self._shown: dict[str, Any] = {}  # what the fields hold, by field of the content
+        self._shown: dict[str, Any] = {}  # what the fields hold, by field of the content; empty for a new page
+        self._shown_bodies: object = None
         self._field_error = ""
         self._query = LiveQuery(self, context)
         self._meeting_query = LiveQuery(self, context)
@@ -168,8 +170,8 @@ class ShortMinutesView(Page):
 
     def _connect_signals(self) -> None:
         self.body.activated.connect(self._on_body_chosen)
-        self.day.editingFinished.connect(self._read_day_and_hour)
-        self.hour.editingFinished.connect(self._read_day_and_hour)
+        self.day.editingFinished.connect(self._apply_day_and_hour)
+        self.hour.editingFinished.connect(self._apply_day_and_hour)
         self.place.textEdited.connect(lambda text: self._edit(place=collapse_spaces(text)))
         self.text.edited.connect(lambda: self._edit(text=self.text.markdown()))
         self.people.edited.connect(lambda people: self._edit(people=people))
@@ -181,6 +183,12 @@ class ShortMinutesView(Page):
                 on_done=lambda people: self.people.guest.set_choices(map(describe_person, people)),
             )
         )
+
+    @property
+    def _open_saver(self) -> ShortMinutesAutosaver:
+        """Return the autosaver of the page shown, for the methods that run only after ``open_page``."""
+        assert self.saver is not None
+        return self.saver
 
     # Loading
 
@@ -196,13 +204,13 @@ class ShortMinutesView(Page):
         self.meeting_id = page.meeting_id
         self.saver.changed.connect(self._refresh)
         self._shown = {}
+        self._shown_bodies = None
         self._field_error = ""
         self._refresh()
         self._watch()
 
     def _watch(self) -> None:
-        assert self.saver is not None
-        saver = self.saver
+        saver = self._open_saver
 
         def read(app: Application) -> ShortMinutesPage:
             page = saver.page
@@ -217,10 +225,9 @@ class ShortMinutesView(Page):
         self._query.set_query(read, show, on_refused=lambda _error: self.left.emit())
 
     def _refresh(self) -> None:
-        assert self.saver is not None
-        saver = self.saver
-        page = self.saver.page
-        content = self.saver.content
+        saver = self._open_saver
+        page = saver.page
+        content = saver.content
 
         if self.meeting_id is None and page.meeting_id is not None:
             self.meeting_id = page.meeting_id
@@ -256,7 +263,7 @@ class ShortMinutesView(Page):
 
     def _show_fields(self, page: ShortMinutesPage, content: ShortMinutes) -> None:
         """Fill the fields, leaving alone those that already hold their value."""
-        if self._shown.get("bodies") != page.bodies:
+        if self._shown_bodies != page.bodies:
             self.body.set_options([(index, title) for index, (_body, title) in enumerate(page.bodies)])
         bodies = [body for body, _title in page.bodies]
         self.body.set_value(bodies.index(content.body) if content.body in bodies else 0)
@@ -270,7 +277,8 @@ class ShortMinutesView(Page):
         for name, value, set_value in fields:
             if name not in self._shown or self._shown[name] != value:
                 set_value(value)
-        self._shown = {name: value for name, value, _set_value in fields} | {"bodies": page.bodies}
+        self._shown = {name: value for name, value, _set_value in fields}
+        self._shown_bodies = page.bodies
 
     def _show_next_steps(self, meeting_id: int | None) -> None:
         """Offer the papers for the prefecture and the bank after a meeting's election, or hide them."""
@@ -331,12 +339,11 @@ class ShortMinutesView(Page):
             self.saver.edit(**values)
 
     def _resolve_conflict(self, keeps_mine: bool) -> None:
-        assert self.saver is not None
-        self.saver.resolve_conflict(keeps_mine)
+        self._open_saver.resolve_conflict(keeps_mine)
 
-    def _read_day_and_hour(self) -> bool:
+    def _apply_day_and_hour(self) -> bool:
         """Take the typed date and hour, or show what is wrong with them and return False."""
-        assert self.saver is not None
+        saver = self._open_saver
         try:
             day = self.day.checked_value()
             hour = self.hour.checked_value()
@@ -347,26 +354,25 @@ class ShortMinutesView(Page):
             self._field_error = str(error)
 
         if day is not None:
-            is_other_day = day != self.saver.content.held_on
+            is_other_day = day != saver.content.held_on
             self._edit(held_on=day, starts=hour)
-            if is_other_day and not self.saver.page.versions:
-                self._propose_again(self.saver.content.body)
+            if is_other_day and not saver.page.versions:
+                self._propose_again(saver.content.body)
         self._refresh()
         return day is not None
 
     def _on_body_chosen(self, index: int) -> None:
-        assert self.saver is not None
-        body, _title = self.saver.page.bodies[index]
-        if self.saver.is_busy or self.saver.page.is_started:
+        saver = self._open_saver
+        body, _title = saver.page.bodies[index]
+        if saver.is_busy or saver.page.is_started:
             self._propose_again(body)
         else:
             act(self.context, lambda _p: self._app.short_minutes.start(body), on_done=self.open_page)
 
     def _propose_again(self, body: MinutesBody) -> None:
         """List the people who sit on a committee on the date shown, keeping the ticks and the guests."""
-        assert self.saver is not None
-        saver = self.saver
-        day = self.saver.content.held_on
+        saver = self._open_saver
+        day = saver.content.held_on
 
         def apply(page: ShortMinutesPage) -> None:
             content = saver.content
@@ -391,22 +397,19 @@ class ShortMinutesView(Page):
         act(self.context, lambda _p: self._app.short_minutes.propose(body, day), on_done=apply, owner=saver)
 
     def _get_committee_kind(self) -> CommitteeKind:
-        assert self.saver is not None
-        return _COMMITTEE_KINDS.get(self.saver.content.body.kind, CommitteeKind.COMMISSION)
+        return _COMMITTEE_KINDS.get(self._open_saver.content.body.kind, CommitteeKind.COMMISSION)
 
     @needs(Permission.SECRETARIAT)
     def _ask_members(self) -> None:
-        assert self.saver is not None
-        content = self.saver.content
+        content = self._open_saver.content
         ask_officers(
             self, self.take_focus, kind=self._get_committee_kind(), body_id=content.body.id, held_on=content.held_on
         )
 
     @needs(Permission.SECRETARIAT)
     def _start_correction(self) -> None:
-        assert self.saver is not None
-        self.saver.is_correcting = True
-        self.saver.save_now()
+        self._open_saver.is_correcting = True
+        self._open_saver.save_now()
         self._refresh()
         self.take_focus()
 
@@ -426,7 +429,10 @@ class ShortMinutesView(Page):
     # Actions
 
     def _when_saved(self, call: Callable[[int], object]) -> None:
-        if self.saver is not None and self._read_day_and_hour():
+        if self.saver is None:
+            return
+        is_valid = self._apply_day_and_hour()
+        if is_valid:
             self.saver.save_then(call)
 
     def export(self) -> None:
@@ -434,8 +440,7 @@ class ShortMinutesView(Page):
         self._when_saved(self._preview)
 
     def _preview(self, meeting_id: int) -> None:
-        assert self.saver is not None
-        page = self.saver.page
+        page = self._open_saver.page
         book = self._app.minute_book
         preview_print(
             self.context,
@@ -446,19 +451,16 @@ class ShortMinutesView(Page):
         )
 
     def _export_word(self, meeting_id: int) -> None:
-        assert self.saver is not None
         write = partial(self._app.minute_book.export_minutes_docx, meeting_id, with_correction=True)
-        save_word_document(self.context, self, format_file_stem(self.saver.page), write)
+        save_word_document(self.context, self, format_file_stem(self._open_saver.page), write)
 
     @needs(Permission.SECRETARIAT)
     def _compose(self, meeting_id: int) -> None:
-        assert self.saver is not None
-        self.context.go_to(SendShortMinutesRoute(meeting_id, self.saver.page.is_finished))
+        self.context.go_to(SendShortMinutesRoute(meeting_id, self._open_saver.page.is_finished))
 
     @needs(Permission.SECRETARIAT)
     def _finish(self, meeting_id: int) -> None:
-        assert self.saver is not None
-        saver = self.saver
+        saver = self._open_saver
         service = self._app.short_minutes
 
         def offer_sending(_result: object) -> None:
@@ -473,8 +475,7 @@ class ShortMinutesView(Page):
 
     def build_menu(self) -> QMenu:
         """Build the menu of the rarer actions."""
-        assert self.saver is not None
-        page = self.saver.page
+        page = self._open_saver.page
         menu = PlainMenu(self)
         if page.versions:
             menu.addAction(_("See the versions in the minute book"), lambda: self.context.go_to(MinuteBookRoute()))
@@ -483,7 +484,7 @@ class ShortMinutesView(Page):
                 _("Write formal minutes"), lambda: self._when_saved(self._choose_formal), needs=Permission.SECRETARIAT
             )
 
-        is_editable = not page.is_finished or self.saver.is_correcting
+        is_editable = not page.is_finished or self._open_saver.is_correcting
         if is_editable and page.content.body.kind is not MeetingKind.COMMISSION:
             menu.addAction(
                 _("Election of officers…"), lambda: self._when_saved(self._edit_election), needs=Permission.SECRETARIAT
@@ -497,8 +498,7 @@ class ShortMinutesView(Page):
 
     @needs(Permission.SECRETARIAT)
     def _edit_election(self, meeting_id: int) -> None:
-        assert self.saver is not None
-        page = self.saver.page
+        page = self._open_saver.page
         open_dialog = partial(open_election_dialog, self, meeting_id, election_id=page.election_id)
         if not page.is_finished:
             open_dialog()
@@ -528,9 +528,8 @@ class ShortMinutesView(Page):
 
     @needs(Permission.SECRETARIAT)
     def _discard(self) -> None:
-        saver = self.saver
+        saver = self._open_saver
         meeting_id = self.meeting_id
-        assert saver is not None
         assert meeting_id is not None
         if saver.page.versions and not confirm_discarding_correction(self.context, self):
             return

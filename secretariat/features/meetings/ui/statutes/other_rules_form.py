@@ -125,7 +125,7 @@ class StatutesSection(SettingsSection):
         self.form_footer.follow_draft(draft, self.close_dialog)
         draft.begin(self._get_draft_name())
 
-    def _add_rule(self, form: FormWidget, parameter: StatuteParameterSpec, default: Any) -> dict[str, Any]:
+    def _add_rule(self, form: FormWidget, parameter: StatuteParameterSpec, default: object) -> dict[str, Any]:
         """Add the fields of a rule, and return their recorded values by key."""
         rule = self._latest.get(parameter.name)
         value, article = _read_rule(rule)

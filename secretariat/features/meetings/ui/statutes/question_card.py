@@ -1,38 +1,29 @@
-"""Edit the answer to one question about the statutes, as sentences with blanks that apply from a date."""
+"""Edit the answer to one question about the statutes."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
-from secretariat.core.date_parsing import DateTense
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_date
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, prefix_article_number
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.association.rules.statutes_in_force import prefix_article_number
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.rules.interview import (
     UNSPECIFIED,
-    BlankValue,
     FilledBlanks,
     FillInSentence,
-    SentenceBlank,
     StatuteAnswer,
     StatuteQuestion,
     build_initial_values,
 )
 from secretariat.features.meetings.statutes.rules.passage_search import StatutesPassage
+from secretariat.features.meetings.ui.statutes.fill_in_blanks import FillInBlanksEdit
 from secretariat.features.meetings.ui.statutes.highlighted_text import HighlightedStatutesText
-from secretariat.ui import theme
-from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -45,268 +36,12 @@ from secretariat.ui.widgets.basic_controls import (
     make_placeholder_edit,
     row,
     set_shown,
-    show_added_widgets,
-    with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.flow_layout import FlowLayout
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 
 SILENCE_KEY = "Alt+N"
 _TOP = Qt.AlignmentFlag.AlignTop
-_ALT = Qt.KeyboardModifier.AltModifier
-_MAX_CLAUSE_LENGTH = 300  # The clause must fit in a box on every convocation.
-
-
-class BlankField(ComboField):
-    """Offer the values of a blank in a combo box as wide as its current text."""
-
-    def __init__(self, blank: SentenceBlank, value: BlankValue) -> None:
-        self._values = blank.options if value in blank.options else (value, *blank.options)
-        super().__init__([(index, blank.format_value(option)) for index, option in enumerate(self._values)])
-        self.setProperty("weight", "strong")
-        self.set_blank_value(value)
-        self._proposed = self.currentIndex()
-        self.currentIndexChanged.connect(self._on_index_changed)
-
-    @property
-    def is_empty(self) -> bool:
-        return self.currentIndex() < 0
-
-    def clear_selection(self) -> None:
-        """Show a placeholder until a value is chosen; the initial value is offered first."""
-        self.setPlaceholderText(_("to be chosen"))
-        self.setCurrentIndex(-1)
-
-    def _on_index_changed(self) -> None:
-        set_prop(self, state="warning" if self.is_empty else "")
-        self.updateGeometry()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Fill an empty blank with the suggested answer on Up or Down."""
-        is_step = event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and not event.modifiers() & _ALT
-        if self.is_empty and is_step:
-            self.setCurrentIndex(self._proposed)
-        else:
-            super().keyPressEvent(event)
-
-    def showPopup(self) -> None:
-        """Open the choices, highlighting the suggested answer if the blank is empty."""
-        super().showPopup()
-        if self.is_empty:
-            self.view().setCurrentIndex(self.model().index(self._proposed, 0))
-
-    def blank_value(self) -> BlankValue:
-        """Return the selected value or, if there is none, the initial one, which determines the wording."""
-        return self._values[self._proposed if self.is_empty else self.currentIndex()]
-
-    def set_blank_value(self, value: BlankValue) -> None:
-        self.setCurrentIndex(self._values.index(value))
-
-    def sizeHint(self) -> QSize:
-        """Fit the width to the current text rather than to the longest choice."""
-        text = self.currentText() or self.placeholderText()
-        return QSize(self.fontMetrics().horizontalAdvance(text) + 52, super().sizeHint().height())
-
-    def minimumSizeHint(self) -> QSize:
-        return QSize(60, super().minimumSizeHint().height())
-
-
-class FillInBlanksEdit(QWidget):
-    """Show a sentence with a field per blank. Fields keep their values when a choice changes the wording."""
-
-    changed = Signal()
-
-    def __init__(self, line: FillInSentence, filled: FilledBlanks, unread: Collection[str] = ()) -> None:
-        super().__init__()
-        self.line = line
-        self._flow = FlowLayout(self, spacing=5)
-        self._shape: list[str] = []
-        self._words: list[QWidget] = []
-        self.blanks: dict[str, BlankField | QLineEdit] = {}
-
-        for key, blank in line.blanks.items():
-            field: BlankField | QLineEdit
-            if blank.options:
-                field = BlankField(blank, filled[key])
-                if key in unread:
-                    field.clear_selection()
-                field.currentIndexChanged.connect(self._on_field_changed)
-            else:
-                field = QLineEdit(filled[key][0], maxLength=_MAX_CLAUSE_LENGTH)
-                field.textEdited.connect(self._on_field_changed)
-            field.setParent(self)
-            self.blanks[key] = field
-        self._lay_out()
-
-    def blank_values(self) -> dict[str, BlankValue]:
-        """Return the current value of each blank, by key."""
-        return {
-            key: field.blank_value() if isinstance(field, BlankField) else (field.text(),)
-            for key, field in self.blanks.items()
-        }
-
-    def fields(self) -> list[QWidget]:
-        """Return the fields of the visible blanks, in reading order."""
-        return [self.blanks[name] for _words, name in self.line.iter_pieces(self.blank_values()) if name]
-
-    def empty_fields(self) -> list[BlankField]:
-        """Return the visible fields that have no value yet."""
-        return [field for field in self.fields() if isinstance(field, BlankField) and field.is_empty]
-
-    def _on_field_changed(self) -> None:
-        self._lay_out()
-        self.changed.emit()
-
-    def _lay_out(self) -> None:
-        pieces = list(self.line.iter_pieces(self.blank_values()))
-        empty = self.empty_fields()
-        sentence = "".join("…" if self.blanks.get(name) in empty else words for words, name in pieces)
-        for number, field in enumerate(self.fields(), start=1):
-            field.setAccessibleName(_("{sentence} Blank {number}", sentence=sentence, number=number))
-
-        shape = [name or words for words, name in pieces]
-        if shape != self._shape:
-            self._shape = shape
-            self._rebuild_flow(pieces)
-
-    def _rebuild_flow(self, pieces: Sequence[tuple[str, str]]) -> None:
-        """Lay out the fields and the words between them; each piece is ``(words, name of the blank or "")``."""
-        while self._flow.count():
-            self._flow.takeAt(0)
-        for word in self._words:
-            word.hide()
-            word.deleteLater()
-        self._words = []
-
-        for key, field in self.blanks.items():
-            field.setVisible(any(name == key for _words, name in pieces))
-        for words, name in pieces:
-            if name:
-                self._flow.addWidget(self.blanks[name])
-                continue
-            # The full stop after a field would stand alone.
-            for word_text in filter(None, words.removeprefix(",").removesuffix(".").split(" ")):
-                word = label(word_text)
-                word.setFixedHeight(theme.current().px(32))
-                self._words.append(word)
-                self._flow.addWidget(word)
-
-        if self.isVisible():
-            show_added_widgets(self._flow)
-        self._flow.invalidate()
-
-
-def suggest_effective_date(interview: StatutesInterview, after: date, meeting_id: int | None) -> date | None:
-    """Suggest the date from which a change of the statutes applies.
-
-    This is the date of the given meeting, else of the last assembly that amended the statutes after ``after``, else
-    None: the user is asked.
-    """
-    requested = (adoption for adoption in interview.adoptions if adoption.meeting_id == meeting_id)
-    voted = (adoption for adoption in interview.adoptions if adoption.number is not None and adoption.held_on > after)
-    match = next(requested, None) or next(voted, None)
-    return match.held_on if match else None
-
-
-class RuleChangeFooter(QWidget):
-    """Show the effective date and the buttons of a rule change. Emits ``changed`` when the date changes."""
-
-    changed = Signal()
-
-    def __init__(
-        self,
-        interview: StatutesInterview,
-        question: StatuteQuestion,
-        meeting_id: int | None,
-        *,
-        on_save: Callable[[], None],
-        on_cancel: Callable[[], None],
-    ) -> None:
-        super().__init__()
-        self._interview = interview
-        self._question = question
-        self._since = interview.answers[question.key].since
-        self.is_correction = self._since is None and meeting_id is None  # A first answer holds since always.
-
-        day = suggest_effective_date(interview, self._since or date.min, meeting_id)
-        self.day = with_accessible_name(
-            DateEdit(DateTense.ENTRY, day, today=lambda: interview.today), _("From"), width=132
-        )
-        self.day.textChanged.connect(self._update_labels)
-        self.hint_label = label("", "small", wrap=True)
-        self._date_row = wrap_layout(row(label(_("From")), self.day))
-
-        self.correct = button("", "link", icon="edit", compact=True, on=self._toggle_correction)
-        self.save = button("", "primary", icon="check", on=on_save)
-        cancel = button(_("Close"), on=on_cancel)
-        self.setLayout(
-            column(row(self._date_row, (self.hint_label, 1)), row(self.correct, None, cancel, self.save), spacing=10)
-        )
-        self._update_labels()
-
-    def effective_on(self) -> date:
-        """Return the effective date of the changed rule.
-
-        Raises ``UserError`` if it is missing, invalid or earlier than that of the current rule.
-        """
-        day = (self._since or SINCE_ALWAYS) if self.is_correction else self.day.checked_value()
-        if day is None:
-            raise UserError(N_("Enter the date from which the rule applies."))
-        if self._since is not None and day < self._since:
-            raise UserError(
-                N_("The current rule has applied since {day}. Choose a later date."), day=format_date(self._since)
-            )
-        return day
-
-    def _toggle_correction(self) -> None:
-        self.is_correction = not self.is_correction
-        self._update_labels()
-
-    def _update_labels(self) -> None:
-        is_correction = self.is_correction
-        day = self.day.value()
-        self._date_row.setVisible(not is_correction)
-
-        if self._since is None:
-            self.correct.setText(_("Change from a date") if is_correction else _("Apply without a start date"))
-        else:
-            self.correct.setText(_("Change from a date") if is_correction else _("Correct without changing the date"))
-        self.save.setText(_("Correct the rule") if is_correction and self._since else _("Save the new rule"))
-
-        if is_correction:
-            hint = self._format_affected_meetings()
-        elif day:
-            hint = self._format_date_hint(day)
-        else:
-            hint = ""
-        self.hint_label.setText(hint)
-        self.changed.emit()
-
-    def _format_date_hint(self, day: date) -> str:
-        if day > self._interview.today:
-            return _("applies from {day}", day=format_date(day))
-        assembly = next((adoption for adoption in self._interview.adoptions if adoption.held_on == day), None)
-        text = _("Assembly of {day}", day=format_date(day)) if assembly else ""
-        if assembly and assembly.number:
-            return _("{assembly}, resolution {number}", assembly=text, number=assembly.number)
-        return text
-
-    def _format_affected_meetings(self) -> str:
-        if self._since is None:
-            return ""
-
-        kinds = ASSEMBLIES if self._question.main.kind in ASSEMBLIES else (MeetingKind.BOARD, MeetingKind.BUREAU)
-        affected = ", ".join(
-            _("{meeting} of {date}", meeting=title, date=format_date(day))
-            for title, day, kind in self._interview.drafts
-            if day >= self._since and kind in kinds
-        )
-        if not affected:
-            return _("Meetings already convened keep their rules.")
-        return _("The correction applies to: {meetings}.", meetings=affected)
 
 
 class QuestionCard(CardPanel):
@@ -342,20 +77,21 @@ class QuestionCard(CardPanel):
         main = question.main
         filled = dict(answer.lines.get(main.key) or build_initial_values(main, board))
         article = answer.articles.get(main.key, "")
-        if passage is not None and answer.since is None:
+        is_first_answer = answer.since is None
+        if passage is not None and is_first_answer:
             filled = passage.fill_blanks(main, filled)
             article = prefix_article_number(passage.article)
-        unread = _list_unread_blanks(filled, passage) if was_read and answer.since is None else []
+        unread = _list_unread_blanks(filled, passage) if was_read and is_first_answer else []
 
         self.missing_blanks_label = label("", tone="warn", wrap=True)
         self.position_label = label("", "small")
         self.note = label("", "muted", wrap=True)
         self.note.hide()
         title = label(_(question.title), "sub", wrap=True)
-        self.add(row((title, 1), self.position_label, self._build_article_field(main, article)), self.note)
+        self.add(row((title, 1), self.position_label, self._create_article_field(main, article)), self.note)
         if passage is not None:
             self.add(self._build_passage_panel(passage))
-        self._sentences = column(self._build_sentence_edit(main, filled, unread), spacing=8)
+        self._sentences = column(self._create_sentence_edit(main, filled, unread), spacing=8)
         self.links = {
             tuple(keys): button(_(text), "link", icon="plus", compact=True, on=partial(self._on_link_clicked, keys))
             for text, keys in question.links
@@ -369,7 +105,7 @@ class QuestionCard(CardPanel):
 
         self.silent = QCheckBox(_("Our statutes do not mention it"))
         self.silent.setAccessibleDescription(_(question.silence))
-        self.silent.setChecked(answer.since is not None and main.key not in answer.lines)
+        self.silent.setChecked(not is_first_answer and main.key not in answer.lines)
         self.silent.toggled.connect(self._on_edited)
         self.button_row = row()
         self.foot = column(spacing=10)
@@ -386,7 +122,8 @@ class QuestionCard(CardPanel):
         self, answer: StatuteAnswer, passage: StatutesPassage | None, main_article: str
     ) -> None:
         """Add the sentences that the PDF suggests for a first answer, or that the recorded answer has."""
-        for line in self.question.lines[1:]:
+        _main_line, *optional_lines = self.question.lines
+        for line in optional_lines:
             if passage is not None and answer.since is None and line.key in passage.added:
                 self._add_sentence_row(line, passage.added[line.key], "")
             elif line.key in answer.lines:
@@ -456,23 +193,25 @@ class QuestionCard(CardPanel):
     def _add_sentence_row(self, added: FillInSentence, filled: FilledBlanks, article: str) -> None:
         remove = icon_button("x", _("Remove this sentence"), on=partial(self.remove_line, added.key), compact=True)
         layout = row(
-            (self._build_sentence_edit(added, filled), 1),
-            (self._build_article_field(added, article), _TOP),
+            (self._create_sentence_edit(added, filled), 1),
+            (self._create_article_field(added, article), _TOP),
             (remove, _TOP),
         )
         self._rows[added.key] = wrap_layout(layout)
         order = [question_line.key for question_line in self.question.lines if question_line.key in self.sentences]
         self._sentences.insertWidget(order.index(added.key), self._rows[added.key])
 
-    def _build_sentence_edit(
+    def _create_sentence_edit(
         self, question_line: FillInSentence, filled: FilledBlanks, unread: Sequence[str] = ()
     ) -> FillInBlanksEdit:
+        """Create the editor of a sentence, and record it in ``sentences``."""
         editor = FillInBlanksEdit(question_line, filled, unread)
         self.sentences[question_line.key] = editor
         editor.changed.connect(self._on_edited)
         return editor
 
-    def _build_article_field(self, question_line: FillInSentence, text: str) -> QLineEdit:
+    def _create_article_field(self, question_line: FillInSentence, text: str) -> QLineEdit:
+        """Create the field for the article of a sentence, and record it in ``articles``."""
         field = make_placeholder_edit(_("Article"), width=104)
         self.articles[question_line.key] = field
         field.setText(text)
@@ -487,6 +226,8 @@ class QuestionCard(CardPanel):
             caption = _("In your statutes, article {number}", number=passage.article)
 
         self.passage = HighlightedStatutesText("accent_soft")
+
+        # Take the quotation marks of the language from around a placeholder.
         opening_quote, closing_quote = _("“{text}”", text="\0").split("\0")
         self.passage.set_pieces(((opening_quote, False), *_split_at_highlights(passage), (closing_quote, False)))
 

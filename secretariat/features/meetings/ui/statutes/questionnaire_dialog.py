@@ -27,12 +27,8 @@ from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, S
 from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer
 from secretariat.features.meetings.statutes.rules.questions import BUREAU_MEETING_QUESTION, list_questions
 from secretariat.features.meetings.statutes.text import format_answer, format_unanswered_count
-from secretariat.features.meetings.ui.statutes.question_card import (
-    SILENCE_KEY,
-    QuestionCard,
-    RuleChangeFooter,
-    suggest_effective_date,
-)
+from secretariat.features.meetings.ui.statutes.question_card import SILENCE_KEY, QuestionCard
+from secretariat.features.meetings.ui.statutes.rule_change_footer import RuleChangeFooter, suggest_effective_date
 from secretariat.features.meetings.ui.statutes.side_panels import (
     QuestionList,
     StatuteEffectsPanel,

@@ -1,41 +1,24 @@
-"""Show the tick boxes of short minutes: who attended, and the earlier to-dos."""
+"""Tick who attended in short minutes."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QCheckBox, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.meetings.rules.states import AttendanceStatus
-from secretariat.features.meetings.short_minutes.documents import format_followed_heading, format_office
-from secretariat.features.meetings.short_minutes.rows import FollowedTask, ListedPerson, ShortMinutes
-from secretariat.ui import theme
-from secretariat.ui.widgets.basic_controls import button, clear_layout, label, row, with_accessible_name
+from secretariat.features.meetings.short_minutes.documents import format_office
+from secretariat.features.meetings.short_minutes.rows import ListedPerson
+from secretariat.features.meetings.ui.short_minutes.tick_boxes import make_tick_box, make_tick_heading
+from secretariat.ui.widgets.basic_controls import button, row, with_accessible_name
 from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
-
-_MAX_BOX_TEXT = 70
-
-
-def _make_heading(text: str) -> QWidget:
-    heading = label(text, "strong")
-    heading.setMinimumHeight(theme.current().px(28))  # that of a tick box, since a flow aligns its items at the top
-    return heading
-
-
-def _make_box(text: str) -> QCheckBox:
-    is_long = len(text) > _MAX_BOX_TEXT
-    shown_text = f"{text[:_MAX_BOX_TEXT]}…" if is_long else text
-    box = QCheckBox(shown_text.replace("&", "&&"))
-    box.setToolTip(text if is_long else "")
-    return box
 
 
 class PersonTick(QWidget):
@@ -49,8 +32,8 @@ class PersonTick(QWidget):
         self._has_holders = bool(holders) and not person.is_guest
 
         detail = pgettext("attendance", "guest") if person.is_guest else format_office(person)
-        self.present = _make_box(", ".join(filter(None, (person.name, detail))))
-        self.excused = _make_box(pgettext("attendance", "excused"))
+        self.present = make_tick_box(", ".join(filter(None, (person.name, detail))))
+        self.excused = make_tick_box(pgettext("attendance", "excused"))
         self.excused.setAccessibleName(f"{person.name}, {self.excused.text()}")
         options = [(name, _("proxy to {name}", name=name)) for name in holders if name != person.name]
         self.holder = with_accessible_name(ComboField([("", _("no proxy")), *options]), _("Represented by"))
@@ -107,7 +90,7 @@ class AttendanceTicks(QWidget):
         self._flow = FlowLayout(self, spacing=6)
         self.add_guest = button(pgettext("attendance", "Guest"), "link", icon="plus", compact=True, on=self._ask_guest)
         self.guest = with_accessible_name(_GuestField(outsiders=Outsiders.AS_TYPED), _("Guest’s name"), width=220)
-        for widget in (_make_heading(_("People present:")), self.add_guest, self.guest):
+        for widget in (make_tick_heading(_("People present:")), self.add_guest, self.guest):
             self._flow.addWidget(widget)
         self.guest.hide()
 
@@ -171,37 +154,3 @@ class AttendanceTicks(QWidget):
         self._close_guest()
         if all(person.key != guest.key for person in self._people):
             self.edited.emit((*self._people, guest))
-
-
-class FollowedTaskTicks(QWidget):
-    """List the to-dos of earlier meetings, or hide if there are none. ``edited`` emits all of them."""
-
-    edited = Signal(object)
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._tasks: tuple[FollowedTask, ...] = ()
-        self.boxes: list[QCheckBox] = []
-        self._flow = FlowLayout(self, spacing=10)
-
-    def show_tasks(self, content: ShortMinutes) -> None:
-        tasks = content.followed
-        if [task.text for task in tasks] != [task.text for task in self._tasks]:
-            clear_layout(self._flow)
-            self.boxes = [_make_box(task.text) for task in tasks]
-            if tasks:
-                for widget in (_make_heading(format_followed_heading(content)), *self.boxes):
-                    self._flow.addWidget(widget)
-                    widget.show()
-            for index, box in enumerate(self.boxes):
-                box.clicked.connect(partial(self._on_tick, index))
-
-        self._tasks = tasks
-        for box, task in zip(self.boxes, tasks, strict=True):
-            box.setChecked(task.is_done)
-        self.setVisible(bool(tasks))
-
-    def _on_tick(self, index: int, _checked: bool = False) -> None:
-        tasks = list(self._tasks)
-        tasks[index] = replace(tasks[index], is_done=self.boxes[index].isChecked())
-        self.edited.emit(tuple(tasks))
