@@ -10,7 +10,7 @@ import pytest
 
 import secretariat.core.text_normalization
 import secretariat.features.association.export_archive
-import secretariat.features.bank.cli
+import secretariat.features.bank.cli.statements
 import secretariat.features.dues.cli.dues
 import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.cli.never_reduced
@@ -62,7 +62,7 @@ DIRECT_COMPARISON = re.compile(
 # The number of direct comparisons allowed in each module.
 ALLOWED = {
     # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
-    secretariat.features.bank.cli: 1,
+    secretariat.features.bank.cli.statements: 1,
     secretariat.features.members_tab.cli: 3,
     secretariat.features.dues.cli.dues: 1,
     secretariat.features.dues.cli.enrolments: 3,

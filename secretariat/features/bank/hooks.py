@@ -52,9 +52,9 @@ def _find_balance_issues(session: Session, span: AccountingPeriod, today: date) 
 
 
 def _add_commands(commands: Subparsers) -> None:
-    from secretariat.features.bank import cli
+    from secretariat.features.bank.cli import statements
 
-    cli.add_commands(commands)
+    statements.add_commands(commands)
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("bank",), _add_commands, Tab.ACCOUNTS))

@@ -21,12 +21,9 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.duplicates import confirm_new_entry
-from secretariat.features.bank.importing import (
-    StatementImporter,
-    UnansweredImportQuestionError,
-    give_opening_balance,
-    take_back_opening_balance,
-)
+from secretariat.features.bank.import_errors import UnansweredImportQuestionError
+from secretariat.features.bank.importing import StatementImporter
+from secretariat.features.bank.opening_balances import give_opening_balance, take_back_opening_balance
 from secretariat.features.bank.queries import reconciliation_lines
 from secretariat.features.bank.queries.matching_context import (
     load_offered_counterparts,

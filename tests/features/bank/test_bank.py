@@ -12,7 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
-from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
+from secretariat.features.bank.import_errors import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.reading.statement_file import open_statement
 from secretariat.features.bank.rows import BankImportResult
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.bank.importing import (
+from secretariat.features.bank.import_errors import (
     AmbiguousAccountError,
     ImplausibleStatementError,
     UnansweredImportQuestionError,

@@ -30,12 +30,12 @@ _DEPOSIT_DELAY = timedelta(days=60)
 """Time allowed for a member's cheque to reach the bank."""
 
 
-def _find_statement_issues(session: Session, span: AccountingPeriod, today: date) -> Iterator[ClosingIssue]:
+def _iter_period_statement_issues(session: Session, span: AccountingPeriod, today: date) -> Iterator[ClosingIssue]:
     """Yield a period's missing and contradictory statements, for each account known by its end."""
     all_findings = list(iter_statement_issues(session))
     for account in load_bank_accounts(session):
         statements = load_bank_statements(session, account.id)
-        if account.is_online or not statements or statements[0].first_on > span.last_on:
+        if account.is_online or not _start_by(statements, span.last_on):
             continue
 
         findings = [item.finding for item in all_findings if item.account.id == account.id]
@@ -49,6 +49,11 @@ def _find_statement_issues(session: Session, span: AccountingPeriod, today: date
             within = AccountingPeriod(max(gap.first_on, span.first_on), min(gap.last_on, span.last_on))
             if within.first_on <= within.last_on:
                 yield ClosingIssue(lack=ClosingIssueKind.STATEMENT, days=within, account=account.name)
+
+
+def _start_by(statements: Sequence[StatementRow], day: date) -> bool:
+    """Return whether the first of an account's statements starts on or before a day."""
+    return bool(statements) and statements[0].first_on <= day
 
 
 def _find_gaps(
@@ -108,7 +113,7 @@ def _iter_no_statement_issue(session: Session, span: AccountingPeriod) -> Iterat
             for account in load_bank_accounts(session)
             if not account.is_online
         )
-        if not any(statements and statements[0].first_on <= span.last_on for statements in statements_by_account):
+        if not any(_start_by(statements, span.last_on) for statements in statements_by_account):
             yield ClosingIssue(lack=ClosingIssueKind.NO_STATEMENT)
 
 
@@ -149,7 +154,7 @@ def find_bank_issues(session: Session, span: AccountingPeriod, today: date) -> l
     """Return the warnings of the bank page that concern a period."""
     return [
         *_iter_no_statement_issue(session, span),
-        *_find_statement_issues(session, span, today),
+        *_iter_period_statement_issues(session, span, today),
         *_iter_reconciliation_issues(session, span),
         *_find_overdue_cheques(session, span),
     ]

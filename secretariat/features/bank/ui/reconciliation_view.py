@@ -21,7 +21,11 @@ from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.bank.importing import AmbiguousAccountError, NewAccountError, UnansweredImportQuestionError
+from secretariat.features.bank.import_errors import (
+    AmbiguousAccountError,
+    NewAccountError,
+    UnansweredImportQuestionError,
+)
 from secretariat.features.bank.reading.statement_file import build_columns_answer
 from secretariat.features.bank.rows import (
     BankAccountDetail,

@@ -1,27 +1,23 @@
-"""Define the bank commands, which import, list and check statements, and match their lines."""
+"""Define the bank commands that match the lines of statements."""
 
 from __future__ import annotations
 
 from argparse import Namespace
 from collections.abc import Sequence
 from decimal import Decimal
-from pathlib import Path
 from typing import TYPE_CHECKING
 
-from secretariat.cli.column_option import add_map_option, parse_map_option
 from secretariat.cli.command_context import (
     CommandContext,
-    CommandFailedError,
     add_command,
-    add_command_group,
     parse_financial_year_argument,
     parse_positive_int,
 )
-from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.core.errors import NotFoundError, SecretariatError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.cli.console import echo, echo_json, echo_table
+from secretariat.core.errors import NotFoundError
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
-from secretariat.core.text_normalization import normalize
+from secretariat.features.bank.cli.service_access import get_bank_service
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
 from secretariat.features.bank.rules.matching_types import (
@@ -34,18 +30,13 @@ from secretariat.features.bank.rules.matching_types import (
     choose_category_key,
 )
 from secretariat.features.bank.text import (
-    QUESTIONS,
-    describe_balance_check,
     format_accepted_lines,
     format_bank_amount,
-    format_bank_import_result,
     format_late_booking,
     format_match_clue,
     format_match_confirmation,
     format_match_proof,
     format_shares_summary,
-    format_skipped_line_notices,
-    format_statement_issue,
 )
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
@@ -53,10 +44,7 @@ from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.bank.importing import UnansweredImportQuestionError
-    from secretariat.features.bank.rows import BankImportResult, ReconciliationLineRow, StatementImportResult
-    from secretariat.features.bank.service import BankService
-
+    from secretariat.features.bank.rows import ReconciliationLineRow
 
 _CATEGORY_KEYS_BY_HEADING = {
     "fees": CategoryKey.BANK_FEES,
@@ -107,7 +95,7 @@ def add_matching_commands(bank: Subparsers) -> None:
 
 def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank lines still to be matched, with their ranked proposals."""
-    rows = _get_service(context.app).unmatched_lines()
+    rows = get_bank_service(context.app).unmatched_lines()
     if arguments.json:
         echo_json(
             [
@@ -131,11 +119,11 @@ def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
 def accept_certain_matches(context: CommandContext, arguments: Namespace) -> None:
     """Match all bank lines that have a certain proposal, in one undoable step."""
     app = context.app
-    rows = _get_service(app).unmatched_lines()
+    rows = get_bank_service(app).unmatched_lines()
     certain = [(row, row.proposals[0].shares) for row in rows if row.is_certain]
-    total = _get_service(app).match([MatchLine(line_id=row.id, shares=shares) for row, shares in certain])
+    total = get_bank_service(app).match([MatchLine(line_id=row.id, shares=shares) for row, shares in certain])
 
-    unmatched_count = _get_service(app).detail().waiting_count
+    unmatched_count = get_bank_service(app).detail().waiting_count
     if arguments.json:
         echo_json({"accepted": [row.id for row, _shares in certain], "total": total, "waiting": unmatched_count})
     else:
@@ -213,7 +201,7 @@ def _build_share(
     """
     offered = [
         item
-        for item in _get_service(app).counterparts()
+        for item in get_bank_service(app).counterparts()
         if item.account_id != row.account_id and item.can_be_chosen(amount)
     ]
     by_key = {item.key: item for item in offered}
@@ -256,7 +244,7 @@ def ignore_bank_line(context: CommandContext, arguments: Namespace) -> None:
 
 def reopen_bank_line(context: CommandContext, arguments: Namespace) -> None:
     """Remove a bank line's match so that the line can be matched again."""
-    _get_service(context.app).unmatch(arguments.line)
+    get_bank_service(context.app).unmatch(arguments.line)
     if arguments.json:
         echo_json({"line": arguments.line, "waiting": True})
     else:
@@ -265,7 +253,7 @@ def reopen_bank_line(context: CommandContext, arguments: Namespace) -> None:
 
 def list_matched_lines(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank lines that were matched, classified or ignored, optionally of one financial year."""
-    rows = _get_service(context.app).matched_lines(arguments.year)
+    rows = get_bank_service(context.app).matched_lines(arguments.year)
     if arguments.json:
         echo_json(
             [
@@ -292,7 +280,7 @@ def list_matched_lines(context: CommandContext, arguments: Namespace) -> None:
 
 
 def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRow:
-    for row in _get_service(app).unmatched_lines():
+    for row in get_bank_service(app).unmatched_lines():
         if row.id == line_id:
             return row
     raise NotFoundError(N_("No unmatched line has the number {number}. See “bank waiting”."), number=str(line_id))
@@ -301,7 +289,7 @@ def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRo
 def _record_match(
     context: CommandContext, arguments: Namespace, row: ReconciliationLineRow, *shares: BankLineShare
 ) -> None:
-    _get_service(context.app).match([MatchLine(line_id=row.id, shares=shares)])
+    get_bank_service(context.app).match([MatchLine(line_id=row.id, shares=shares)])
     if arguments.json:
         echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
     else:
@@ -348,217 +336,3 @@ def _serialize_proposal(proposal: BankMatchProposal, row: ReconciliationLineRow)
         "shares": _serialize_shares(proposal.shares),
         "reasons": _format_clues(proposal, row),
     }
-
-
-def add_commands(commands: Subparsers) -> None:
-    """Register the ``bank`` subcommands, including those that match lines."""
-    bank = add_command_group(commands, "bank", _("import and reconcile bank statements"))
-    import_help = _("import statements: CSV, OFX, CFONB, CAMT, HelloAsso")
-    import_parser = add_command(bank, "import", import_statements, import_help, has_json=True)
-    import_parser.add_argument("sources", metavar="SOURCE", nargs="+")
-    import_parser.add_argument("--dry-run", action="store_true", help=_("show the new lines without importing them"))
-    import_parser.add_argument("--new-account", action="store_true", help=_("create an account for this statement"))
-    import_parser.add_argument("--column", metavar="N", help=_("the amount column, if it is not detected"))
-
-    # These options answer the questions that a file may raise.
-    import_parser.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
-    import_parser.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
-    duplicates_help = _("how to treat lines that differ from known ones only by name")
-    import_parser.add_argument("--twins", choices=("other", "same"), help=duplicates_help)
-    add_map_option(
-        import_parser, "day, text, amount, debit, credit, balance, fee, value_day, payer, reference, iban, email"
-    )
-    for name, choices in (
-        ("direction", ("in", "out")),
-        ("fees", ("apart", "within")),
-        ("bare", ("balance", "movement")),
-        ("end", ("cut", "whole")),
-    ):
-        import_parser.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
-    state_help = _("whether to import lines with this status: yes or no")
-    import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
-
-    list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
-    list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
-    for parser in (import_parser, list_parser):
-        parser.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
-
-    add_command(bank, "check", check_statements, _("check for missing statements and lines"), has_json=True)
-
-    add_matching_commands(bank)
-
-
-def import_statements(context: CommandContext, arguments: Namespace) -> None:
-    """Import bank statement files, each as one undoable action.
-
-    A file that fails does not stop the others, but ``CommandFailedError`` is raised at the end. Raises
-    ``NotFoundError`` for an unknown account.
-    """
-    from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
-    from secretariat.features.bank.reading.statement_file import build_columns_answer
-
-    bank = _get_service(context.app)
-    account_id = _find_account_id(context.app, arguments.account)
-    answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
-    answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
-
-    results = []
-    has_failed = False
-    pointed_columns = parse_map_option(arguments.mapping)
-    for source in arguments.sources:
-        try:
-            columns = {}
-            if pointed_columns:
-                columns = build_columns_answer(bank.propose_columns(Path(source)), pointed_columns)
-            results.append(
-                bank.import_file(
-                    Path(source),
-                    answers=answers | columns,
-                    account_id=account_id,
-                    adds_account=arguments.new_account,
-                    dry_run=arguments.dry_run,
-                    progress=ConsoleProgress(),
-                )
-            )
-        except UnansweredImportQuestionError as unanswered:
-            has_failed = True
-            _echo_question(Path(source).name, unanswered)
-        except SecretariatError as error:
-            has_failed = True
-            name = Path(source).name
-            message = str(error)
-            echo_error(message if name in message else f"{name} : {message}")
-            if isinstance(error, AmbiguousAccountError):
-                echo_error(_("  To add it: --new-account; to choose one: --account NAME."))
-        else:
-            if not arguments.json:
-                _echo_import_result(results[-1])
-
-    if arguments.json:
-        echo_json(results)
-    if has_failed:
-        raise CommandFailedError
-
-
-def _echo_question(file_name: str, error: UnansweredImportQuestionError) -> None:
-    """Print a question about a file, with the lines that it concerns and the options that answer it."""
-    echo_error(f"{file_name} : {error}")
-    for line in error.question.sample.splitlines():
-        echo_error(f"  {line}")
-    for answer, meaning in error.question.choices:
-        echo_error(f"  --{error.question.about} {answer}   {meaning}")
-
-
-def _echo_import_result(result: BankImportResult) -> None:
-    echo(f"{result.file_name} : {format_bank_import_result(result)}")
-    if result.is_doubled:
-        echo(_("The file contains the same statement twice. The duplicate was skipped."))
-    for statement in result.statements:
-        _echo_statement(statement)
-    for note in (*result.order_notes, *result.order_advice):
-        echo(note)
-    for finding in result.findings:
-        echo_error(f"{finding.account.name} : {format_statement_issue(finding)}")
-
-
-def _echo_statement(statement: StatementImportResult) -> None:
-    total_text = format_bank_amount(statement.total, statement.currency)
-    if statement.first_on and statement.last_on:
-        first = format_short_date(statement.first_on)
-        last = format_short_date(statement.last_on)
-        echo(f"  {statement.account}, {first} – {last} : {total_text}")
-    for message in format_skipped_line_notices([statement]):
-        echo(f"  {message}")
-    for line, cell in statement.unread:
-        echo_error(_("  Line {line} could not be read: “{cell}”.", line=line, cell=cell))
-
-
-def list_bank_lines(context: CommandContext, arguments: Namespace) -> None:
-    """Print the bank statement lines, optionally of one account or financial year.
-
-    Raises ``NotFoundError`` for an unknown account.
-    """
-    rows = _get_service(context.app).lines(_find_account_id(context.app, arguments.account), arguments.year)
-    if arguments.json:
-        echo_json_rows(rows, "id account booked_on amount currency text payer iban email reference")
-        return
-
-    echo_table(
-        (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),
-        [
-            (
-                format_short_date(row.booked_on),
-                row.account,
-                row.text,
-                row.payer,
-                format_bank_amount(row.amount, row.currency),
-            )
-            for row in rows
-        ],
-    )
-
-
-def check_statements(context: CommandContext, arguments: Namespace) -> None:
-    """Print the bank accounts with their gaps and their balance check. Raises ``CommandFailedError`` for a gap."""
-    bank = _get_service(context.app)
-    accounts = bank.accounts()
-    gaps = bank.statement_issues()
-    checks = [(detail.account.name, *describe_balance_check(detail)) for detail in bank.detail().accounts]
-
-    if arguments.json:
-        echo_json(
-            {
-                "accounts": accounts,
-                "checks": [{"account": name, "agrees": tone == "ok", "message": text} for name, tone, text in checks],
-                "missing": [
-                    {
-                        "account": gap.account.name,
-                        "kind": gap.finding.kind,
-                        "first_on": gap.finding.first_on,
-                        "last_on": gap.finding.last_on,
-                        "amount": gap.finding.amount,
-                    }
-                    for gap in gaps
-                ],
-            }
-        )
-    else:
-        echo_table(
-            (_("Account"), _("Lines"), _("Until"), pgettext("account", "Balance")),
-            [
-                (
-                    row.name,
-                    row.line_count,
-                    format_short_date(row.last_on) if row.last_on else "",
-                    format_bank_amount(row.balance, row.currency) if row.balance is not None else "",
-                )
-                for row in accounts
-            ],
-        )
-        for gap in gaps:
-            echo_error(f"{gap.account.name} : {format_statement_issue(gap)}")
-        for name, _tone, text in checks:
-            if all(gap.account.name != name for gap in gaps):
-                echo(f"{name}\u00a0: {text}")
-
-    if gaps:
-        raise CommandFailedError
-
-
-def _find_account_id(app: Application, name_or_number: str | None) -> int | None:
-    """Return the id of the bank account with this name or number, or None if none is given.
-
-    Raises ``NotFoundError`` for an unknown account.
-    """
-    if not name_or_number:
-        return None
-    for row in _get_service(app).accounts(with_unused=True):
-        if normalize(name_or_number) in (normalize(row.name), normalize(row.number)):
-            return row.id
-    raise NotFoundError(N_("There is no account “{name}”. See “bank check”."), name=name_or_number)
-
-
-def _get_service(app: Application) -> BankService:
-    from secretariat.features.bank.service import BankService  # --help must not load the database
-
-    return app.service(BankService)

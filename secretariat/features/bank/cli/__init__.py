@@ -1,0 +1,1 @@
+"""Define the bank commands of the command line."""
