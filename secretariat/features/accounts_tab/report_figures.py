@@ -16,11 +16,11 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
-    ReportContext,
     build_sum_figure,
     sort_by_amount,
     to_hundredths,
 )
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 
 _LINK = "financial_report"

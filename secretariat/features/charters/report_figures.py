@@ -11,12 +11,8 @@ from secretariat.features.charters.queries import load_charter_detail, load_char
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
-from secretariat.features.reports.queries.figure_builders import (
-    CountedFigure,
-    ReportContext,
-    build_count_figure,
-    group_by_key,
-)
+from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure, group_by_key
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.features.reports.text import format_bullets, format_entry
 

@@ -24,11 +24,11 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
-    ReportContext,
     build_sum_figure,
     group_by_key,
     to_hundredths,
 )
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.text import format_bullets, format_entry
 

@@ -12,11 +12,8 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.text import NEWSLETTER
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.features.reports.queries.figure_builders import (
-    CountedFigure,
-    ReportContext,
-    build_count_figure,
-)
+from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard, SourceLineKind
 
 

@@ -17,7 +17,8 @@ from secretariat.features.press.routes import COVERAGE_PART, PressRoute
 from secretariat.features.press.rows import PressFigures
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.counted_records import load_year_span
-from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext, build_count_figure
+from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines
 from secretariat.features.reports.text import format_report_year

@@ -17,11 +17,11 @@ from secretariat.features.projects.rules import ProjectStopReason
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
-    ReportContext,
     build_count_figure,
     build_sum_figure,
     to_hundredths,
 )
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.text import format_bullets, format_entry
 

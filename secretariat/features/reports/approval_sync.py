@@ -9,6 +9,12 @@ from secretariat.features.meetings.models.meetings import Meeting, MeetingAgenda
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.reports.queries.report_assemblies import (
+    find_attached_version,
+    find_meeting_report_year,
+    find_report_document,
+    is_version_file,
+)
 
 
 def sync_report_approvals(unit: WriteUnit) -> None:
@@ -31,19 +37,18 @@ def sync_report_approvals(unit: WriteUnit) -> None:
 
 
 def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem, meeting: Meeting) -> None:
-    from secretariat.features.reports.queries import report_versions
 
     session = unit.session
-    year = report_versions.find_meeting_report_year(session, meeting, item)
-    version = report_versions.find_attached_version(session, meeting, year)
+    year = find_meeting_report_year(session, meeting, item)
+    version = find_attached_version(session, meeting, year)
     if version is None:
         return  # The assembly heard a report written elsewhere.
 
     states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
-    document = report_versions.find_report_document(session, meeting.id)
+    document = find_report_document(session, meeting.id)
     if ResolutionState.ADOPTED not in set(states):
         version.approved_on = None
-    elif report_versions.is_version_file(document, version):  # It may have been replaced or removed.
+    elif is_version_file(document, version):  # It may have been replaced or removed.
         version.meeting_id = meeting.id
         version.approved_on = meeting.held_on
     session.flush()

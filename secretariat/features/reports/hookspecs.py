@@ -10,7 +10,8 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from secretariat.core.routes import Route
     from secretariat.features.ledger.rules.periods import AccountingPeriod
-    from secretariat.features.reports.queries.figure_builders import FigureSource, ReportContext
+    from secretariat.features.reports.queries.figure_builders import FigureSource
+    from secretariat.features.reports.queries.report_context import ReportContext
     from secretariat.features.reports.rules import Indicator, ReportCard
 
 

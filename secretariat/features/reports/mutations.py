@@ -16,6 +16,11 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.reports.models import ReportChapter, ReportFigure, ReportPhoto, ReportText, ReportVersion
 from secretariat.features.reports.queries import chapters, report_versions
+from secretariat.features.reports.queries.report_periods import (
+    find_association_year,
+    load_elapsed_span,
+    to_association_date,
+)
 from secretariat.features.reports.rules import ReportCard
 
 
@@ -33,8 +38,8 @@ def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
     if existing := report_versions.load_report_versions(session, year):
         return existing[-1]
 
-    today = report_versions.to_association_date(session, unit.now)
-    report_versions.load_elapsed_span(session, year, today)  # called only for its check
+    today = to_association_date(session, unit.now)
+    load_elapsed_span(session, year, today)  # called only for its check
     return unit.add(ReportVersion(year=year, number=1))
 
 
@@ -119,8 +124,8 @@ def is_outdated_partial_version(unit: WriteUnit, version: ReportVersion) -> bool
     """Return whether a version was frozen before the end of its year, which is now over."""
     if version.frozen_at is None or report_versions.is_frozen_full_year(version):
         return False
-    today = report_versions.to_association_date(unit.session, unit.now)
-    return report_versions.find_association_year(unit.session, today) > version.year
+    today = to_association_date(unit.session, unit.now)
+    return find_association_year(unit.session, today) > version.year
 
 
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:

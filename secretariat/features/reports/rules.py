@@ -105,6 +105,7 @@ def compute_percent_change(value: int, before: int | None) -> int | None:
     """Return the change in whole percent, halves away from zero; None unless ``before`` is positive."""
     if before is None or before <= 0:
         return None
+    # Adding half of the divisor before dividing rounds to the nearest whole percent.
     size = (200 * abs(value - before) + before) // (2 * before)
     return size if value >= before else -size
 

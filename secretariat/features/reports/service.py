@@ -26,8 +26,20 @@ from secretariat.features.reports.commands import SaveReportChapter, SaveReportS
 from secretariat.features.reports.models import ReportChapter, ReportPhoto, ReportText, ReportVersion
 from secretariat.features.reports.queries import chapters, report_versions
 from secretariat.features.reports.queries.counted_records import load_participations
-from secretariat.features.reports.queries.figure_builders import ReportContext
-from secretariat.features.reports.queries.figures import count_events, count_members
+from secretariat.features.reports.queries.event_figures import count_events
+from secretariat.features.reports.queries.member_figures import count_members
+from secretariat.features.reports.queries.report_assemblies import (
+    REPORT_MEETING_KINDS,
+    find_meeting_report_year,
+    find_report_document,
+    load_report_assembly,
+)
+from secretariat.features.reports.queries.report_context import ReportContext
+from secretariat.features.reports.queries.report_periods import (
+    find_association_year,
+    load_elapsed_span,
+    to_association_date,
+)
 from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportDetail
 from secretariat.features.reports.rules import OWN_CHAPTER_PREFIX, PRESIDENT_CHAPTER, ReportCard, is_own_chapter
 from secretariat.features.reports.text import NO_FIGURES, format_report_file_name
@@ -54,9 +66,9 @@ HEADLINES = (
 
 def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]:
     """Compute the headline figures of the current year up to today, by key."""
-    today = report_versions.to_association_date(session, now)
-    year = report_versions.find_association_year(session, today)
-    span = report_versions.load_elapsed_span(session, year, today)
+    today = to_association_date(session, now)
+    year = find_association_year(session, today)
+    span = load_elapsed_span(session, year, today)
     year_versions = report_versions.load_report_versions(session, year)
     counts_managers = year_versions[-1].counts_managers if year_versions else False
 
@@ -110,7 +122,7 @@ def _store_meeting_document(unit: WriteUnit, meeting: Meeting, report: AnnualRep
     session = unit.session
     pdf = _render_pdf(_build_document(session, unit.now, report))
 
-    document = report_versions.find_report_document(session, meeting.id)
+    document = find_report_document(session, meeting.id)
     if document is None:
         query = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
         position = (session.scalar(query) or 0) + 1
@@ -158,7 +170,7 @@ class ReportsService(BaseService):
         """Return the year currently being reported on, or the one that a given meeting reports on."""
         with self._store.read() as unit:
             if meeting_id is not None:
-                return report_versions.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
+                return find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
             return report_versions.find_reporting_year(unit.session, self._today(unit))
 
     def chapters(self, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
@@ -298,13 +310,13 @@ class ReportsService(BaseService):
             meeting = unit.get(Meeting, meeting_id)
             version = mutations.get_or_create_report_version(unit, year)
 
-            if meeting.kind not in report_versions.REPORT_MEETING_KINDS or meeting.state in ENDED_MEETING_STATES:
+            if meeting.kind not in REPORT_MEETING_KINDS or meeting.state in ENDED_MEETING_STATES:
                 raise UserError(
                     N_("The report can only be attached to an upcoming ordinary general assembly. Create one first.")
                 )
             if version.approved_on is not None:
                 raise UserError(N_("This version is already approved. Choose “Create a new version” to make changes."))
-            if version.meeting_id == meeting.id and report_versions.load_report_assembly(session, meeting).is_joined:
+            if version.meeting_id == meeting.id and load_report_assembly(session, meeting).is_joined:
                 return
             if version.meeting_id != meeting.id and mutations.is_outdated_partial_version(unit, version):
                 raise UserError(
@@ -360,7 +372,7 @@ class ReportsService(BaseService):
     @document_language()
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""
-        from secretariat.features.reports.queries.figure_builders import ReportContext, format_area_name
+        from secretariat.features.reports.queries.report_context import ReportContext, format_area_name
         from secretariat.features.reports.workbook_export import build_report_worksheets
         from secretariat.formats.table_writer import write_workbook
 

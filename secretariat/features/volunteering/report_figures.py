@@ -7,12 +7,8 @@ from collections.abc import Iterator
 from secretariat.core.i18n import N_
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.features.reports.queries.figure_builders import (
-    CountedFigure,
-    ReportContext,
-    build_sum_figure,
-    to_hundredths,
-)
+from secretariat.features.reports.queries.figure_builders import CountedFigure, build_sum_figure, to_hundredths
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import (
     FigureSourceLine,
     FigureUnit,

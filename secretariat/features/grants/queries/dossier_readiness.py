@@ -38,7 +38,7 @@ from secretariat.features.meetings.models.meetings import Annex, Meeting, Meetin
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.reports.queries.report_versions import find_association_year
+from secretariat.features.reports.queries.report_periods import find_association_year
 
 ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")

@@ -14,8 +14,9 @@ from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import normalize
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.queries.counted_records import HeldEvent, load_held_events, load_participations
-from secretariat.features.reports.queries.figure_builders import ReportContext, group_by_key
-from secretariat.features.reports.queries.figures import count_actions
+from secretariat.features.reports.queries.figure_builders import group_by_key
+from secretariat.features.reports.queries.network_figures import count_actions
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.text import (
     format_bullets,
     format_day_list,
@@ -119,7 +120,7 @@ def format_actions_completed(context: ReportContext, span: AccountingPeriod) -> 
     """List the planned actions that were completed, by objective."""
     lines = next(count_actions(context, span)).lines
     titles_query = select(Task.id, Objective.title).join(Objective)
-    objectives: dict[int | None, str] = {task_id: title for task_id, title in context.session.execute(titles_query)}
+    objectives: dict[int | None, str] = dict(context.session.execute(titles_query).all())
     groups = group_by_key(lines, lambda line: objectives.get(line.lead_id, ""))
 
     parts = []

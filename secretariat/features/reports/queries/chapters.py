@@ -20,7 +20,7 @@ from secretariat.features.reports.queries.committee_chapters import (
     format_governing_bodies,
     format_president_title,
 )
-from secretariat.features.reports.queries.figure_builders import ReportContext
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rows import ReportChapterRow, ReportPhotoRow
 from secretariat.features.reports.rules import FIGURES_CHAPTER, PRESIDENT_CHAPTER, ReportCard, is_own_chapter
 

@@ -28,7 +28,8 @@ from secretariat.features.meetings.rules.states import HELD_MEETING_STATES
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 from secretariat.features.reports.queries.counted_records import load_held_events
-from secretariat.features.reports.queries.figure_builders import ReportContext, group_by_key
+from secretariat.features.reports.queries.figure_builders import group_by_key
+from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.text import format_bullets, format_day_list, format_entry
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import case, func, or_, select
+from sqlalchemy import ColumnElement, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_association, load_time_zone
@@ -27,6 +27,9 @@ from secretariat.features.members.models import Membership, MembershipState, Par
 from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.queries.season_members import load_membership_check
 from secretariat.features.members.rules.members import ENDED, State
+
+_APPLYING = (State.PROSPECT, State.CANDIDATE)
+_NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,10 +70,6 @@ class MembershipDates(NamedTuple):
     joined_on: date | None
     left_on: date | None
     entered_on: date
-
-
-_APPLYING = (State.PROSPECT, State.CANDIDATE)
-_NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)
 
 
 def load_year_span(session: Session, year: int) -> AccountingPeriod:
@@ -161,7 +160,7 @@ def load_membership_dates(session: Session) -> dict[int, MembershipDates]:
     }
 
 
-def _build_held_conditions(span: AccountingPeriod, zone: str, now: datetime) -> tuple[Any, ...]:
+def _build_held_conditions(span: AccountingPeriod, zone: str, now: datetime) -> tuple[ColumnElement[bool], ...]:
     return (
         Event.starts_at >= local_time_to_utc(span.first_on, time(), zone),
         Event.starts_at < local_time_to_utc(span.last_on + timedelta(days=1), time(), zone),

@@ -18,14 +18,13 @@ from secretariat.features.members.queries.dues_options import load_activity_name
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.members import Gender, infer_gender, read_sex_field
 from secretariat.features.reports.queries.figure_builders import (
-    UNKNOWN,
     CountedFigure,
-    ReportContext,
     build_balance_figure,
     build_count_figure,
     group_by_key,
     iter_recorded_movements,
 )
+from secretariat.features.reports.queries.report_context import UNKNOWN, ReportContext
 
 _AGE_LABELS = {"minor": N_("Under 18"), "adult": N_("18 and over"), UNKNOWN: N_("Age not specified")}
 _SEX_LABELS = {"female": N_("Women and girls"), "male": N_("Men and boys"), UNKNOWN: N_("Sex not specified")}

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime, time
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -20,29 +19,30 @@ from secretariat.features.association.queries import (
     load_association,
     load_enabled_features,
     load_member_kind,
-    load_time_zone,
     load_year_starting_in,
 )
-from secretariat.features.association.rules import MeetingKind, Territory
+from secretariat.features.association.rules import Territory
 from secretariat.features.dues.models import Campaign
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
-from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.rules.agenda_titles import guess_subject, parse_report_year
-from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.features.reports.queries.counted_records import load_year_span
-from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import compute_report_figures
+from secretariat.features.reports.queries.report_assemblies import find_next_report_assembly
+from secretariat.features.reports.queries.report_context import ReportContext
+from secretariat.features.reports.queries.report_periods import (
+    find_association_year,
+    load_elapsed_span,
+    to_association_date,
+)
 from secretariat.features.reports.rows import (
     AnnualReport,
     CardSentence,
     IndicatorFigure,
-    ReportAssembly,
     ReportDetail,
     ReportVersionChoice,
 )
@@ -53,21 +53,10 @@ from secretariat.features.reports.rules import (
     FigureSourceLine,
     ReportCard,
 )
-from secretariat.features.reports.text import format_report_version_name, format_report_year, suggest_card_sentence
+from secretariat.features.reports.text import format_report_year, suggest_card_sentence
 
-REPORT_MEETING_KINDS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
 _YEARS_OFFERED = 6
 _MONTHS_REPORTING_ON_LAST_YEAR = 6
-
-
-def to_association_date(session: Session, moment: datetime) -> date:
-    """Convert an instant to a date in the association's time zone."""
-    return moment.astimezone(ZoneInfo(load_time_zone(session))).date()
-
-
-def find_association_year(session: Session, day: date) -> int:
-    """Return the starting year of the season that contains a date."""
-    return day.year - 1 if day < load_year_span(session, day.year).first_on else day.year
 
 
 def load_report_versions(session: Session, year: int) -> list[ReportVersion]:
@@ -90,16 +79,6 @@ def find_official_version(session: Session, year: int) -> ReportVersion | None:
     frozen = [version for version in load_report_versions(session, year) if is_frozen_full_year(version)]
     chosen = [version for version in frozen if version.approved_on is not None] or frozen
     return chosen[-1] if chosen else None
-
-
-def load_elapsed_span(session: Session, year: int, today: date) -> AccountingPeriod:
-    """Return the span of the season starting in ``year``, up to today. Raises ``UserError`` if it has not begun."""
-    span = load_year_span(session, year)
-    if today < span.first_on:
-        raise UserError(
-            N_("{year} has not started. Choose this year or an earlier one."), year=format_report_year(span.first_on)
-        )
-    return AccountingPeriod(span.first_on, min(span.last_on, today))
 
 
 def compute_report(
@@ -262,90 +241,27 @@ def find_reporting_year(session: Session, today: date) -> int:
     return this_year - 1 if today < switch_on else this_year
 
 
-def find_meeting_report_year(session: Session, meeting: Meeting, item: MeetingAgendaItem | None = None) -> int:
-    """Return the year that an assembly, or one agenda ``item``, reports on.
-
-    Uses the year named on the agenda, else that of the attached report, else the last completed year.
-    """
-    last_completed_year = find_association_year(session, meeting.held_on) - 1
-    query = select(MeetingAgendaItem).where(
-        MeetingAgendaItem.meeting_id == meeting.id, MeetingAgendaItem.subject == AgendaSubject.ACTIVITY
-    )
-    items = [item] if item else session.scalars(query).all()
-
-    began_on = load_year_span(session, last_completed_year).first_on
-    parsed_years = [parse_report_year(agenda_item.title, began_on) for agenda_item in items]
-    if named_years := [year for year in parsed_years if year]:
-        return max(named_years)
-
-    attached = find_attached_version(session, meeting)
-    return attached.year if attached is not None else last_completed_year
-
-
-def find_attached_version(session: Session, meeting: Meeting, year: int | None = None) -> ReportVersion | None:
-    """Return the report version attached to an assembly or its first call, optionally for one year."""
-    meeting_ids = [meeting.id]
-    if meeting.first_meeting_id:
-        meeting_ids.append(meeting.first_meeting_id)
-
-    query = select(ReportVersion).where(ReportVersion.meeting_id.in_(meeting_ids))
-    if year is not None:
-        query = query.where(ReportVersion.year == year)
-    return session.scalar(query.order_by(ReportVersion.meeting_id.desc()).limit(1))
-
-
-def find_report_document(session: Session, meeting_id: int) -> MeetingDocument | None:
-    """Return a meeting's activity report document, whether expected or attached, or None."""
-    query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id).order_by(MeetingDocument.position)
-    return next(
-        (document for document in session.scalars(query) if guess_subject(document.title) is AgendaSubject.ACTIVITY),
-        None,
-    )
-
-
-def is_version_file(document: MeetingDocument | None, version: ReportVersion) -> bool:
-    """Return whether a meeting's document holds the PDF of a frozen report version."""
-    if document is None or not document.digest or version.first_on is None:
-        return False
-    return document.file_name == f"{format_report_version_name(version.first_on, version.number)}.pdf"
-
-
-def find_next_report_assembly(session: Session, today: date) -> ReportAssembly | None:
-    """Return the next ordinary or mixed assembly with the status of its report, or None."""
-    query = select(Meeting).where(Meeting.kind.in_(REPORT_MEETING_KINDS), Meeting.state.not_in(ENDED_MEETING_STATES))
-    meeting = session.scalar(query.where(Meeting.held_on >= today).order_by(Meeting.held_on, Meeting.id).limit(1))
-    return None if meeting is None else load_report_assembly(session, meeting)
-
-
-def load_report_assembly(session: Session, meeting: Meeting) -> ReportAssembly:
-    """Return the year that a meeting reports on and whether that report is attached."""
-    year = find_meeting_report_year(session, meeting)
-    version = find_attached_version(session, meeting, year)
-    document = find_report_document(session, meeting.id)
-
-    attached = document.file_name if document is not None and document.digest else ""
-    is_generated = version is not None and is_version_file(document, version)
-    return ReportAssembly(
-        id=meeting.id,
-        held_on=meeting.held_on,
-        year=year,
-        is_joined=is_generated and version is not None and version.assembly_on == meeting.held_on,
-        other_file="" if is_generated else attached,
-    )
-
-
 def _shift_years_back(span: AccountingPeriod, years: int) -> AccountingPeriod:
     """Shift a span back by whole years; a span ending on a month's last day still does."""
     ends_a_month = (span.last_on + DAY).day == 1
-    last = add_months(span.last_on + DAY, -12 * years) - DAY if ends_a_month else add_months(span.last_on, -12 * years)
-    return AccountingPeriod(add_months(span.first_on, -12 * years), last)
+    if ends_a_month:
+        last_on = add_months(span.last_on + DAY, -12 * years) - DAY
+    else:
+        last_on = add_months(span.last_on, -12 * years)
+    return AccountingPeriod(add_months(span.first_on, -12 * years), last_on)
 
 
 def _pick_version(
     session: Session, versions: list[ReportVersion], year: int, number: int | None
 ) -> ReportVersion | None:
-    if number is None or (number == 1 and not versions):
-        return versions[-1] if versions else None
+    """Return the version with a number, by default the latest; None for a first draft that is not stored yet.
+
+    Raises ``NotFoundError`` if there is no such version.
+    """
+    if not versions and number in (None, 1):
+        return None
+    if number is None:
+        return versions[-1]
     if not 1 <= number <= len(versions):
         raise NotFoundError(
             N_("The report of {year} has no version {number}."),
