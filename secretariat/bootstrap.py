@@ -19,7 +19,7 @@ from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
 from secretariat.db.shared_folder import STRAY_COPY_MESSAGE, SharedFolder, find_link, find_shared_original, list_links
 from secretariat.db.store import Store
-from secretariat.features.meetings.finished_minutes.queries.seals import record_latest_fingerprint
+from secretariat.features.meetings.finished_minutes.fingerprint_log import record_latest_fingerprint
 from secretariat.features.meetings.minute_book.missing_rolls import freeze_missing_rolls
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
 

@@ -11,6 +11,8 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+import secretariat.features.meetings.finished_minutes.fingerprint_log
+import secretariat.features.meetings.minute_book.service.filing_pack
 
 import secretariat.bootstrap
 import secretariat.core.atomic_write
@@ -57,8 +59,6 @@ import secretariat.features.invoices.service
 import secretariat.features.mail.sent_mail_log
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
-import secretariat.features.meetings.finished_minutes.queries.seals
-import secretariat.features.meetings.minute_book.service.generate_official_documents
 import secretariat.features.meetings.ui.attachment_actions
 import secretariat.features.members_tab.ui.notes_controller
 import secretariat.features.mobile_checkin.web_page
@@ -126,8 +126,8 @@ OPENERS = {
     secretariat.formats.workbook_writer: "a new file, made by replacing",
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
-    secretariat.features.meetings.finished_minutes.queries.seals: "the fingerprint log",
-    secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
+    secretariat.features.meetings.finished_minutes.fingerprint_log: "the fingerprint log",
+    secretariat.features.meetings.minute_book.service.filing_pack: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.access_request: "a new file, made by replacing",
     secretariat.core.search_query: "the synonyms of the program",

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import docx
 import pytest
+from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -18,7 +19,6 @@ from secretariat.features.association.models import StatuteText
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotFinishedError
 from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import MinutesState

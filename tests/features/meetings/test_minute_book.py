@@ -7,6 +7,7 @@ import json
 from datetime import date, timedelta
 
 import pytest
+from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
 from sqlalchemy import select, update
 
 from secretariat.application import Application
@@ -20,7 +21,6 @@ from secretariat.features.association.models import Association
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument, SaveMinutes
 from secretariat.features.meetings.finished_minutes.models import Seal
 from secretariat.features.meetings.finished_minutes.rules import compute_chain_fingerprint, to_canonical_json
-from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotFinishedError
 from secretariat.features.meetings.minute_book.service.minute_book import MinutesIncompleteError, MinutesStateError
 from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState

@@ -13,6 +13,9 @@ from secretariat.features.committees.rules import DeclarationDeadline
 from secretariat.features.meetings.finished_minutes.rules import BrokenLink, SealKind, format_fingerprint_citation
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 
+UNNAMED_ARTICLE = ""
+"""Stands for the amended article when a resolution amends the statutes without naming one."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SealRow:
@@ -55,6 +58,24 @@ class SignedDocumentRow:
     def citation(self) -> str:
         """Return the line, with name and fingerprint, by which other documents cite this one."""
         return format_fingerprint_citation(self.name, self.fingerprint)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FinishedVersion:
+    """Hold one version of finished minutes, with the errata that earlier program versions added to it."""
+
+    minutes: SignedDocumentRow
+    errata: tuple[SignedDocumentRow, ...]
+
+    @property
+    def documents(self) -> tuple[SignedDocumentRow, ...]:
+        """Return the minutes and their errata, oldest first."""
+        return (self.minutes, *self.errata)
+
+    @property
+    def is_correction(self) -> bool:
+        """Return whether this version replaces an earlier one."""
+        return self.minutes.version_number > 1
 
 
 def select_versions(documents: Sequence[SignedDocumentRow]) -> list[SignedDocumentRow]:
@@ -112,7 +133,7 @@ class PostMeetingTasks:
 
     ``deadline`` is that of the declaration (AG-38), None if there is nothing to declare. ``amending`` holds the numbers
     of the adopted resolutions that amend the statutes. ``articles`` holds the amended articles whose rules are
-    outdated, or one empty string if the resolutions name none.
+    outdated, or only ``UNNAMED_ARTICLE`` if the resolutions name none.
     """
 
     incoming_count: int

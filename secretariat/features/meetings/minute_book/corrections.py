@@ -55,18 +55,20 @@ def ask_association_identity(session: Session, minutes: MeetingMinutes) -> bool:
         minutes.correction_identity = None
         return False
 
-    chosen = former
-    if _is_typo(_("The association’s name has changed"), former.name, current.name):
-        chosen = replace(chosen, name=current.name)
-    title = _("The association’s address has changed")
-    if _is_typo(title, format_registered_address(former), format_registered_address(current)):
-        chosen = replace(current, name=chosen.name)
+    is_name_typo = _ask_whether_typo(_("The association’s name has changed"), former.name, current.name)
+    is_address_typo = _ask_whether_typo(
+        _("The association’s address has changed"),
+        format_registered_address(former),
+        format_registered_address(current),
+    )
+    chosen = replace(current if is_address_typo else former, name=current.name if is_name_typo else former.name)
 
     minutes.correction_identity = asdict(AssociationIdentity.from_detail(chosen))
     return chosen != former
 
 
-def _is_typo(title: str, former: str, current: str) -> bool:
+def _ask_whether_typo(title: str, former: str, current: str) -> bool:
+    """Ask whether a changed value fixes a typo. Return False without asking if it is unchanged or now empty."""
     if former == current or not current:
         return False
 

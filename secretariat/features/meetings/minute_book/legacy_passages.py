@@ -20,9 +20,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import parse_
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_block
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
-from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
-from secretariat.pdf.signature_blocks import DocumentSignatory
 
 _HEADING = re.compile(r"#+ (?:(?P<position>\d+)\\?\. )?(?P<title>.*)")
 _ATTENDANCE = re.compile(r"on compte|quorum|^Au total|^Sur seconde convocation|^- \*\*Présent", re.IGNORECASE)
@@ -31,17 +29,6 @@ _RESOLUTION = re.compile(r"\*\*([\w-]+ r|R)ésolution\b")
 _RESULT = re.compile(r"\*\*(adoptée|rejetée|retenue)\*\*|\*\*élue?s\*\* ensemble|pas mise aux voix")
 _ELECTION = re.compile(r"\b(ré)?él(it|ue?s?)\b|à pourvoir|quitte(nt)? (ses|leurs) fonctions")
 _NOT_A_VOTE = re.compile(r"Fait (à|le) |La séance(, suspendue| est levée| est suspendue)|Annexe \d|Présenté par")
-_PRINTED_HYPHEN = re.compile(r"(?<=\w)(-\n|[\x02\ufffe]\n?)")
-_BODY_START_WORD_COUNT = 6
-_GROUPS = {
-    "Présents": AttendeeGroup.PRESENT,
-    "À distance": AttendeeGroup.REMOTE,
-    "Représentés": AttendeeGroup.REPRESENTED,
-    "Présents sans droit de vote": AttendeeGroup.NON_VOTING,
-    "Ont voté en ligne ou par correspondance": AttendeeGroup.ADVANCE,
-    "Excusés": AttendeeGroup.EXCUSED,
-    "Absents": AttendeeGroup.ABSENT,
-}
 
 
 @dataclass
@@ -153,54 +140,3 @@ def _take_election(sections: Sequence[_Section], position: int | None) -> tuple[
         paragraphs += section.paragraphs[start : matches[-1] + 1]
         del section.paragraphs[start : matches[-1] + 1]
     return heading, paragraphs
-
-
-def join_pages(pages: Sequence[str], association: str) -> str:
-    """Join the lines of the pages of an archived PDF, without their running heads and footers."""
-    footer = re.compile(rf"^{re.escape(association)} · |association loi 1901( ·| Page|$)|[0-9a-f]{{64}}")
-    lines: list[str] = []
-    for page in pages:
-        text = [" ".join(line.split()) for line in page.splitlines()[1:] if line.strip() != "DÉMONSTRATION"]
-        lines += takewhile(lambda line: not footer.search(line), text)
-    return _PRINTED_HYPHEN.sub("-", "\n".join(lines))
-
-
-def find_attendees(printed: str, body: str) -> tuple[Attendee, ...]:
-    """Return the lists of names in the ``printed`` text of a PDF. They end it, or come just before its ``body``."""
-    # Splitting gives three parts for each list: its label, its count and the text that follows.
-    _before, *parts = re.split(rf"^({'|'.join(_GROUPS)}) \((\d+)\) : ", printed, flags=re.MULTILINE)
-    first_words = re.findall(r"\w+", body)[:_BODY_START_WORD_COUNT]
-    body_start = r"\n\W*" + r"\W+".join(first_words)
-
-    attendees = []
-    for label, count, text in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
-        before_body = re.split(body_start, text)[0]
-        names = " ".join(before_body.split())
-        # A name may hold a comma and be cut wrongly: the parts are only counted and joined again.
-        attendees += [Attendee(name=name, mode=_GROUPS[label]) for name in names.split(", ", int(count) - 1)]
-    return tuple(attendees)
-
-
-def find_elections_in_notes(printed: str) -> tuple[str, ...]:
-    """Return the elections that end the PDF of short minutes, as one paragraph; empty if there is none."""
-    _before, heading, ending = printed.rpartition("\nÉlection du bureau\n")
-    statement = " ".join(re.split(r"\nFait (?:à|le) ", ending)[0].split())
-    return (statement,) if heading else ()
-
-
-def find_signatories(printed: str, minutes: Mapping[str, Any]) -> tuple[DocumentSignatory, ...]:
-    """Return the chair and the secretary of the sealed ``minutes`` row, with the title and office of their PDF."""
-    text = " ".join(printed.split())
-    signatories = []
-    for column, role in (("chaired_by", "Président"), ("secretary", "Secrétaire")):
-        name = " ".join(minutes[column].split())
-        if not name:
-            continue
-
-        role_pattern = rf"{role}\S* de séance"
-        # The name may follow « Mme » or « M. », and be followed by an office in brackets.
-        name_pattern = rf"(?:Mme |M\. )?{re.escape(name)}(?: \((?:\(\w+\)|[^()])+\))?"
-        found = re.findall(rf"({role_pattern}) .{{0,80}}?({name_pattern})", text)
-        printed_role, printed_name = found[-1] if found else (f"{role} de séance", name)
-        signatories.append(DocumentSignatory(role=printed_role, name=printed_name))
-    return tuple(signatories)

@@ -48,6 +48,7 @@ from secretariat.features.meetings.rules.states import (
 )
 from secretariat.features.meetings.rules.takeover_warnings import find_takeover_warnings
 from secretariat.features.meetings.service.agenda import AgendaActions
+from secretariat.features.meetings.service.attendance import AttendanceActions
 from secretariat.features.meetings.service.attendance_ticks import ask_whether_video_counts
 from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
 from secretariat.features.meetings.service.convocation_sending import mark_convened, withdraw_convocations
@@ -120,8 +121,10 @@ class DraftMinutesActions(MeetingsServiceBase):
             return unit.add(minutes).version
 
 
-class MeetingsService(AgendaActions, ConvocationActions, RollActions, AttendanceTotalsActions, DraftMinutesActions):
-    """Manage meetings, with the agenda, convocation, roll and minutes actions of the base classes."""
+class MeetingsService(
+    AgendaActions, ConvocationActions, RollActions, AttendanceActions, AttendanceTotalsActions, DraftMinutesActions
+):
+    """Manage meetings, with the agenda, convocation, roll, attendance and minutes actions of the base classes."""
 
     def meetings(self) -> tuple[MeetingRow, ...]:
         """Return all meetings: upcoming ones first, then past ones from the latest."""

@@ -1,4 +1,4 @@
-"""Query the seals and signed documents of the minute book, and the fingerprints seen on this workstation."""
+"""Query the seals and signed documents of the minute book."""
 
 from __future__ import annotations
 
@@ -6,22 +6,19 @@ import json
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
-from hashlib import sha256
-from pathlib import Path
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session, defer
 
-from secretariat.core.error_trace import suppress_and_log
-from secretariat.core.errors import InfrastructureError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.file_names import ensure_folder
-from secretariat.core.user_dirs import seen_fingerprints_folder
 from secretariat.db.change_journal import counter
-from secretariat.db.store import Store
-from secretariat.features.association.models import Association
 from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
-from secretariat.features.meetings.finished_minutes.rows import SealRow, SignedDocumentRow, select_versions
+from secretariat.features.meetings.finished_minutes.rows import (
+    FinishedVersion,
+    SealRow,
+    SignedDocumentRow,
+    select_versions,
+)
 from secretariat.features.meetings.finished_minutes.rules import (
     FingerprintEvidence,
     format_fingerprint_citation,
@@ -123,17 +120,21 @@ def _read_legacy_date(seal: Seal) -> date:
     return date.fromisoformat(minutes.get("signed_on") or content["sealed_on"])
 
 
-def load_current_documents(session: Session, meeting: Meeting) -> tuple[SignedDocumentRow, ...]:
-    """Load the last version of a meeting's minutes, followed by its errata; empty if they were never finished."""
+def find_current_version(session: Session, meeting: Meeting) -> FinishedVersion | None:
+    """Return the last version of a meeting's minutes with its errata, or None if they were never finished."""
     rows = load_signed_document_rows(session, meeting)
-    return tuple(row for row in rows if row.version_number == rows[-1].version_number)
+    if not rows:
+        return None
+    minutes, *errata = (row for row in rows if row.version_number == rows[-1].version_number)
+    return FinishedVersion(minutes=minutes, errata=tuple(errata))
 
 
 def find_latest_fingerprint(session: Session) -> FingerprintEvidence | None:
     """Return the fingerprint of the last signature or seal, which covers all earlier ones, or None."""
     seal = find_last_seal(session)
     signed = find_last_signed_document(session)
-    if signed is not None and signed.after_seal == (seal.number if seal else 0):
+    seal_count = seal.number if seal else 0
+    if signed is not None and signed.after_seal == seal_count:  # Nothing was sealed since this signature.
         reference = _read_reference(signed, session.get_one(Meeting, signed.meeting_id), is_last=True)
         return copy_fields(
             FingerprintEvidence, signed, about=format_signed_name(signed.kind, reference, signed.signed_on)
@@ -145,45 +146,3 @@ def load_latest_citation(session: Session) -> str:
     """Return the line citing the latest fingerprint on outgoing documents; empty if nothing is signed."""
     evidence = find_latest_fingerprint(session)
     return format_fingerprint_citation(evidence.about, evidence.fingerprint) if evidence else ""
-
-
-def record_latest_fingerprint(store: Store, *, reset: bool = False) -> None:
-    """Append the latest fingerprint to this workstation's log; ``reset`` clears the log first.
-
-    I/O errors are ignored.
-    """
-    with suppress_and_log("the minute book's fingerprint was not recorded", OSError, InfrastructureError):
-        with store.read() as unit:
-            last = find_latest_fingerprint(unit.session)
-            file = _get_log_path(unit.session)
-            recorded = [] if reset or last is None else load_recorded_fingerprints(unit.session)
-
-        if reset:
-            file.unlink(missing_ok=True)
-        if last is not None and all(entry.fingerprint != last.fingerprint for entry in recorded):
-            ensure_folder(file.parent)
-            with file.open("a", encoding="utf-8") as log:
-                log.write(f"{last.fingerprint} {last.pdf_digest} {last.about}\n")
-
-
-def load_recorded_fingerprints(session: Session) -> list[FingerprintEvidence]:
-    """Load the fingerprints that this workstation logged for the association, oldest first."""
-    try:
-        lines = _get_log_path(session).read_text(encoding="utf-8", errors="replace").splitlines()
-    except OSError:
-        return []
-
-    recorded = []
-    for line in lines:
-        fields = line.split(" ", 2)
-        if len(fields) == 3:
-            fingerprint, pdf_digest, about = fields
-            recorded.append(FingerprintEvidence(fingerprint=fingerprint, pdf_digest=pdf_digest, about=about))
-    return recorded
-
-
-def _get_log_path(session: Session) -> Path:
-    """Return the log path, derived from the card key so that it survives any renaming."""
-    key = session.scalar(select(Association.card_key)) or ""
-    file_stem = sha256(f"seen {key}".encode()).hexdigest()[:16]
-    return seen_fingerprints_folder() / f"{file_stem}.txt"

@@ -1,23 +1,16 @@
-"""Load what a seal covers: the snapshot of a meeting and the annexes of its PDF."""
+"""Load the snapshot of a meeting's records that a seal covers."""
 
 from __future__ import annotations
 
-import re
-from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Table, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import _
-from secretariat.core.text_normalization import normalize
-from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import to_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.mail.models import Message
-from secretariat.features.meetings.minutes.queries.minutes import load_annexes
 from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
@@ -50,36 +43,40 @@ from secretariat.features.meetings.models.voting import (
     VoteCount,
 )
 from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
-from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile
 
-# (model, foreign key column, parent model); the parent is None if the key refers to the meeting.
-MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
-    (MeetingAgendaItem, "meeting_id", None),
-    (Postponement, "meeting_id", None),
-    (Annex, "meeting_id", None),
-    (Attendance, "meeting_id", None),
-    (Roll, "meeting_id", None),
-    (RollLine, "roll_id", Roll),
-    (Proxy, "meeting_id", None),
-    (ProxyAssignment, "proxy_id", Proxy),
-    (LiveMeeting, "meeting_id", None),
-    (OfficerHandover, "meeting_id", None),
-    (LiveMeetingPause, "meeting_id", None),
-    (AttendeeMovement, "meeting_id", None),
-    (LiveMeetingNote, "meeting_id", None),
-    (Resolution, "meeting_id", None),
-    (VoteCount, "resolution_id", Resolution),
-    (NamedVote, "resolution_id", Resolution),
-    (Recusal, "resolution_id", Resolution),
-    (OnlineVote, "meeting_id", None),
-    (OnlineBox, "online_vote_id", OnlineVote),
-    (Election, "meeting_id", None),
-    (Candidate, "election_id", Election),
-    (ElectionRound, "election_id", Election),
+
+class MeetingTable(NamedTuple):
+    """Describe a table of a meeting's records: its ``column`` refers to ``parent``, or else to the meeting."""
+
+    model: type[Record]
+    column: str
+    parent: type[Record] | None = None
+
+
+MEETING_TABLES = (
+    MeetingTable(MeetingAgendaItem, "meeting_id"),
+    MeetingTable(Postponement, "meeting_id"),
+    MeetingTable(Annex, "meeting_id"),
+    MeetingTable(Attendance, "meeting_id"),
+    MeetingTable(Roll, "meeting_id"),
+    MeetingTable(RollLine, "roll_id", parent=Roll),
+    MeetingTable(Proxy, "meeting_id"),
+    MeetingTable(ProxyAssignment, "proxy_id", parent=Proxy),
+    MeetingTable(LiveMeeting, "meeting_id"),
+    MeetingTable(OfficerHandover, "meeting_id"),
+    MeetingTable(LiveMeetingPause, "meeting_id"),
+    MeetingTable(AttendeeMovement, "meeting_id"),
+    MeetingTable(LiveMeetingNote, "meeting_id"),
+    MeetingTable(Resolution, "meeting_id"),
+    MeetingTable(VoteCount, "resolution_id", parent=Resolution),
+    MeetingTable(NamedVote, "resolution_id", parent=Resolution),
+    MeetingTable(Recusal, "resolution_id", parent=Resolution),
+    MeetingTable(OnlineVote, "meeting_id"),
+    MeetingTable(OnlineBox, "online_vote_id", parent=OnlineVote),
+    MeetingTable(Election, "meeting_id"),
+    MeetingTable(Candidate, "election_id", parent=Election),
+    MeetingTable(ElectionRound, "election_id", parent=Election),
 )
-MAX_ANNEX_BYTES = 8 * 1024 * 1024
-"""Maximum total size of the annexes in one PDF, which must fit in an e-mail."""
-_MAX_ANNEX_NAME_LENGTH = 60
 
 # Columns that still change after the meeting.
 MUTABLE_COLUMNS = frozenset({"version", "mandate_id", Election.mandate_changes.key})
@@ -187,24 +184,3 @@ def _dump_columns(row: Record, *, exclude: frozenset[str]) -> dict[str, Any]:
         for column in row.__table__.columns
         if column.name not in exclude
     }
-
-
-def load_embedded_annexes(session: Session, meeting_id: int) -> tuple[EmbeddedFile, ...]:
-    """Load the annex files to embed in the minutes, in order, skipping those over the size budget."""
-    files = []
-    remaining_bytes = MAX_ANNEX_BYTES
-    for annex in load_annexes(session, meeting_id):
-        content = load_attachment_content(session, annex.digest) if annex.digest else b""
-        if 0 < len(content) <= remaining_bytes:
-            remaining_bytes -= len(content)
-            title = _("Annex {number}: {title}", number=annex.number, title=annex.title)
-            name = _build_annex_file_name(title, annex.file_name)
-            files.append(EmbeddedFile(name, guess_media_type(name), title, content, ANNEX_RELATION))
-    return tuple(files)
-
-
-def _build_annex_file_name(title: str, original_name: str) -> str:
-    """Build an ASCII file name from the title of an annex and the suffix of its original file."""
-    stem = re.sub(r"[^a-z0-9]+", "-", normalize(title))[:_MAX_ANNEX_NAME_LENGTH].strip("-")
-    suffix = re.sub(r"[^a-z0-9.]", "", Path(original_name).suffix.lower())
-    return stem + suffix

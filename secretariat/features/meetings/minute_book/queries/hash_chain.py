@@ -26,6 +26,8 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
     last_digests: dict[int, str] = {}
     for model in (SignedDocument, Seal):
         versions = select(model.meeting_id, model.pdf_digest).where(model.kind != SealKind.ERRATUM)
+
+        # A later row replaces an earlier one, which leaves the PDF of each meeting's last version.
         last_digests |= dict(session.execute(versions.order_by(model.id)).all())
 
     @cache

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 
 from sqlalchemy import func, select
@@ -15,24 +14,16 @@ from secretariat.features.committees.queries.declarations import load_days_to_de
 from secretariat.features.committees.queries.officer_notices import build_vacant_office_notices
 from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
-from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.queries.messages import load_previous_messages
-from secretariat.features.mail.rows import MessageRow
-from secretariat.features.meetings.finished_minutes.queries.seals import load_seal_rows, load_signed_document_rows
-from secretariat.features.meetings.finished_minutes.rows import PostMeetingTasks
-from secretariat.features.meetings.finished_minutes.rules import SealKind, parse_article_numbers
+from secretariat.features.meetings.finished_minutes.rows import UNNAMED_ARTICLE, PostMeetingTasks
+from secretariat.features.meetings.finished_minutes.rules import parse_article_numbers
+from secretariat.features.meetings.minute_book.queries.recipients import load_minutes_recipients, load_sent_minutes
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
-from secretariat.features.meetings.queries import electoral_roll
-from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes
-from secretariat.features.meetings.rows import RecipientRow
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, may_decide
 from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.rules.voted_subjects import guess_voted_subject
-from secretariat.features.meetings.text.letter_templates import MINUTES
 
 _DECLARABLE_SUBJECTS = (
     AgendaSubject.STATUTES,
@@ -72,27 +63,6 @@ def _find_subjects(resolution: Resolution, kind: MeetingKind) -> set[AgendaSubje
     return {subject for subject in subjects if may_decide(kind, subject)}
 
 
-def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:
-    """Load the recipients of the minutes: the parties to convene who are still members."""
-    roll = electoral_roll.load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
-    return load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
-
-
-def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mapping[int | str, MessageRow]:
-    """Load, by recipient, the messages that carried the minutes as they now stand."""
-    messages = load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting.id, today)
-    documents = load_signed_document_rows(session, meeting)
-    if len(documents) < 2:
-        return messages
-
-    if documents[-1].kind is SealKind.ERRATUM:
-        return {key: row for key, row in messages.items() if (row.sent_on or today) >= documents[-1].signed_on}
-
-    corrected_at = load_seal_rows(session, meeting.id)[-1].sealed_at
-    later_ids = set(session.scalars(select(Mailing.id).where(Mailing.created_at >= corrected_at)))
-    return {key: row for key, row in messages.items() if row.mailing_id in later_ids}
-
-
 def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> PostMeetingTasks:
     """Load the tasks left after a meeting: declaration, rule updates and mailing."""
     day = meeting.held_on
@@ -105,10 +75,10 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     )
     must_declare = has_vote_to_declare or not change.is_empty
 
-    declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
+    first_declaration = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
     if change.is_empty:
         # A later filing pack holds the earlier meetings that changed officers, and no others.
-        declared_on = declared_on.where(Declaration.changed_on == day)
+        first_declaration = first_declaration.where(Declaration.changed_on == day)
 
     candidates = select(Candidate).join(Election).where(Election.meeting_id == meeting.id)
     elected = session.scalars(candidates.where(Candidate.mandate_id.is_not(None))).all()
@@ -127,7 +97,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         amending=tuple(resolution.number for resolution in amending),
         articles=_find_outdated_articles(session, amending, day),
         deadline=deadline,
-        declared_on=session.scalar(declared_on),
+        declared_on=session.scalar(first_declaration),
         reader_count=len(load_minutes_recipients(session, meeting, today)),
         sent_count=len(load_sent_minutes(session, meeting, today)),
         has_votes=any(item.resolutions or item.elections for item in facts.all_items),
@@ -151,14 +121,14 @@ def load_earlier_meetings_to_declare(session: Session, meeting: Meeting, today: 
 def _find_outdated_articles(session: Session, amending: list[Resolution], day: date) -> tuple[str, ...]:
     """Return the amended articles whose recorded rules all predate the meeting.
 
-    If the resolutions name no article and every rule predates the meeting, return one empty string.
+    If the resolutions name no article and every rule predates the meeting, return only ``UNNAMED_ARTICLE``.
     """
     rules = association_queries.load_statute_rows(session)
     amended: list[str] = []
     for resolution in amending:
         amended += parse_article_numbers(f"{resolution.title}. {resolution.text}")
     if not amended:
-        return ("",) if amending and all(row.effective_on < day for row in rules) else ()
+        return (UNNAMED_ARTICLE,) if amending and all(row.effective_on < day for row in rules) else ()
 
     latest: dict[str, date] = {}
     for rule in rules:

@@ -19,10 +19,10 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
 from secretariat.features.meetings.finished_minutes.queries.former_names import load_former_association
 from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content, load_last_draft
-from secretariat.features.meetings.finished_minutes.queries.seals import load_current_documents
+from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
 from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.minute_book.legacy_passages import (
-    add_legacy_passages,
+from secretariat.features.meetings.minute_book.legacy_passages import add_legacy_passages
+from secretariat.features.meetings.minute_book.legacy_pdf import (
     find_attendees,
     find_elections_in_notes,
     find_signatories,
@@ -88,8 +88,9 @@ def split_into_passages(
 
 
 def _copy_vote_lines(source: QuotableMinutes, target: QuotableMinutes) -> QuotableMinutes:
-    lines = {vote.number: vote.lines for vote in source.votes if vote.number is not None}
-    return replace(target, votes=tuple(replace(vote, lines=lines.get(vote.number or 0, ())) for vote in target.votes))
+    """Return ``target`` with the result lines that ``source`` has for its resolutions; its elections get none."""
+    lines = {vote.number: vote.lines for vote in source.votes if not vote.is_election}
+    return replace(target, votes=tuple(replace(vote, lines=lines.get(vote.number, ())) for vote in target.votes))
 
 
 def _load_legacy_notes(session: Session, meeting: Meeting) -> QuotableMinutes:
@@ -161,8 +162,8 @@ def _restore_sealed_detail(detail: MeetingDetail, sealed: Mapping[str, Any]) -> 
 
 def _read_archived_pdf(session: Session, meeting: Meeting, association: str) -> str:
     """Read the text of the last version's PDF; empty if none was archived."""
-    documents = load_current_documents(session, meeting)
-    if not documents:
+    version = find_current_version(session, meeting)
+    if version is None:
         return ""
-    content = load_attachment_content(session, documents[0].pdf_digest)
-    return join_pages(extract_page_texts(content, documents[0].name), association)
+    content = load_attachment_content(session, version.minutes.pdf_digest)
+    return join_pages(extract_page_texts(content, version.minutes.name), association)

@@ -12,11 +12,11 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.meetings.finished_minutes.queries.seals import (
-    count_issued_seal_numbers,
+from secretariat.features.meetings.finished_minutes.fingerprint_log import (
     load_recorded_fingerprints,
     record_latest_fingerprint,
 )
+from secretariat.features.meetings.finished_minutes.queries.seals import count_issued_seal_numbers
 from secretariat.features.meetings.finished_minutes.rows import EvidenceCheck, MinuteBookVerification
 from secretariat.features.meetings.finished_minutes.rules import (
     MIN_FINGERPRINT_DIGITS,

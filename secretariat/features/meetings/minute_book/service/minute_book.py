@@ -20,21 +20,19 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.finished_minutes.models import Seal
+from secretariat.features.meetings.finished_minutes.queries.embedded_annexes import load_embedded_annexes
 from secretariat.features.meetings.finished_minutes.queries.last_version import (
     DRAFT_COLUMNS,
     load_last_content,
     load_last_draft,
 )
 from secretariat.features.meetings.finished_minutes.queries.seals import (
-    load_current_documents,
+    find_current_version,
     load_latest_citation,
     load_seal_rows,
     load_signed_records,
 )
-from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import (
-    build_meeting_snapshot,
-    load_embedded_annexes,
-)
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.finished_minutes.rows import ApprovalRow, SignedDocumentRow
 from secretariat.features.meetings.finished_minutes.rules import APPROVAL_COLUMNS, SealKind, matches_sealed_facts
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
@@ -44,14 +42,13 @@ from secretariat.features.meetings.minute_book.corrections import (
     end_correction,
     has_changed_records,
 )
-from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
+from secretariat.features.meetings.minute_book.documents.register import build_minute_book_listing
 from secretariat.features.meetings.minute_book.queries.minutes_approval import load_approval_row
 from secretariat.features.meetings.minute_book.queries.quoted_text import split_into_passages
-from secretariat.features.meetings.minute_book.service.generate_official_documents import (
-    MinutesOutputActions,
-    check_minutes_finished,
-)
+from secretariat.features.meetings.minute_book.service.filing_pack import FilingPackActions
 from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
+from secretariat.features.meetings.minute_book.service.mailings import MinutesMailingActions
+from secretariat.features.meetings.minute_book.service.state_checks import check_minutes_finished
 from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
 from secretariat.features.meetings.minutes.queries.minutes import (
@@ -87,7 +84,7 @@ class MinutesIncompleteError(MinutesStateError):
     """The minutes lack mandatory information (AG-34)."""
 
 
-class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
+class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVerificationActions):
     """Finish minutes, which adds them to the minute book, and correct them with new versions."""
 
     entries = query_method(load_seal_rows)
@@ -118,10 +115,11 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
                 _seal_signed_minutes(unit, meeting, today)
             else:
                 _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
-            document = load_current_documents(unit.session, meeting)[0]
+            version = find_current_version(unit.session, meeting)
+            assert version is not None
 
         self.record_fingerprint()
-        return document
+        return version.minutes
 
     def correct(self, meeting_id: int) -> None:
         """Make finished minutes a draft again, whose text and facts can change. Their versions stay in the book.
@@ -252,10 +250,11 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     session = unit.session
     _ensure_held(unit, meeting, today)
 
-    version_dates = [row.signed_on for row in load_current_documents(session, meeting)]
-    earliest = max([meeting.held_on, *version_dates])
-    # A version dated in the future by mistake must not block its own correction.
-    earliest = max(meeting.held_on, min(earliest, today))
+    earliest = meeting.held_on
+    if version := find_current_version(session, meeting):
+        last_signed_on = max(document.signed_on for document in version.documents)
+        # A version dated in the future by mistake must not block its own correction.
+        earliest = max(meeting.held_on, min(last_signed_on, today))
     if day < earliest:
         raise MinutesStateError(N_("These minutes cannot be dated before {date}."), date=format_date(earliest))
 

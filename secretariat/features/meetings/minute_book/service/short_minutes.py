@@ -17,10 +17,12 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.mail.addressees import build_addressee
 from secretariat.features.mail.rows import Enclosure, MailAttachment
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
+from secretariat.features.meetings.finished_minutes.fingerprint_log import record_latest_fingerprint
 from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
-from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_records, record_latest_fingerprint
+from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_records
 from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.corrections import (
@@ -29,9 +31,9 @@ from secretariat.features.meetings.minute_book.corrections import (
     end_correction,
     has_changed_records,
 )
-from secretariat.features.meetings.minute_book.documents import MinutesLetters
-from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import load_minutes_recipients
-from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
+from secretariat.features.meetings.minute_book.documents.letters import MinutesLetters
+from secretariat.features.meetings.minute_book.queries.recipients import load_minutes_recipients
+from secretariat.features.meetings.minute_book.service.printing import MinutesPrintingActions
 from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
@@ -70,7 +72,7 @@ class ShortMinutesError(UserError):
     """The short minutes do not allow this action in their present state."""
 
 
-class ShortMinutesService(MinutesOutputActions):
+class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
     """Manage the « compte rendu » of a committee meeting."""
 
     def page(self, meeting_id: int) -> ShortMinutesPage:
@@ -239,7 +241,7 @@ class ShortMinutesService(MinutesOutputActions):
                 for row in load_minutes_recipients(unit.session, meeting, self._today(unit))
             ]
             name = format_file_stem(page)
-            file = MailAttachment(name=safe_file_name(f"{name}.pdf"), content=self._get_minutes_pdf(unit, meeting))
+            file = MailAttachment(name=safe_file_name(f"{name}.pdf"), content=self._load_minutes_pdf(unit, meeting))
 
             fields = self._load_letter_fields(
                 unit,

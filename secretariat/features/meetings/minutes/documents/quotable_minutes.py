@@ -46,6 +46,10 @@ class VotePassage:
     text: str
     lines: tuple[VoteLine, ...] = ()
 
+    @property
+    def is_election(self) -> bool:
+        return self.number is None
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuotableMinutes:
@@ -63,6 +67,10 @@ class QuotableMinutes:
     attendance: str = ""
     rules: str = ""
     votes: tuple[VotePassage, ...] = ()
+
+    def select_votes(self, numbers: Sequence[int], *, with_elections: bool) -> list[VotePassage]:
+        """Return the resolutions that have these numbers, and the elections if asked, in the order of the minutes."""
+        return [vote for vote in self.votes if vote.number in numbers or (with_elections and vote.is_election)]
 
     def to_json(self) -> dict[str, Any]:
         """Return the text as plain values, without pictures or embedded files. The keys are a file format."""
@@ -199,7 +207,7 @@ def build_certified_extract(
         if minutes.opening:  # It names the meeting and its date like the introduction, and its place too.
             blocks = [minutes.opening]
         blocks.append(minutes.attendance)
-        if any(vote.number is not None for vote in votes):
+        if any(not vote.is_election for vote in votes):
             blocks.append(minutes.rules)
         for heading, passages in groupby(votes, key=lambda vote: vote.heading):
             blocks.append(format_markdown_heading(escape_markdown_inline(heading)))

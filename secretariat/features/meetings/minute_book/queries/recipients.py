@@ -1,0 +1,43 @@
+"""Load who should receive the minutes of a meeting, and who already has."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.queries.messages import load_previous_messages
+from secretariat.features.mail.rows import MessageRow
+from secretariat.features.meetings.finished_minutes.queries.seals import load_seal_rows, load_signed_document_rows
+from secretariat.features.meetings.finished_minutes.rules import SealKind
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.queries import electoral_roll
+from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rows import RecipientRow
+from secretariat.features.meetings.text.letter_templates import MINUTES
+
+
+def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:
+    """Load the recipients of the minutes: the parties to convene who are still members."""
+    roll = electoral_roll.load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
+    return load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
+
+
+def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mapping[int | str, MessageRow]:
+    """Load, by recipient, the messages that carried the minutes as they now stand."""
+    messages = load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting.id, today)
+    documents = load_signed_document_rows(session, meeting)
+    was_corrected = len(documents) > 1
+    if not was_corrected:
+        return messages
+
+    if documents[-1].kind is SealKind.ERRATUM:
+        return {key: row for key, row in messages.items() if (row.sent_on or today) >= documents[-1].signed_on}
+
+    corrected_at = load_seal_rows(session, meeting.id)[-1].sealed_at
+    later_ids = set(session.scalars(select(Mailing.id).where(Mailing.created_at >= corrected_at)))
+    return {key: row for key, row in messages.items() if row.mailing_id in later_ids}

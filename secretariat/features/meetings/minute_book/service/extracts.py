@@ -1,0 +1,117 @@
+"""Produce certified extracts of minutes (AG-35)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import ReadUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
+from secretariat.features.meetings.finished_minutes.rows import FinishedVersion
+from secretariat.features.meetings.minute_book.queries.quoted_text import load_quoted_text
+from secretariat.features.meetings.minutes.documents.quotable_minutes import (
+    QuotableMinutes,
+    VotePassage,
+    build_certified_extract,
+)
+from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
+from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
+from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.service_base import MeetingsServiceBase
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+
+class MinutesExtractActions(MeetingsServiceBase):
+    """Quote some of the votes of a meeting in a certified extract."""
+
+    @document_language()
+    def extract_choices(self, meeting_id: int) -> tuple[VotePassage, ...]:
+        """Return the resolutions and elections that an extract can quote."""
+        with self._store.read() as unit:
+            return self._load_quoted_text(unit, unit.get(Meeting, meeting_id)).votes
+
+    @document_language()
+    def print_extract(
+        self,
+        meeting_id: int,
+        numbers: Sequence[int],
+        target: Target,
+        *,
+        with_elections: bool = False,
+        name: str = "",
+        quality: str = "",
+        progress: Progress | None = None,
+    ) -> int:
+        """Write a certified extract with the chosen resolutions (AG-35); return the page count.
+
+        ``name`` and ``quality`` identify the certifier, by default the default signatory or else the meeting's
+        secretary. Raises ``NoSuchResolutionError`` if a resolution is unknown or nothing is chosen.
+        """
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            document = self._build_extract(
+                unit, meeting, numbers, with_elections=with_elections, name=name, quality=quality
+            )
+
+        if document is None:
+            raise NoSuchResolutionError(N_("Choose at least one resolution for the extract."))
+        return write_minutes(target, document, progress=progress)
+
+    def _build_extract(
+        self,
+        unit: ReadUnit,
+        meeting: Meeting,
+        numbers: Sequence[int],
+        *,
+        with_elections: bool,
+        name: str = "",
+        quality: str = "",
+    ) -> MinutesContent | None:
+        """Build the extract that ``print_extract`` describes; None if it would quote no vote."""
+        draft = load_minutes_draft(unit.session, meeting, self._today(unit))
+        minutes = self._load_quoted_text(unit, meeting)
+        if unknown := set(numbers).difference(vote.number for vote in minutes.votes):
+            raise NoSuchResolutionError(N_("This meeting has no resolution no. {number}."), number=min(unknown))
+        votes = minutes.select_votes(numbers, with_elections=with_elections)
+        if not votes:
+            return None
+
+        default = next((row for row in draft.signatories if row.is_default), None)
+        signatory = DocumentSignatory(
+            role=quality or (default.title if default else _("Secretary of the meeting")),
+            name=name or (default.name if default else minutes.secretary),
+        )
+        city = association_queries.load_association_detail(unit.session).city
+        return build_certified_extract(
+            minutes,
+            votes,
+            notes=_build_source_notes(draft, find_current_version(unit.session, meeting)),
+            signing_line=format_signing_line(city, draft.meeting.today),
+            signatory=signatory,
+        )
+
+    def _load_quoted_text(self, unit: ReadUnit, meeting: Meeting) -> QuotableMinutes:
+        return load_quoted_text(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+
+
+def _build_source_notes(draft: MinutesDraft, version: FinishedVersion | None) -> tuple[str, ...]:
+    """Return the lines by which an extract cites its source minutes and their errata."""
+    if version is None:
+        if draft.meeting.minutes_state in LOCKED_MINUTES:  # The first program versions archived nothing at signing.
+            return ()
+        return (_("This extract comes from minutes that are not finished yet."),)
+
+    name = version.minutes.name
+    if version.is_correction:
+        name = _("{title} (version {number})", title=name, number=version.minutes.version_number)
+    notes = [name, *(erratum.name for erratum in version.errata)]
+    if version.errata:
+        notes.append(_("These minutes were corrected. See also their errata."))
+    return tuple(notes)
