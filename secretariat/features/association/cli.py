@@ -33,30 +33,34 @@ def _add_users_commands(commands: Subparsers) -> None:
     users = add_command_group(commands, "users", _("manage users and their roles"))
     add_command(users, "list", list_users, _("list the users"), has_json=True)
 
+    for action, help_text in (
+        ("add", _("add a user; the first one adds you too, with the role full")),
+        ("set", _("change a user’s role")),
+    ):
+        parser = add_command(users, action, save_user, help_text)
+        parser.add_argument("name", metavar=_("NAME"))
+        parser.add_argument("role", choices=[role.value for role in Role])
+
     for action, run, help_text in (
-        ("add", save_user, _("add a user; the first one adds you too, with the role full")),
-        ("set", save_user, _("change a user’s role")),
         ("remove", remove_user, _("remove a user")),
         ("use", choose_user, _("say who works at this computer")),
     ):
         parser = add_command(users, action, run, help_text)
         parser.add_argument("name", metavar=_("NAME"))
-        if run is save_user:
-            parser.add_argument("role", choices=[role.value for role in Role])
 
 
 def list_users(context: CommandContext, arguments: Namespace) -> None:
     users = context.app.users.list_users()
-    current = context.app.users.current
+    you = context.app.users.current
     if arguments.json:
         echo_json(
-            [{"name": user.name, "role": user.role, "login": user.login, "is_you": user == current} for user in users]
+            [{"name": user.name, "role": user.role, "login": user.login, "is_you": user == you} for user in users]
         )
         return
 
     echo_table(
         (_("Name"), _("Role"), ""),
-        [(user.name, _(user.role.label), _("you") if user == current else "") for user in users],
+        [(user.name, _(user.role.label), _("you") if user == you else "") for user in users],
     )
 
 

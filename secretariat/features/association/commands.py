@@ -211,7 +211,7 @@ def _check_identity(check: FieldValidator, territory: Territory) -> None:
     check.check_range("year_start_month", 1, 12)
 
     check.parse("postcode", lambda text: check_postcode(text, territory.value))
-    check.parse("rna", lambda text: check_rna(text)[0])
+    check.parse("rna", _parse_rna)
     check.parse("siret", check_siret)
     check.parse("ridet", check_ridet)
     check.parse("email", check_email)
@@ -223,6 +223,11 @@ def _check_identity(check: FieldValidator, territory: Territory) -> None:
     check.parse("iban", check_iban)
     check.parse("bic", check_bic)
     check.parse("enrolment_url", check_web_link)
+
+
+def _parse_rna(text: str) -> str:
+    number, _warning = check_rna(text)
+    return number
 
 
 def _parse_time_zone(name: str) -> str:

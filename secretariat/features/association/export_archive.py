@@ -74,7 +74,8 @@ class ExportArchive:
     def add_file(self, path: ArchivePath, content: bytes) -> None:
         """Add a file. A name that is taken, whatever its case, becomes « name (2) »."""
         self.report_progress(path[0])
-        entry = ZipInfo(self._reserve_name(path), self.now.astimezone(self._zone).timetuple()[:6])
+        local_time = self.now.astimezone(self._zone)
+        entry = ZipInfo(self._reserve_name(path), date_time=local_time.timetuple()[:6])
         entry.external_attr = _FILE_ATTRIBUTES
         self._zip_file.writestr(entry, content, ZIP_DEFLATED)
 
@@ -144,18 +145,19 @@ class ExportArchive:
         if not cells:
             return
 
-        titles = {}
+        titles_by_index = {}
         for index, header in enumerate(headers):
             if any(row[index] not in (None, "") for row in cells):
-                titles[index] = _(header)
-        cells = [[row[index] for index in titles] for row in cells]
+                titles_by_index[index] = _(header)
+        titles = list(titles_by_index.values())
+        cells = [[row[index] for index in titles_by_index] for row in cells]
 
         # Both formats store a text as a text, never as a formula, but only OpenDocument holds any length.
         is_too_long = any(isinstance(cell, str) and len(cell) > CELL_LIMIT for row in cells for cell in row)
         extension = ".ods" if is_too_long else ".xlsx"
         self.add_document(
             (*path[:-1], path[-1] + extension),
-            lambda file: write_table(file, list(titles.values()), cells, title=path[-1], progress=self.progress),
+            lambda file: write_table(file, titles, cells, title=path[-1], progress=self.progress),
         )
 
     def _convert_to_cell(self, value: Any) -> Value:
@@ -189,6 +191,7 @@ def _find_extension(name: str) -> str:
 
 
 def _shorten(name: str, length: int) -> str:
+    """Cut a name to a length, between two words unless that would lose half of it, and make it safe."""
     if len(name) > length:
         whole_words = name[: length + 1].rpartition(" ")[0]
         name = whole_words if len(whole_words) > length // 2 else name[:length]

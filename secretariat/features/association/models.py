@@ -61,7 +61,7 @@ class Association(Record):
     card_key: Mapped[str] = mapped_column(default="")
     # The keys of the member fields that are printed on membership cards.
     card_fields: Mapped[list[str]] = mapped_column(Json, default=list)
-    departements: Mapped[list[Any]] = mapped_column(Json, default=list)
+    departements: Mapped[list[str]] = mapped_column(Json, default=list)
     is_demonstration: Mapped[bool] = mapped_column(default=False)
     window_side: Mapped[str] = mapped_column(default="right")
     reminder_after_days: Mapped[int] = mapped_column(default=15)
@@ -70,7 +70,7 @@ class Association(Record):
     season_start_month: Mapped[int] = mapped_column(default=9)  # no longer read (decision 054)
     late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
     # The names of optional features.
-    enabled_features: Mapped[list[Any]] = mapped_column(
+    enabled_features: Mapped[list[str]] = mapped_column(
         Json, default=list, info=build_permission_info(Permission.ADMINISTRATION)
     )
     member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
@@ -139,7 +139,7 @@ class StatuteText(Record):
     effective_on: Mapped[date]
     file_name: Mapped[str]
     digest: Mapped[str]
-    pages: Mapped[list[Any]] = mapped_column(Json, default=list)
+    pages: Mapped[list[str]] = mapped_column(Json, default=list)
 
 
 class CustomisedTemplate(Record):

@@ -83,7 +83,8 @@ class FinancialYears:
             return self.starts[position - 1]
 
         # Outside the stored dates, years start in the month of the nearest one.
-        month = self.starts[-1].month if position else self.starts[0].month
+        nearest_start = self.starts[0] if position == 0 else self.starts[-1]
+        month = nearest_start.month
         return date(day.year if day.month >= month else day.year - 1, month, 1)
 
     def find(self, day: date) -> FinancialYear:

@@ -20,7 +20,19 @@ def build_sepa_qr_payload(*, holder: str, iban: str, amount: Decimal, text: str)
     holder = collapse_spaces(holder)
     text = collapse_spaces(text)
 
-    lines = ("BCD", "002", "1", "SCT", "", holder, iban.replace(" ", ""), f"EUR{amount:.2f}", "", "", text)
+    lines = (
+        "BCD",  # service tag
+        "002",  # version
+        "1",  # character set: UTF-8
+        "SCT",  # SEPA credit transfer
+        "",  # BIC, optional in this version
+        holder,
+        iban.replace(" ", ""),
+        f"EUR{amount:.2f}",
+        "",  # purpose code
+        "",  # structured reference, which excludes the free text
+        text,
+    )
     code = "\n".join(lines).rstrip("\n")
 
     is_allowed = (

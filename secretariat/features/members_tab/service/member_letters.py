@@ -13,8 +13,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.text_normalization import name_key
-from secretariat.features.association.queries import load_customised_template_names
 from secretariat.features.association.rows import SignatoryRow, Stationery
+from secretariat.features.association.template_queries import load_customised_template_names
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.mail.addressees import build_addressee, build_guest_recipient
