@@ -20,7 +20,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.payouts import cover_payout
-from secretariat.features.bank.queries.matching_context import select_bank_movements
+from secretariat.features.bank.queries.conditions import select_bank_movements
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
 from secretariat.features.dues.queries import load_open_charges
@@ -116,7 +116,9 @@ class BankMatchRecorder:
     def _load_balances(self) -> dict[int, Decimal]:
         """Lock the receivables that the shares name, and load their balances by id."""
         session = self._unit.session
-        receivable_ids = {share.receivable_id or 0 for command in self._commands for share in command.shares}
+        receivable_ids = {
+            share.receivable_id for command in self._commands for share in command.shares if share.receivable_id
+        }
         balances: dict[int, Decimal] = {}
         for condition in iter_id_filters(Receivable.id, receivable_ids):
             # Lock first: another workstation may be paying them.
@@ -169,10 +171,11 @@ class BankMatchRecorder:
         for command in self._commands:
             for share in command.shares:
                 if share.counterpart and share.account_kind is AccountKind.ONLINE and share.amount > 0:
-                    online = self._unit.get(Account, self._get_account_id(share.counterpart))
+                    online = self._unit.get(Account, self._find_or_add_account_id(share.counterpart))
                     cover_payout(self._unit, self.lines[command.line_id], online)
 
     def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
+        """Record or confirm the transactions of a line's shares, and yield what links the line to each."""
         if rest := line.amount - sum(share.amount for share in shares):
             raise _build_shares_error(
                 N_("{rest} is left to allocate. The total must equal the amount of the line."), rest=self._format(rest)
@@ -257,7 +260,7 @@ class BankMatchRecorder:
 
     def _build_splits(self, line: BankMovement, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
         if share.counterpart is not None and share.counterpart.account_kind is not None:
-            return [SplitDraft(share.amount, account_id=self._get_account_id(share.counterpart))]
+            return [SplitDraft(share.amount, account_id=self._find_or_add_account_id(share.counterpart))]
         if share.counterpart is not None:
             return [SplitDraft(share.amount, category_id=share.counterpart.category_id, event_id=share.event_id)]
 
@@ -274,7 +277,8 @@ class BankMatchRecorder:
     def _split_among_dues(self, line: BankMovement, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
         """Split a share that names only a member among her dues; the rest becomes credit."""
         session = self._unit.session
-        party_id = share.party_id or 0
+        party_id = share.party_id
+        assert party_id is not None  # ``MatchLine`` refuses a payment with neither a receivable nor a party
         session.execute(select(Receivable.id).where(Receivable.party_id == party_id).with_for_update())
 
         charges = [] if share.is_credit else self._load_dues(party_id)
@@ -296,13 +300,14 @@ class BankMatchRecorder:
         return [SplitDraft(part, due_id) for due_id, part in split.shares]
 
     def _load_dues(self, party_id: int) -> list[Charge]:
-        """Load a member's open dues, less what the shares handled so far pay."""
-        return [
-            replace(charge, paid=charge.amount - self._balances.setdefault(charge.id, charge.balance))
-            for charge in load_open_charges(self._unit.session, [party_id], with_covered=True).get(party_id, ())
-        ]
+        """Load a member's open dues, less what the shares handled so far pay, and start to track their balances."""
+        dues = []
+        for charge in load_open_charges(self._unit.session, [party_id], with_covered=True).get(party_id, ()):
+            balance = self._balances.setdefault(charge.id, charge.balance)
+            dues.append(replace(charge, paid=charge.amount - balance))
+        return dues
 
-    def _get_account_id(self, counterpart: Counterpart) -> int:
+    def _find_or_add_account_id(self, counterpart: Counterpart) -> int:
         kind = counterpart.account_kind or AccountKind.ONLINE
         return (
             counterpart.account_id
@@ -320,7 +325,7 @@ class BankMatchRecorder:
         if gift_id is None:
             return None
 
-        split = self._build_splits(line, share, may_keep_credit=False)[0]
+        (split,) = self._build_splits(line, share, may_keep_credit=False)
         return refund_income(
             self._unit, gift_id, split, on=day, account_id=line.account_id, method=_detect_method(line), is_cleared=True
         )
@@ -328,10 +333,11 @@ class BankMatchRecorder:
     def _refund_credit(self, line: BankMovement, share: BankLineShare) -> Transaction:
         day = self._get_booking_date(line)
         method = _detect_method(line)
-        _check_paid_by(self._unit.get(Payment, share.payment_id or 0), day)
+        payment = self._unit.get(Payment, share.payment_id)
+        _check_paid_by(payment, day)
 
         try:
-            refund = refund_credit(self._unit, share.payment_id or 0, -share.amount, day, method, line.account_id)
+            refund = refund_credit(self._unit, payment.id, -share.amount, day, method, line.account_id)
         except ValidationError as error:
             raise ValidationError({"shares": error.errors["amount"]}) from error
 

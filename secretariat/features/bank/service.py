@@ -24,11 +24,14 @@ from secretariat.features.bank.duplicates import confirm_new_entry
 from secretariat.features.bank.import_errors import UnansweredImportQuestionError
 from secretariat.features.bank.importing import StatementImporter
 from secretariat.features.bank.opening_balances import give_opening_balance, take_back_opening_balance
-from secretariat.features.bank.queries import reconciliation_lines
-from secretariat.features.bank.queries.matching_context import (
-    load_offered_counterparts,
+from secretariat.features.bank.queries.counterparts import load_offered_counterparts
+from secretariat.features.bank.queries.matched_lines import load_matched_lines
+from secretariat.features.bank.queries.overview import load_bank_detail
+from secretariat.features.bank.queries.reconciliation_lines import (
+    load_member_proposals,
+    load_unmatched_dates,
+    load_unmatched_lines,
 )
-from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_dates
 from secretariat.features.bank.queries.statements import (
     get_shared_line_ids,
     iter_statement_issues,
@@ -60,27 +63,27 @@ class ReconciliationActions(BaseService):
     def detail(self) -> BankOverview:
         """Return the data of the bank page: each account with its statements, lines and issues."""
         with self._store.read() as unit:
-            return reconciliation_lines.load_bank_detail(unit.session, self._today(unit))
+            return load_bank_detail(unit.session, self._today(unit))
 
     def unmatched_lines(self) -> tuple[ReconciliationLineRow, ...]:
         """Return the unmatched bank lines with their proposals, oldest first."""
         with self._store.read() as unit:
-            return reconciliation_lines.load_unmatched_lines(unit.session, self._today(unit))
+            return load_unmatched_lines(unit.session, self._today(unit))
 
     def proposals_for(self, line_id: int, party_id: int) -> tuple[BankMatchProposal, ...]:
         """Return the match proposals for a bank line that the user attributed to a member."""
         with self._store.read() as unit:
-            return reconciliation_lines.load_member_proposals(unit.session, self._today(unit), line_id, party_id)
+            return load_member_proposals(unit.session, self._today(unit), line_id, party_id)
 
     def matched_lines(self, year: int | None = None) -> tuple[ReconciliationLineRow, ...]:
         """Return the matched, categorised or ignored bank lines, optionally for one financial year."""
         with self._store.read() as unit:
             if year is None:
-                return reconciliation_lines.load_matched_lines(unit.session)
+                return load_matched_lines(unit.session)
 
             period = load_financial_years(unit.session).get(year)
             in_year = BankLine.booked_on.between(period.starts_on, period.ends_on)
-            return reconciliation_lines.load_matched_lines(unit.session, in_year)
+            return load_matched_lines(unit.session, in_year)
 
     def match(self, commands: Sequence[MatchLine]) -> Decimal:
         """Match bank lines in one action, all or none, and return their total amount.

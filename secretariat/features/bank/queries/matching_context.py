@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import Any
+from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
@@ -15,8 +14,10 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import name_key
 from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date
-from secretariat.features.bank.rules.line_text_parsing import ParsedBankLine
+from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.bank.queries.conditions import is_unmatched, select_bank_movements
+from secretariat.features.bank.queries.counterparts import load_counterparts, load_offered_counterparts
+from secretariat.features.bank.queries.uncalled_dues import iter_uncalled_dues
 from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import (
     BankMovement,
@@ -30,31 +31,20 @@ from secretariat.features.bank.rules.matching_types import (
     PastMatch,
     StatedPayout,
     TypedTransaction,
-    UncalledDue,
     UnmatchedDeposit,
     build_outsider_id,
 )
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.deposits import load_held_cheques
-from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.expected_dues import (
-    iter_past_expected_dues,
-    load_expected_dues,
-    load_payment_season,
-)
 from secretariat.features.dues.queries.household_dues import select_covered
-from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
-from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL, PaymentSeason
-from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
-    FinanceCategory,
     Invoice,
     InvoiceItem,
     Payment,
@@ -66,7 +56,6 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
-    load_category_rows,
     load_default_account_id,
 )
 from secretariat.features.ledger.queries.allocations import load_credits, original_payment_id, select_splits
@@ -78,7 +67,6 @@ from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AccountKind,
     CategoryKey,
-    CategoryKind,
     PaymentMethod,
     ReceivableKind,
     TransactionKind,
@@ -89,57 +77,7 @@ from secretariat.features.members.queries.former_identities import load_former_i
 from secretariat.features.members.queries.members import select_absorbed_ids
 
 _HISTORY_PERIOD = timedelta(days=3 * 366)
-_MAX_PAST_SEASONS = 10
 _CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)
-
-
-def select_bank_movements(*extra_columns: Any) -> Select[Any]:
-    """Build a query for the columns of ``BankMovement`` and any extra columns, ordered by date."""
-    columns: list[Any] = [
-        BankLine.id,
-        BankLine.booked_on,
-        BankLine.amount,
-        BankLine.text,
-        BankLine.payer,
-        BankLine.iban,
-        BankLine.email,
-        BankLine.reference,
-        (Account.kind == AccountKind.ONLINE).label("is_online"),
-        BankLine.account_id,
-    ]
-    joined = select(*columns, *extra_columns).select_from(BankLine)
-    return joined.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
-
-
-def is_unmatched() -> ColumnElement[bool]:
-    """Build the SQL condition that no bank line confirms a transaction. A tick set by hand does not count."""
-    return ~exists().where(BankMatch.transaction_id == Transaction.id)
-
-
-def load_counterparts(session: Session) -> tuple[dict[int, Counterpart], dict[int, Counterpart]]:
-    """Load the categories and the accounts in the association's currency, each by id."""
-    categories = {
-        row.id: Counterpart(row.name, row.id, row.key, row.kind is CategoryKind.INCOME)
-        for row in load_category_rows(session)
-    }
-
-    query = select(Account).where(Account.currency.in_(("", load_currency(session).code))).order_by(Account.id)
-    accounts = {
-        account.id: Counterpart(account.display_name, account_id=account.id, account_kind=account.kind)
-        for account in session.scalars(query)
-    }
-    return categories, accounts
-
-
-def load_offered_counterparts(session: Session) -> list[Counterpart]:
-    """Load the categories that are not hidden, then the open accounts apart from the cheques in hand."""
-    categories, accounts = load_counterparts(session)
-    hidden = set(session.scalars(select(FinanceCategory.id).where(FinanceCategory.is_hidden)))
-    closed = set(session.scalars(select(Account.id).where(Account.is_closed | (Account.kind == AccountKind.CHEQUES))))
-    return [
-        *(category for id_, category in categories.items() if id_ not in hidden),
-        *(account for id_, account in accounts.items() if id_ not in closed),
-    ]
 
 
 def load_matching_context(
@@ -181,7 +119,7 @@ def load_matching_context(
         payouts=_load_stated_payouts(session) if online else (),
         today=today or date.min,
         online_balances=_load_online_balances(session, accounts),
-        uncalled=list(_iter_uncalled_dues(session, since, today, lines)) if today else (),
+        uncalled=list(iter_uncalled_dues(session, since, today, lines)) if today else (),
         credits=list(_iter_credits(session, first_on)),
         held_cheques=[
             MemberHeldCheque(party_id, cheque.amount, cheque.until)
@@ -197,56 +135,6 @@ def _load_unmatched_deposits(session: Session, since: date) -> list[UnmatchedDep
     )
     query = query.where(DepositSlip.booked_on >= since, is_unmatched()).order_by(DepositSlip.id)
     return [UnmatchedDeposit(*row) for row in session.execute(query)]
-
-
-def _iter_uncalled_dues(
-    session: Session, since: date, today: date, lines: Sequence[BankMovement]
-) -> Iterator[UncalledDue]:
-    """Yield the dues expected from the lines' seasons to the next one, then those of members without a known price."""
-    oldest = load_payment_season(session, today, paid_on=since)
-    for year in _list_past_years(lines, oldest):
-        for expected, last_on in iter_past_expected_dues(session, today, year):
-            if expected.charge.balance:
-                yield _build_uncalled_due(expected, last_on)
-
-    current = replace(oldest, paid_on=today, running_year=oldest.current_year)
-    for expected in load_expected_dues(session, current, with_next=True):
-        if expected.charge.balance:
-            yield _build_uncalled_due(expected)
-
-    terms = load_season_terms(session, today)
-    if terms.scale_id is None:
-        return
-
-    plan = plan_enrolments(session, terms)
-    starts_on = terms.starts_on
-    for member in plan.left_out:
-        yield UncalledDue(member.party_id, terms.year, None, label=terms.label, starts_on=starts_on)
-    for (party_id, price), due in plan.by_price.items():
-        yield UncalledDue(party_id, terms.year, due.owed, price, format_bracket(due.bracket), terms.label, starts_on)
-
-
-def _list_past_years(lines: Sequence[BankMovement], season: PaymentSeason) -> list[int]:
-    """List the past seasons since that of the oldest line, and the one before it if a line may be for that one."""
-    years = list(range(season.running_year, season.current_year))
-    previous = season.running_year - 1
-    named = (ParsedBankLine(line).dues_year for line in lines if str(previous) in line.text)
-    if season.is_rolling or previous in named:
-        years.insert(0, previous)
-    return years[-_MAX_PAST_SEASONS:]
-
-
-def _build_uncalled_due(expected: ExpectedDue, last_on: date = date.max) -> UncalledDue:
-    due = expected.plan
-    return UncalledDue(
-        due.party_id,
-        due.year,
-        expected.charge.balance,
-        label=due.label,
-        starts_on=due.starts_on,
-        covered_ids=due.party_ids[1:],
-        last_on=last_on,
-    )
 
 
 def _load_stated_payouts(session: Session) -> list[StatedPayout]:
@@ -352,7 +240,7 @@ def _iter_receivables(
 
     for receivable, left, registration, event_title in session.execute(query):
         category = categories.get(receivable.finance_category_id) or Counterpart("")
-        party_id, *other_payer_ids = _list_payer_ids(receivable, registration, outsiders)
+        party_id, *other_payer_ids = _collect_payer_ids(receivable, registration, outsiders)
         yield MatchableDue(
             id=receivable.id,
             party_id=party_id,
@@ -368,8 +256,11 @@ def _iter_receivables(
         )
 
 
-def _list_payer_ids(receivable: Receivable, registration: Registration | None, outsiders: _Outsiders) -> list[int]:
-    """List who may pay a receivable, once each: its party, then the participant and her organisation. Never empty."""
+def _collect_payer_ids(receivable: Receivable, registration: Registration | None, outsiders: _Outsiders) -> list[int]:
+    """Return who may pay a receivable, once each: its party, then the participant and her organisation.
+
+    Those who have no record are added to ``outsiders``. The result is never empty.
+    """
     payer_ids = [receivable.party_id]
     if registration is not None:
         organisation_id = registration.organisation_id
@@ -437,7 +328,7 @@ def _iter_payments(
     is_recent = Transaction.booked_on >= since
     parts_by_payment = _load_paid_parts(session, is_recent)
     reversals = select(Reversal.payment_id, Reversal.booked_on, is_unmatched()).where(is_recent)
-    ended = {payment_id: (day, not is_open) for payment_id, day, is_open in session.execute(reversals)}
+    reversals_by_payment = {payment_id: (day, not is_open) for payment_id, day, is_open in session.execute(reversals)}
     refunded = dict(session.execute(select(Refund.payment_id, func.sum(Refund.amount)).group_by("payment_id")).all())
     default_ids = {load_default_account_id(session, kind) for kind in AccountKind if kind is not AccountKind.SAVINGS}
 
@@ -445,10 +336,11 @@ def _iter_payments(
     for payment, name, is_open in session.execute(named.where(is_recent).order_by(Payment.id)):
         parts = parts_by_payment[payment.id]
         party_ids = {payment.party_id, *(part.party_id for part in parts)}
-        for part in parts:
-            party_ids.update(covered_ids_by_due.get(part.receivable_id, ()))
+        due_ids = tuple(part.receivable_id for part in parts if part.receivable_id)
+        for due_id in due_ids:
+            party_ids.update(covered_ids_by_due.get(due_id, ()))
 
-        ended_on, is_reversal_matched = ended.get(payment.id, (None, False))
+        ended_on, is_reversal_matched = reversals_by_payment.get(payment.id, (None, False))
         yield MatchablePayment(
             id=payment.id,
             number=payment.number,
@@ -456,7 +348,7 @@ def _iter_payments(
             paid_on=payment.paid_on,
             amount=payment.amount,
             party_ids=tuple(filter(None, party_ids)),
-            due_ids=tuple(part.receivable_id for part in parts if part.receivable_id),
+            due_ids=due_ids,
             cheque_number=payment.cheque_number,
             is_cheque=payment.method is PaymentMethod.CHEQUE,
             # A named means reaches the bank by a transfer from its account, never by itself.
@@ -474,8 +366,16 @@ def _iter_payments(
         )
 
 
-def _load_paid_parts(session: Session, condition: ColumnElement[bool]) -> defaultdict[int, list[Any]]:
-    """Load what each payment pays, by its id, as rows with ``receivable_id``, ``party_id`` and ``category_id``."""
+class _PaidPart(NamedTuple):
+    """Hold the category of a split, with the receivable that it settles and its debtor, if any."""
+
+    receivable_id: int | None
+    party_id: int | None
+    category_id: int
+
+
+def _load_paid_parts(session: Session, condition: ColumnElement[bool]) -> defaultdict[int, list[_PaidPart]]:
+    """Load what each payment pays, by its id."""
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id).label("category_id")
     query = select_splits(
         original_payment_id().label("original_id"),
@@ -485,9 +385,9 @@ def _load_paid_parts(session: Session, condition: ColumnElement[bool]) -> defaul
     )
     query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
 
-    parts: defaultdict[int, list[Any]] = defaultdict(list)
+    parts: defaultdict[int, list[_PaidPart]] = defaultdict(list)
     for part in session.execute(query.where(condition, Split.amount > ZERO, category_id.is_not(None))):
-        parts[part.original_id].append(part)
+        parts[part.original_id].append(_PaidPart(part.receivable_id, part.party_id, part.category_id))
     return parts
 
 

@@ -4,21 +4,22 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency, load_financial_years, load_first_unlocked_date
+from secretariat.features.bank.queries.conditions import build_unmatched_filter
 from secretariat.features.bank.queries.statements import load_bank_statements
-from secretariat.features.bank.rows import BankReconciliation, OnlineTotals, OutstandingItem, StatementRow
+from secretariat.features.bank.rows import BankReconciliation, OutstandingItem, StatementRow
 from secretariat.features.bank.rules.statement_checks import find_opening_balance
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.allocations import is_booked
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
 from secretariat.features.members.models import Party
 
@@ -66,24 +67,6 @@ def load_wrong_year_ends(session: Session, account_ids: Collection[int]) -> dict
     return wrong
 
 
-def load_online_totals(session: Session, account_id: int) -> OnlineTotals | None:
-    """Sum up an online account since its opening, or return None if it is in another currency."""
-    account = session.get_one(Account, account_id)
-    if account.currency not in ("", load_currency(session).code):
-        return None
-
-    is_drawn = (Split.account_id == account_id) & (Split.amount > ZERO)
-    is_sent = (Transaction.account_id == account_id) & Split.account_id.is_not(None) & (Split.amount < ZERO)
-    payouts = select_splits(Split.amount).where(
-        is_booked(), is_drawn | is_sent, Transaction.booked_on >= (account.opened_on or date.min)
-    )
-    return OnlineTotals(
-        opening=account.opening_balance,
-        paid_out=sum((abs(amount) for amount in session.scalars(payouts)), ZERO),
-        balance=load_account_balances(session)[account_id],
-    )
-
-
 def _reconcile(session: Session, account: Account, until: date) -> BankReconciliation:
     statements = load_bank_statements(session, account.id)
     covered_until = max(statement.last_on for statement in statements)
@@ -97,43 +80,58 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
 
     on = max((day for day in balances if day <= until), default=min(covered_until, until))
     first_on = max(opened_on, statements[0].first_on)
-    lines = select(BankLine).filter_by(account_id=account.id).where(~exists().where(BankMatch.line_id == BankLine.id))
+    lines = select(BankLine).filter_by(account_id=account.id).where(build_unmatched_filter())
     waiting = session.execute(lines.with_only_columns(BankLine.booked_on, BankLine.amount)).all()
     waiting_amounts = Counter(amount for _day, amount in waiting)
 
-    outstanding = []
-    postdated = []
-    unseen = []  # not ticked, and within the statements or after them
-    earlier = []  # not ticked, and before the first statement
-    for item, seen_on in _load_open_items(session, account.id, on):
-        if seen_on is not None and item.booked_on > on:
-            postdated.append(seen_on)
-        elif seen_on is not None:
-            outstanding.append(item)
-        elif item.booked_on >= first_on:
-            unseen.append(item)
-            if item.booked_on <= on:
-                outstanding.append(item)
-        elif item.booked_on >= opened_on:
-            earlier.append(item)
+    items = _sort_open_items(_load_open_items(session, account.id, on), on, first_on=first_on, opened_on=opened_on)
 
     reconciliation = BankReconciliation(
         account=account.display_name,
         on=on,
         statement_balance=balances.get(on),
-        outstanding=tuple(outstanding),
-        postdated=tuple(postdated),
+        outstanding=tuple(items.outstanding),
+        postdated=tuple(items.postdated),
         has_two_balances=has_two_balances,
         waiting_total=sum((amount for day, amount in waiting if opened_on <= day <= on), ZERO),
         book_balance=load_account_balances(session, on, until)[account.id],
-        overdue=tuple(_iter_overdue(unseen, covered_until, waiting_amounts)),
+        overdue=tuple(_iter_overdue(items.unseen, covered_until, waiting_amounts)),
     )
 
     # What precedes the first statement is taken to have reached the bank, unless it is exactly what the bank lacks.
-    if reconciliation.difference and reconciliation.difference == sum(item.amount for item in earlier):
-        overdue = (*_iter_overdue(earlier, covered_until, waiting_amounts), *reconciliation.overdue)
-        return replace(reconciliation, outstanding=(*earlier, *outstanding), overdue=overdue)
+    if reconciliation.difference and reconciliation.difference == sum(item.amount for item in items.earlier):
+        overdue = (*_iter_overdue(items.earlier, covered_until, waiting_amounts), *reconciliation.overdue)
+        return replace(reconciliation, outstanding=(*items.earlier, *items.outstanding), overdue=overdue)
     return reconciliation
+
+
+@dataclass(frozen=True, slots=True)
+class _OpenItems:
+    """Hold the movements on which the ledger and the bank may differ on the day of a reconciliation."""
+
+    outstanding: list[OutstandingItem] = field(default_factory=list)  # in the ledger by then, but not at the bank
+    postdated: list[date] = field(default_factory=list)  # the bank's dates of those that the ledger has only later
+    unseen: list[OutstandingItem] = field(default_factory=list)  # not ticked, and within the statements or after them
+    earlier: list[OutstandingItem] = field(default_factory=list)  # not ticked, and before the first statement
+
+
+def _sort_open_items(
+    open_items: Iterable[tuple[OutstandingItem, date | None]], on: date, *, first_on: date, opened_on: date
+) -> _OpenItems:
+    """Sort movements for a reconciliation on ``on``; the statements count from ``first_on``."""
+    items = _OpenItems()
+    for item, seen_on in open_items:
+        if seen_on is not None and item.booked_on > on:
+            items.postdated.append(seen_on)
+        elif seen_on is not None:
+            items.outstanding.append(item)
+        elif item.booked_on >= first_on:
+            items.unseen.append(item)
+            if item.booked_on <= on:
+                items.outstanding.append(item)
+        elif item.booked_on >= opened_on:
+            items.earlier.append(item)
+    return items
 
 
 def _load_bank_balance(session: Session, account_id: int, stated: Mapping[date, Decimal], on: date) -> Decimal:
@@ -157,7 +155,10 @@ def _has_stated_opening(account: Account, statements: Sequence[StatementRow]) ->
 def _iter_overdue(
     items: Iterable[OutstandingItem], covered_until: date, waiting: Counter[Decimal]
 ) -> Iterator[OutstandingItem]:
-    """Yield the items that the statements should show by now, and that equal no line still to match."""
+    """Yield the items that the statements should show by now, and that equal no line still to match.
+
+    ``waiting`` counts those lines by amount; each one that excuses an item is taken out of it.
+    """
     for item in items:
         if waiting[item.amount]:
             waiting[item.amount] -= 1

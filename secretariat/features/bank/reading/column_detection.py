@@ -56,7 +56,10 @@ _MIN_PASSING_SHARE = 3 / 5  # of a column's cells, for a test to identify it
 _VALUE_DATE_RANK = 3  # as given by ``rank_date_header``
 _MAX_AMOUNT_DIGITS = 8  # a longer whole number is taken for a code
 _MIN_ACCOUNT_DIGITS = 4
+_FREE = ""  # the key of a column that has no field yet
 _USED = "used"  # the key of a column that must get no other field
+_TREASURY_ACCOUNT_PREFIXES = ("51", "53")  # bank and cash, in the French chart
+_RESULT_ACCOUNT_PREFIXES = ("6", "7")  # expenses and income
 _KEY_BY_DIRECTION = {"": "amount", "out": "debit", "in": "credit"}
 _CHART_ACCOUNT = re.compile(r"[1-8]\d{1,7}[A-Z]{0,3}\d?(?: .*[^\W\d].*)?")  # « 512A », « 756 - Cotisations »
 _NO_STATEMENT = N_("This file contains no bank transactions. Download the statement again, as CSV, OFX or CAMT.")
@@ -118,7 +121,7 @@ class StatementColumnDetector:
     def __init__(self, rows: Sequence[Row], last: Row | None = None) -> None:
         self._answers: Mapping[str, str] = {}
         self._last = last
-        self._is_pointed = False  # whether the user chose the columns
+        self._is_chosen_by_user = False
 
         # A line is a row with an amount, and with a date in the column that has the most dates.
         width = max((len(row.cells) for row in rows), default=1)
@@ -140,7 +143,7 @@ class StatementColumnDetector:
 
         self._columns = self._unfiltered_columns = _transpose_filled(self._lines)
         self._header_info = StatementHeaderInfo(first_day, self._words)
-        self._keys = [""] * width  # the field of each column; empty while the column is free
+        self._keys = [_FREE] * width  # the field of each column
 
     @property
     def layout(self) -> Sequence[str]:
@@ -153,8 +156,8 @@ class StatementColumnDetector:
             keys = self._list_field_keys(self.detect_columns(answers))
             return ColumnDescription(self._titles, self._sample, keys, is_sure=True)
 
-        if self._is_pointed:
-            keys = self._read_pointed(answers)
+        if self._is_chosen_by_user:
+            keys = self._read_chosen_keys(answers)
         else:
             matches = match_columns(self._titles, self._sample, STATEMENT_FIELDS)
             keys = [match.key if match.subject is Subject.SELF else match.topic for match in matches]
@@ -162,7 +165,7 @@ class StatementColumnDetector:
 
     def _list_field_keys(self, columns: StatementColumns) -> list[str]:
         """Return the key in ``STATEMENT_FIELDS`` of each detected column, or an empty one."""
-        keys = ["" if key in (_USED, "account") else key for key in self._keys]
+        keys = [_FREE if key in (_USED, "account") else key for key in self._keys]
         for move in columns.moves:
             keys[move.position] = _KEY_BY_DIRECTION[move.direction]
         if columns.balance:
@@ -171,9 +174,9 @@ class StatementColumnDetector:
             keys[columns.fee.position] = "fee"
         return keys
 
-    def _read_pointed(self, answers: Mapping[str, str]) -> list[str]:
+    def _read_chosen_keys(self, answers: Mapping[str, str]) -> list[str]:
         width = len(self._titles)
-        return (answers["columns"].split(",") + [""] * width)[:width]
+        return (answers["columns"].split(",") + [_FREE] * width)[:width]
 
     def detect_columns(self, answers: Mapping[str, str]) -> StatementColumns:
         """Detect the role of each column, unless the answer ``columns`` lists their keys.
@@ -184,9 +187,9 @@ class StatementColumnDetector:
             raise UnreadableFileError(_NO_STATEMENT)
 
         self._answers = answers
-        self._is_pointed = "columns" in answers
-        if self._is_pointed:
-            self._keys = self._read_pointed(answers)
+        self._is_chosen_by_user = "columns" in answers
+        if self._is_chosen_by_user:
+            self._keys = self._read_chosen_keys(answers)
         else:
             self._check_is_statement()
             self._assign_dates()
@@ -209,7 +212,7 @@ class StatementColumnDetector:
             is_proved = balance is not None and self._dates_confirm_order(day, moves, newest_first)
             moves, sign = self._detect_signs(moves, is_proved=is_proved)
 
-        if self._is_pointed:
+        if self._is_chosen_by_user:
             fee = next(iter(self._find_fee_columns(numbers)), None)
         elif fee is None:
             moves, fee = self._detect_gross_and_fee(moves, numbers, is_proved=balance is not None, is_online=is_online)
@@ -220,7 +223,7 @@ class StatementColumnDetector:
             balance, newest_first = self._find_balance_by_header(numbers, days, (*moves, fee) if fee else moves, sign)
 
         is_order_list = is_online and any(words & bank_keywords.ORDER for words in self._words)
-        if not self._is_pointed:
+        if not self._is_chosen_by_user:
             self._assign_texts(is_order_list=is_order_list)
 
         return StatementColumns(
@@ -232,9 +235,7 @@ class StatementColumnDetector:
             sign=sign,
             newest_first=newest_first,
             texts=tuple(self._list_positions("text")),
-            payer=tuple(
-                sorted(self._list_positions("payer"), key=lambda position: "prenom" not in self._words[position])
-            ),
+            payer=self._list_payer_positions(),
             iban=self._get_position("iban"),
             ticket=self._find_hint("ticket") if is_order_list and "reference" in self._keys else None,
             campaign_type=self._find_hint("campaign_type") if is_online else None,
@@ -250,6 +251,10 @@ class StatementColumnDetector:
             fee=fee,
             sale=sale if sale and sale.tariff.position == moves[0].position else None,
         )
+
+    def _list_payer_positions(self) -> tuple[int, ...]:
+        """Return the columns of the payer's name, that of the first name first."""
+        return tuple(sorted(self._list_positions("payer"), key=lambda position: "prenom" not in self._words[position]))
 
     def _check_is_statement(self) -> None:
         """Raise ``UnreadableFileError`` for the tables that look like a statement but are something else."""
@@ -284,9 +289,9 @@ class StatementColumnDetector:
             if words & bank_keywords.ACCOUNT and all(map(_CHART_ACCOUNT.fullmatch, cells)):
                 codes += cells
 
-        # A statement that a treasurer has annotated names only the counterparts.
-        treasury_count = sum(code.startswith(("51", "53")) for code in codes)
-        return treasury_count * 5 >= len(codes) and any(code.startswith(("6", "7")) for code in codes)
+        # A statement that a treasurer has annotated names only the counterparts, so one code in five must be treasury.
+        treasury_count = sum(code.startswith(_TREASURY_ACCOUNT_PREFIXES) for code in codes)
+        return treasury_count * 5 >= len(codes) and any(code.startswith(_RESULT_ACCOUNT_PREFIXES) for code in codes)
 
     def _find_online_details(self) -> dict[str, int | None]:
         """Return the column of each value that ``OnlinePaymentDetails`` is made from."""
@@ -367,8 +372,8 @@ class StatementColumnDetector:
             for balance in balances:
                 if any(balance.position == part.position for part in parts):
                     continue
-                min_steps = 1 if self._is_balance(balance) else 2
-                score = score_running_balance(balance.values, values, min_steps)
+                min_steps = 1 if self._is_balance(balance) else 2  # a column that is not named so needs more proof
+                score = score_running_balance(balance.values, values, min_steps)  # negative if the newest is first
                 if abs(score) > best_score:
                     best = _MoneyColumns(moves, balance.as_amount_column(), newest_first=score < 0, fee=fee)
                     best_score = abs(score)
@@ -379,11 +384,11 @@ class StatementColumnDetector:
 
     def _list_amount_options(self, numbers: Sequence[NumericColumn]) -> list[AmountColumns]:
         """Return the columns that the user or the headers give, or else every column and pair that may be amounts."""
-        if self._is_pointed:
-            pointed = []
+        if self._is_chosen_by_user:
+            chosen = []
             for direction, key in _KEY_BY_DIRECTION.items():
-                pointed += [self._build_amount_column(position, direction) for position in self._list_positions(key)]
-            return [pointed]
+                chosen += [self._build_amount_column(position, direction) for position in self._list_positions(key)]
+            return [chosen]
 
         if answered := [column for column in numbers if str(column.position + 1) == self._answers.get("column")]:
             return [(answered[0].as_amount_column(),)]
@@ -417,7 +422,9 @@ class StatementColumnDetector:
             values = [direction * abs(value or 0) for direction, value in zip(signs, values, strict=True)]
 
         balance_columns = [
-            column for column in numbers if self._is_balance(column) and self._keys[column.position] in ("", "balance")
+            column
+            for column in numbers
+            if self._is_balance(column) and self._keys[column.position] in (_FREE, "balance")
         ]
         usable = [
             column
@@ -430,14 +437,14 @@ class StatementColumnDetector:
         return balance, bool(valid_dates) and valid_dates[0] > valid_dates[-1]
 
     def _is_balance(self, column: NumericColumn) -> bool:
-        if self._is_pointed:
+        if self._is_chosen_by_user:
             return column.position in self._list_positions("balance")
         return "balance" in self._meanings[column.position]
 
     def _find_fee_columns(self, numbers: Sequence[NumericColumn]) -> list[AmountColumn]:
         """Return the non-empty columns of bank or platform fees."""
         named = [position for position, words in enumerate(self._words) if bank_keywords.is_fee_header(words)]
-        positions = self._list_positions("fee") if self._is_pointed else named
+        positions = self._list_positions("fee") if self._is_chosen_by_user else named
         return [column.as_fee_column() for column in numbers if column.position in positions and any(column.values)]
 
     def _detect_gross_and_fee(
@@ -481,7 +488,7 @@ class StatementColumnDetector:
         for position, cells in enumerate(self._columns):
             mark = detect_decimal_mark(cells)
             values = [parse_amount_cell(line[position], mark) if line[position] else None for line in self._lines]
-            if self._is_pointed:
+            if self._is_chosen_by_user:
                 is_wanted = self._keys[position] in ("balance", "fee")
             else:
                 is_wanted = not self._keys[position] and self._holds_amounts(position, values)
@@ -597,7 +604,7 @@ class StatementColumnDetector:
     def _assign_identifiers(self, row_filter: StatementRowFilter) -> None:
         """Assign the account's number, the IBAN and the e-mail, and set the currency and the status aside."""
         self._assign("account", [self._find_account_column()])
-        if not self._is_pointed:
+        if not self._is_chosen_by_user:
             self._assign("iban", self._find_by_cells(is_iban)[:1])
             self._assign("email", self._find_by_cells(is_email)[:1])
         self._assign(_USED, [*self._find_by_cells(CURRENCY.fullmatch)[:1], row_filter.status])
@@ -606,10 +613,10 @@ class StatementColumnDetector:
         """Return the column of the account's own number: it has few values, and is named so or is a constant IBAN."""
         candidates = []
         for position, cells in enumerate(self._columns):
-            is_iban = self._words[position] == {"iban"} and len(set(cells)) == 1 and len(self._lines) > 2
+            is_constant_iban = self._words[position] == {"iban"} and len(set(cells)) == 1 and len(self._lines) > 2
             is_named = "account" in self._meanings[position] and "payer" not in self._meanings[position]
             are_numbers = len(cells) == len(self._lines) and all(map(_may_be_account_number, cells))
-            if not self._keys[position] and (is_named or is_iban) and are_numbers:
+            if not self._keys[position] and (is_named or is_constant_iban) and are_numbers:
                 candidates.append((len(set(cells)), position))
         if not candidates:
             return None
@@ -657,7 +664,7 @@ class StatementColumnDetector:
         return [names[0], *first_names[:1]]
 
     def _find_description_columns(self, *, is_order_list: bool) -> list[int]:
-        free = {position: self._words[position] for position in self._list_positions("")}
+        free = {position: self._words[position] for position in self._list_positions(_FREE)}
 
         # The answers to a form must not reach the accountant.
         if is_order_list and "reference" in self._keys:

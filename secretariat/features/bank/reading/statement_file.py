@@ -107,8 +107,8 @@ def _decode_section(encoded: dict[str, Any]) -> StatementSection:
     return StatementSection(**values)
 
 
-def _decode_block(part: Any) -> tuple[int, list[StatementLine]]:
-    section_index, lines = part
+def _decode_block(block: tuple[int, list[list[Any]]]) -> tuple[int, list[StatementLine]]:
+    section_index, lines = block
     return section_index, list(map(_decode_line, lines))
 
 

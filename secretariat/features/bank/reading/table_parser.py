@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
 from datetime import date
 
-from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.reading.column_detection import StatementColumns
+from secretariat.features.bank.reading.table_summary import parse_account_summary
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.amount_columns import AmountColumn, sum_amount_columns
+from secretariat.formats.statements.amount_columns import AmountColumn
 from secretariat.formats.statements.cell_parsing import (
-    detect_decimal_mark,
     get_cell,
     is_date_cell,
     join_distinct_texts,
@@ -23,25 +20,12 @@ from secretariat.formats.statements.statement_types import (
     OnlinePaymentDetails,
     ParsedTransaction,
     SkippedStatementLine,
-    StatementEnd,
     StatementEvent,
     StatementStart,
 )
-from secretariat.formats.statements.transaction_row_filter import find_account_number
 from secretariat.formats.table_types import Row
 
 _MAX_CONTEXT_ROWS = 40
-_DAYS = re.compile(r"\b(?:\d{1,2}[-/.]\d{1,2}[-/.](?:\d{4}|\d{2})|\d{4}-\d\d-\d\d)\b")
-_IBAN = re.compile(r"\b[A-Z]{2}\d\d(?: ?[A-Z0-9]{4}){3,7}(?: ?[A-Z0-9]{1,3})?\b")
-_NUMBER = re.compile(r"(?<![\w/.,:-])(?=(?:[A-Z*]*\d){4})[A-Z0-9*]{5,34}(?![\w/.,:-]*\d)")
-_MONEY = re.compile(r"(?<![\d/.-])-?(?:\d{1,3}(?:[ .\u00a0\u202f']\d{3})+|\d+)[.,]\d\d(?=\D*$)")
-_OPENING = re.compile(r"\b(?:debut|initial|ouverture|opening|precedent|ancien|anterieur|anterior|inicial|iniziale)")
-_BALANCE = re.compile(r"\b(?:solde|saldo|balance)\b")
-_AVAILABLE = re.compile(r"\b(?:availa|dispo)")
-_CURRENCY = re.compile(r"\b(?P<code>EUR|XPF)\b|€|euros?\b")
-_ACCOUNT_WORDS = ("compte", "account", "iban", "konto")
-_MIN_LONG_NUMBER_LENGTH = 7
-_MAX_AMOUNT_LENGTH = 19
 
 
 def parse_statement_rows(rows: Iterable[Row], columns: StatementColumns) -> Iterator[StatementEvent]:
@@ -73,7 +57,7 @@ def parse_statement_rows(rows: Iterable[Row], columns: StatementColumns) -> Iter
 
         row_account = get_cell(row.cells, columns.account)
         if not has_started or row_account != account_number:
-            summary = _parse_summary(context_rows, columns, day, is_above=True)
+            summary = parse_account_summary(context_rows, columns, day, is_above=True)
             yield StatementStart(
                 number=row_account or summary.number,
                 currency=row_filter.currency or summary.currency,
@@ -90,7 +74,7 @@ def parse_statement_rows(rows: Iterable[Row], columns: StatementColumns) -> Iter
             yield event
 
     if has_started:
-        summary = _parse_summary(context_rows, columns, day, is_above=False)
+        summary = parse_account_summary(context_rows, columns, day, is_above=False)
         has_balance_row = any(map(row_filter.is_balance, context_rows))
         yield summary.balances._replace(number=summary.number if has_balance_row else "")
 
@@ -213,90 +197,3 @@ def _read_campaign_type(cells: Sequence[str], columns: StatementColumns) -> str:
     if campaign_type and (cents := abs(parse_amount_cell(get_cell(cells, columns.extra_gift)) or 0)):
         return f"{campaign_type} + don {cents // 100},{cents % 100:02d}"
     return campaign_type
-
-
-@dataclass(slots=True)
-class _AccountSummary:
-    """Hold the account data found in the rows around the transactions."""
-
-    number: str = ""
-    currency: str = ""
-    balances: StatementEnd = field(default_factory=StatementEnd)
-    number_score: int = 0  # how surely the number found in a free text is the account's
-
-
-def _parse_summary(
-    rows: Iterable[Row], columns: StatementColumns, nearest_date: date | None, *, is_above: bool
-) -> _AccountSummary:
-    """Extract the account number, period and balances; ``nearest_date`` is the adjacent transaction's."""
-    summary = _AccountSummary()
-    for row in rows:
-        if not columns.row_filter.is_balance(row):
-            _read_free_text(summary, row.cells)
-            continue
-
-        day = parse_date_cell(get_cell(row.cells, columns.day), columns.order)
-        amount = sum_amount_columns(columns.moves, row.cells)
-        summary.number = find_account_number(row.cells) or summary.number
-
-        # The dates tell the opening balance from the closing one, or else the row's place in the file does.
-        if day and nearest_date and day != nearest_date:
-            is_opening = day < nearest_date
-        else:
-            is_opening = is_above != columns.newest_first
-        if is_opening:
-            summary.balances = summary.balances._replace(opening=amount)
-        else:
-            summary.balances = summary.balances._replace(closing=amount, closing_on=day)
-    return summary
-
-
-def _read_free_text(summary: _AccountSummary, cells: Sequence[str]) -> None:
-    """Complete a summary with the number, currency, period and balance that a row outside the table mentions."""
-    text = " ".join(cells)
-    normalized = normalize(text)
-
-    number = _IBAN.search(text) or _NUMBER.search(text)
-    score = _score_account_number(number.group(), normalized) if number else 0
-    if number and score > summary.number_score:
-        summary.number = number.group().replace(" ", "")
-        summary.number_score = score
-
-    if not summary.currency and (match := _CURRENCY.search(text)):
-        summary.currency = match["code"] or "EUR"
-
-    days = sorted(day for written in _DAYS.findall(text) if (day := parse_date_cell(written)))
-    if len(set(days)) > 1:
-        summary.balances = summary.balances._replace(first_on=days[0], last_on=days[-1])
-
-    is_balance = _BALANCE.search(normalized) and not _AVAILABLE.search(normalized)
-    amount = _find_last_amount(cells) if is_balance or (number and days) else None
-    if amount is None:
-        return
-    if _OPENING.search(normalized):
-        summary.balances = summary.balances._replace(opening=amount)
-    elif summary.balances.closing is None:
-        summary.balances = summary.balances._replace(closing=amount, closing_on=days[-1] if days else None)
-
-
-def _score_account_number(number: str, normalized_row: str) -> int:
-    """Rate a number as the account's: a word such as « compte » in its row counts more than its length."""
-    score = 0
-    if any(word in normalized_row for word in _ACCOUNT_WORDS):
-        score += 2
-    if len(number) >= _MIN_LONG_NUMBER_LENGTH:
-        score += 1
-    return score
-
-
-def _find_last_amount(cells: Sequence[str]) -> int | None:
-    """Return the last amount of a row, alone in its cell or at the end of a sentence."""
-    for cell in reversed(cells):
-        match = _MONEY.search(cell)
-        written = match.group() if match else cell
-        if not 0 < len(written) <= _MAX_AMOUNT_LENGTH or parse_date_cell(written):
-            continue
-        amount = parse_amount_cell(written, detect_decimal_mark([written]))
-        if amount is not None:
-            return amount
-    return None

@@ -1,29 +1,20 @@
-"""Extract due references, member names and purpose keywords from the text of bank lines."""
+"""Extract references, the payer's name and the purpose from the text of bank lines."""
 
 from __future__ import annotations
 
 import re
-from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Sequence
 from decimal import Decimal
-from itertools import accumulate, pairwise, takewhile
+from itertools import takewhile
 from typing import NamedTuple
 
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
-from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
 from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
 from secretariat.features.dues.rules.payment_season import find_named_season
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
 
-# Scores for a full name, a name truncated by the bank, a contact's name and part of a name.
-FULL_NAME_SCORE = 86
-TRUNCATED_NAME_SCORE = 84
-CONTACT_NAME_SCORE = 82
-PARTIAL_NAME_SCORE = 60
-
-_TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
-_MAX_NAMES_PER_WORD = 40  # more common words are not indexed
 # The groups are the prefix, the year and the number. A damaged reference also has the numbers that follow it.
 _REFERENCE = re.compile(r"(cot|fac|rem|\b[a-z]{3}(?=-20\d\d-))[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")
 _DAMAGED_REFERENCE = re.compile(
@@ -34,7 +25,7 @@ _MONTHS = frozenset(_MONTHS_TEXT.split())
 _STOP_WORDS_TEXT = (
     "adhesion annuelle au aux cb chq cot cotis cotisation d de des du en et fac l la le les m mme motif n ref"
 )
-_STOP_WORDS = COMMON_BANK_WORDS | frozenset(_STOP_WORDS_TEXT.split())
+STOP_WORDS = COMMON_BANK_WORDS | frozenset(_STOP_WORDS_TEXT.split())
 _BANK_PREFIX_WORDS = COMMON_BANK_WORDS | {"cb", "chq", "de", "impaye", "rem"}
 _INCOME_HINTS = (
     (CategoryKey.GRANTS, re.compile(r"subv\w*")),
@@ -122,7 +113,7 @@ def _extract_distinctive_words(text: str) -> set[str]:
 
 
 def _is_generic_word(word: str) -> bool:
-    return word in _STOP_WORDS or word in _MONTHS or word in ("sas", "sarl") or bool(_PURPOSE.match(word))
+    return word in STOP_WORDS or word in _MONTHS or word in ("sas", "sarl") or bool(_PURPOSE.match(word))
 
 
 def find_named_counterpart(offered: Sequence[Counterpart], text: str, amount: Decimal) -> Counterpart | None:
@@ -134,7 +125,8 @@ def find_named_counterpart(offered: Sequence[Counterpart], text: str, amount: De
     same_side = []
     other_side = []
     for item in offered:
-        is_other_side = item.is_income is (amount < 0)  # never so for an account
+        # A category of income is on the other side for money spent. An account has no side: ``is_income`` is None.
+        is_other_side = item.is_income is (amount < 0)
         if is_other_side:
             other_side.append(item)
         else:
@@ -187,8 +179,8 @@ class ParsedBankLine:
         ]
 
         key_words = [word for word in self.words if word.isalpha() and word not in _MONTHS]
-        self.key = "" if _STOP_WORDS.issuperset(key_words) else " ".join(key_words)
-        self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in _STOP_WORDS)
+        self.key = "" if STOP_WORDS.issuperset(key_words) else " ".join(key_words)
+        self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in STOP_WORDS)
 
         self.hint = self.find_hint()
         self.campaign_type, self.extra_gift = parse_campaign_type(line.text if line.is_online else "")
@@ -258,121 +250,4 @@ class ParsedBankLine:
 
     def mentions(self, payer: str) -> bool:
         """Return whether the line contains all the distinctive words of a payer's name."""
-        return is_named_in(sort_name(payer), self.folded, _STOP_WORDS)
-
-
-class PayerNameMatch(NamedTuple):
-    """Hold a member name found in a bank line, its score and the indexes of the matching words."""
-
-    score: int
-    name: str
-    word_indexes: frozenset[int]
-
-
-class _IndexedName(NamedTuple):
-    party_id: int
-    written: str
-    distinctive_words: tuple[str, ...]
-    key: str
-    score: int
-
-
-class MemberNameIndex:
-    """Find member names in a bank line, in a time independent of the number of members."""
-
-    def __init__(self, members: Iterable[MatchableMember]) -> None:
-        by_word: defaultdict[str, list[_IndexedName]] = defaultdict(list)
-        for member in members:
-            for written, score in _iter_scored_names(member):
-                parts = split_words(sort_name(written))
-                if distinctive_words := tuple(word for word in parts if word not in _STOP_WORDS):
-                    name = _IndexedName(member.id, written, distinctive_words, "".join(parts), score)
-                    for word in {*distinctive_words, name.key, *_join_pairs(parts)}:
-                        by_word[word].append(name)
-
-        self._by_word = {word: names for word, names in by_word.items() if len(names) <= _MAX_NAMES_PER_WORD}
-
-    def find_matches(self, parsed: ParsedBankLine) -> dict[int, PayerNameMatch]:
-        """Return the best name match in a bank line for each member, by party id.
-
-        Matches covered by a longer name are dropped: « ORME CONSEIL » does not also match Orme.
-        """
-        # Pairs of words are looked up too, so that a name matches however it is spaced.
-        sought = (*parsed.words, *_join_pairs(parsed.words))
-        names = dict.fromkeys(name for word in sought for name in self._by_word.get(word, ()))
-
-        best: dict[int, PayerNameMatch] = {}
-        line_words = _LineWords(parsed.words)
-        for name in names:
-            match = line_words.match_in_order(name) or line_words.match_in_any_order(name)
-            if match and (name.party_id not in best or match.score > best[name.party_id].score):
-                best[name.party_id] = match
-
-        sure = [match.word_indexes for match in best.values() if match.score > PARTIAL_NAME_SCORE]
-        return {party_id: match for party_id, match in best.items() if not _is_covered(match, sure)}
-
-
-def _iter_scored_names(member: MatchableMember) -> Iterator[tuple[str, int]]:
-    """Yield each name under which a member may pay, with its score."""
-    for name in (member.name, member.short_name, *member.former_names):
-        if name:
-            yield name, FULL_NAME_SCORE
-    for name in member.people:
-        yield name, CONTACT_NAME_SCORE
-
-
-def _join_pairs(words: Sequence[str]) -> list[str]:
-    return [first + second for first, second in pairwise(words)]
-
-
-def _is_covered(match: PayerNameMatch, sure_word_indexes: Sequence[frozenset[int]]) -> bool:
-    """Return whether a match lies within a longer sure one, or is partial and shares a word with a sure one."""
-    is_partial = match.score <= PARTIAL_NAME_SCORE
-    return any(match.word_indexes < other or (is_partial and match.word_indexes & other) for other in sure_word_indexes)
-
-
-class _LineWords:
-    """Compare names with the words of one bank line."""
-
-    def __init__(self, words: tuple[str, ...]) -> None:
-        self._joined = "".join(words)
-        # Each word's offset in the joined text, then the text's length.
-        self._offsets = [0, *accumulate(map(len, words))]
-        self._indexes_by_offset = {offset: index for index, offset in enumerate(self._offsets)}
-        self._indexes_by_word = {pair: index for index, pair in enumerate(_join_pairs(words))}
-        self._indexes_by_word |= {word: index for index, word in enumerate(words)}
-
-    def match_in_order(self, name: _IndexedName) -> PayerNameMatch | None:
-        """Match a name that consecutive words spell, however they are spaced, whole or truncated by the bank."""
-        start = self._joined.rfind(name.key[:_TRUNCATED_NAME_LENGTH])
-        if start not in self._indexes_by_offset:
-            return None
-
-        ends = [end for end in self._offsets if end > start and name.key.startswith(self._joined[start:end])]
-        if not ends:
-            return None
-
-        length = ends[-1] - start
-        if length == len(name.key):
-            score = name.score
-        elif length >= _TRUNCATED_NAME_LENGTH:
-            score = min(name.score, TRUNCATED_NAME_SCORE)
-        else:
-            return None
-
-        word_indexes = range(self._indexes_by_offset[start], self._indexes_by_offset[ends[-1]])
-        return PayerNameMatch(score, name.written, frozenset(word_indexes))
-
-    def match_in_any_order(self, name: _IndexedName) -> PayerNameMatch | None:
-        """Match a name by all its distinctive words. A member's own name also matches in part."""
-        present_words = [word for word in name.distinctive_words if word in self._indexes_by_word]
-        has_half_of_letters = 2 * sum(map(len, present_words)) >= sum(map(len, name.distinctive_words))
-        has_first_word = name.distinctive_words[0] in self._indexes_by_word
-
-        if len(present_words) == len(name.distinctive_words):
-            score = name.score
-        elif name.score == FULL_NAME_SCORE and (has_half_of_letters or has_first_word):
-            score = PARTIAL_NAME_SCORE
-        else:
-            return None
-        return PayerNameMatch(score, name.written, frozenset(self._indexes_by_word[word] for word in present_words))
+        return is_named_in(sort_name(payer), self.folded, STOP_WORDS)

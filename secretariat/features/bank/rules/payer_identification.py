@@ -9,13 +9,7 @@ from datetime import date
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rules.line_text_parsing import (
-    CONTACT_NAME_SCORE,
-    FULL_NAME_SCORE,
-    PARTIAL_NAME_SCORE,
-    TRUNCATED_NAME_SCORE,
-    MemberNameIndex,
     ParsedBankLine,
-    PayerNameMatch,
     extract_references,
     normalize_payer_identifier,
 )
@@ -27,6 +21,14 @@ from secretariat.features.bank.rules.matching_types import (
     MatchableMember,
     MatchingContext,
     is_party_id,
+)
+from secretariat.features.bank.rules.member_name_index import (
+    CONTACT_NAME_SCORE,
+    FULL_NAME_SCORE,
+    PARTIAL_NAME_SCORE,
+    TRUNCATED_NAME_SCORE,
+    MemberNameIndex,
+    PayerNameMatch,
 )
 
 _IDENTIFIER_SCORE = 88
