@@ -14,7 +14,7 @@ from secretariat.features.association.rules import MajorityBase, MeetingKind
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
-from secretariat.features.meetings.minutes.documents.minutes import build_votes_csv, list_vote_lines
+from secretariat.features.meetings.minutes.documents.vote_statement import build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
 from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection

@@ -57,13 +57,13 @@ def format_fingerprint(fingerprint: str) -> str:
 class ChainLink:
     """Hold the stored and the current values of one signed or sealed document, for verification.
 
-    ``number`` is the minute book number, 0 if not sealed. ``meeting`` is a label for messages. ``stated`` holds the
+    ``number`` is the minute book number, None if not sealed. ``meeting`` is a label for messages. ``stated`` holds the
     columns that must match the content. ``pdf_found`` is the current digest of the PDF, empty if it is missing.
     ``facts`` is the current meeting snapshot, None for an erratum or a replaced version. ``is_marked`` is true if the
     state of the meeting still matches the document.
     """
 
-    number: int
+    number: int | None
     kind: SealKind
     meeting: str
     content: str
@@ -89,9 +89,9 @@ class ChainLink:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BrokenLink:
-    """Describe the first inconsistency in a chain; ``number`` is 0 for an unsealed document."""
+    """Describe the first inconsistency in a chain; ``number`` is None for an unsealed document."""
 
-    number: int
+    number: int | None
     reason: Reason
 
     def __str__(self) -> str:

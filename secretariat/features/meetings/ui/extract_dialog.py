@@ -11,11 +11,8 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rows import SignatoryRow
-from secretariat.features.meetings.minutes.documents.quotable_minutes import (
-    WHOLE_TEXT_NOTICE,
-    VotePassage,
-    needs_whole_text,
-)
+from secretariat.features.meetings.minutes.documents.certified_extract import WHOLE_TEXT_NOTICE, needs_whole_text
+from secretariat.features.meetings.minutes.documents.quotable_minutes import VotePassage
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.ui.icon_row import build_icon_row
 from secretariat.ui.dialogs.base import ModalDialog

@@ -47,7 +47,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
             return build_signed_facts(session, meeting)
         return load_snapshot(meeting.id)
 
-    def build_link(document: Seal | SignedDocument, number: int, stated: dict[str, Any]) -> ChainLink:
+    def build_link(document: Seal | SignedDocument, number: int | None, stated: dict[str, Any]) -> ChainLink:
         meeting = session.get_one(Meeting, document.meeting_id)
         state = meeting.minutes_state
         is_intact = compute_chain_fingerprint(document.previous, document.content) == document.fingerprint
@@ -74,7 +74,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
     signed = []
     for document in session.scalars(select(SignedDocument).order_by(SignedDocument.id)).all():
         stated = {"signed_on": document.signed_on.isoformat(), "after_seal": document.after_seal}
-        signed.append(build_link(document, numbers.get(document.pdf_digest, 0), stated))
+        signed.append(build_link(document, numbers.get(document.pdf_digest), stated))
     return tuple(seals), tuple(signed)
 
 

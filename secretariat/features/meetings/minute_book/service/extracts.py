@@ -11,11 +11,8 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
 from secretariat.features.meetings.finished_minutes.rows import FinishedVersion
 from secretariat.features.meetings.minute_book.queries.quoted_text import load_quoted_text
-from secretariat.features.meetings.minutes.documents.quotable_minutes import (
-    QuotableMinutes,
-    VotePassage,
-    build_certified_extract,
-)
+from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
+from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
 from secretariat.features.meetings.models.meetings import Meeting

@@ -50,11 +50,8 @@ from secretariat.features.meetings.minute_book.service.state_checks import (
     MinutesNotFinishedError,
     check_minutes_finished,
 )
-from secretariat.features.meetings.minutes.documents.quotable_minutes import (
-    WHOLE_TEXT_NOTICE,
-    QuotableMinutes,
-    needs_whole_text,
-)
+from secretariat.features.meetings.minutes.documents.certified_extract import WHOLE_TEXT_NOTICE, needs_whole_text
+from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rows import MinutesDraft

@@ -137,12 +137,7 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
             minutes = get_or_create_minutes(unit, meeting)
             begin_correction(unit.session, meeting, minutes)
             if not minutes.is_short:
-                for name, value in load_last_draft(unit.session, minutes).items():
-                    setattr(minutes, name, value)
-                sealed = load_last_content(unit.session, meeting_id).get("facts", {})
-                was_finished_without_roll = sealed.get("roll") == []
-                if was_finished_without_roll:
-                    unit.notices.append(_("The voters were counted again. Compare the quorum with the signed minutes."))
+                _restore_draft(unit, minutes)
 
             meeting.minutes_state = MinutesState.DRAFT
         self.record_fingerprint()
@@ -216,7 +211,7 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
         """Write the index of the minute book, with fingerprints, as PDF; return the page count."""
         with self._store.read() as unit:
             session = unit.session
-            association = association_queries.load_association_detail(unit.session)
+            association = association_queries.load_association_detail(session)
             listing = build_minute_book_listing(
                 association,
                 association_queries.load_logo(session),
@@ -235,7 +230,7 @@ def _check_formal(session: Session, meeting: Meeting) -> None:
 
 
 def _ensure_held(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Record that the meeting took place, unless it was cancelled, is in progress or is still to come."""
+    """Record that the meeting took place. Raises ``MinutesStateError`` if it was cancelled or is still open."""
     if meeting.state in HELD_MEETING_STATES:
         return
     if meeting.state is MeetingState.CANCELLED:
@@ -249,14 +244,7 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     """Check a draft, write out its facts and add it to the minute book."""
     session = unit.session
     _ensure_held(unit, meeting, today)
-
-    earliest = meeting.held_on
-    if version := find_current_version(session, meeting):
-        last_signed_on = max(document.signed_on for document in version.documents)
-        # A version dated in the future by mistake must not block its own correction.
-        earliest = max(meeting.held_on, min(last_signed_on, today))
-    if day < earliest:
-        raise MinutesStateError(N_("These minutes cannot be dated before {date}."), date=format_date(earliest))
+    _check_signing_date(session, meeting, day, today)
 
     minutes = get_or_create_minutes(unit, meeting)
     if minutes.correction_identity is None:  # The settings may have changed during a correction.
@@ -281,6 +269,17 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     end_correction(minutes)
 
 
+def _check_signing_date(session: Session, meeting: Meeting, day: date, today: date) -> None:
+    """Raise ``MinutesStateError`` if minutes would be dated before their meeting or their last version."""
+    earliest = meeting.held_on
+    if version := find_current_version(session, meeting):
+        last_signed_on = max(document.signed_on for document in version.documents)
+        # A version dated in the future by mistake must not block its own correction.
+        earliest = max(meeting.held_on, min(last_signed_on, today))
+    if day < earliest:
+        raise MinutesStateError(N_("These minutes cannot be dated before {date}."), date=format_date(earliest))
+
+
 def _seal_signed_minutes(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Add to the minute book the minutes and errata that an earlier program version signed and left outside it."""
     _ensure_held(unit, meeting, today)
@@ -289,6 +288,17 @@ def _seal_signed_minutes(unit: WriteUnit, meeting: Meeting, today: date) -> None
     else:  # The first versions archived the PDF only when sealing.
         minutes = get_or_create_minutes(unit, meeting)
         _add_formal_version(unit, meeting, load_last_draft(unit.session, minutes), minutes.signed_on or today, today)
+
+
+def _restore_draft(unit: WriteUnit, minutes: MeetingMinutes) -> None:
+    """Give formal minutes back the text that they had before finishing, and warn if they had no roll then."""
+    for name, value in load_last_draft(unit.session, minutes).items():
+        setattr(minutes, name, value)
+
+    sealed = load_last_content(unit.session, minutes.meeting_id).get("facts", {})
+    was_finished_without_roll = sealed.get("roll") == []
+    if was_finished_without_roll:
+        unit.notices.append(_("The voters were counted again. Compare the quorum with the signed minutes."))
 
 
 def _add_formal_version(unit: WriteUnit, meeting: Meeting, draft: Mapping[str, str], day: date, today: date) -> None:

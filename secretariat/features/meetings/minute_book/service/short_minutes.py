@@ -13,16 +13,13 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rows import SignatoryRow
-from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.mail.addressees import build_addressee
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.finished_minutes.fingerprint_log import record_latest_fingerprint
 from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
-from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_records
 from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.corrections import (
@@ -34,18 +31,20 @@ from secretariat.features.meetings.minute_book.corrections import (
 from secretariat.features.meetings.minute_book.documents.letters import MinutesLetters
 from secretariat.features.meetings.minute_book.queries.recipients import load_minutes_recipients
 from secretariat.features.meetings.minute_book.service.printing import MinutesPrintingActions
+from secretariat.features.meetings.minute_book.short_minutes_storage import (
+    create_short_meeting,
+    restore_last_version,
+    store_committee_roll,
+    store_short_minutes,
+)
 from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
-from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.offices.recording import delete_election
 from secretariat.features.meetings.proxies.mutations import (
-    changing_attendance,
-    delete_given_proxies,
     delete_proxy,
-    set_proxy_holder,
 )
-from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import (
     has_short_minutes,
     load_attendance_records,
@@ -55,13 +54,10 @@ from secretariat.features.meetings.queries.meetings import (
 )
 from secretariat.features.meetings.queries.proxies import load_proxy_records
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
-from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
-from secretariat.features.meetings.service.frozen_roll import delete_frozen_roll, save_frozen_roll
-from secretariat.features.meetings.service.lifecycle import add_meeting, ensure_committee_id
+from secretariat.features.meetings.service.date_change import update_reference
 from secretariat.features.meetings.short_minutes import queries
 from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, format_file_stem
-from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
-from secretariat.features.meetings.short_minutes.rows import ListedPerson, MinutesBody, ShortMinutes, ShortMinutesPage
+from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
 from secretariat.features.members.rows import MemberAddressee
@@ -105,7 +101,7 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
                 raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
 
             if meeting_id is None:
-                meeting = _create_meeting(unit, after)
+                meeting = create_short_meeting(unit, after)
                 stored = before
                 content = after
             else:
@@ -120,16 +116,13 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
                         N_("These notes were finished in the meantime. Choose “Correct” to keep your changes.")
                     )
 
-                for name in find_edits(stored, content):
-                    if getattr(before, name) != getattr(stored, name):
-                        raise StaleRecordError
-
+                _check_no_concurrent_edit(before, stored, content)
                 if page.versions:  # A correction cannot move the minutes to another committee.
                     content = replace(content, body=stored.body)
                 if page.is_finished:
                     begin_correction(unit.session, meeting, get_or_create_minutes(unit, meeting))
 
-            _store_content(unit, meeting, stored, content)
+            store_short_minutes(unit, meeting, stored, content)
             unit.label(N_("Notes of “{title}” saved"), title=meeting.title)
             unit.coalesce_autosave()
             return queries.load_page(unit.session, meeting)
@@ -155,7 +148,7 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
             if not any(person.is_present for person in page.content.people):
                 raise ShortMinutesError(N_("Tick at least one person who was present."))
 
-            _store_content(unit, meeting, page.content, page.content)
+            store_short_minutes(unit, meeting, page.content, page.content)
             minutes = get_or_create_minutes(unit, meeting)
             facts = queries.build_signed_facts(session, meeting)
             meeting.minutes_state = MinutesState.SEALED
@@ -172,7 +165,7 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
             update_reference(unit, meeting)
             minutes.signed_on = today
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
-            _replace_roll(unit, meeting, page.content, today)
+            store_committee_roll(unit, meeting, page.content, today)
 
             party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
             values = {"facts": facts, "party_ids": party_ids, "elections": list(page.elections)}
@@ -278,8 +271,16 @@ def _lock_short_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
     return meeting
 
 
+def _check_no_concurrent_edit(displayed: ShortMinutes, stored: ShortMinutes, edited: ShortMinutes) -> None:
+    """Raise ``StaleRecordError`` if a field that is about to change was changed by somebody else since it was shown."""
+    for name in find_edits(stored, edited):
+        if getattr(displayed, name) != getattr(stored, name):
+            raise StaleRecordError
+
+
 def _put_signatory_first(signatories: Sequence[SignatoryRow], name: str) -> tuple[SignatoryRow, ...]:
     """Return the signatories with ``name`` as the first and default one, without a title or a signature image."""
+    # The writer is not a stored signatory, so her id, version and position are only placeholders.
     first = SignatoryRow(id=0, version=0, name=name, title="", position=0, is_default=True, signature=None)
     others = [replace(row, is_default=False) for row in signatories if row.name != name]
     return (first, *others)
@@ -288,14 +289,14 @@ def _put_signatory_first(signatories: Sequence[SignatoryRow], name: str) -> tupl
 def _discard_correction(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> None:
     if _has_changed_elections(unit, meeting, page):
         raise ShortMinutesError(N_("The meeting’s records were changed. Undo these changes, or finish the correction."))
-    _restore_last_version(unit, meeting, page.content)
+    restore_last_version(unit, meeting, page.content)
     end_correction(get_or_create_minutes(unit, meeting))
     meeting.minutes_state = MinutesState.SEALED
 
 
 def _delete_draft(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> None:
     """Delete minutes that were never finished, and their meeting unless it was planned or has documents."""
-    _store_content(unit, meeting, page.content, replace(page.content, text="", people=()))
+    store_short_minutes(unit, meeting, page.content, replace(page.content, text="", people=()))
     for election in load_records_by(unit.session, Election.meeting_id, meeting.id):
         if election.stated is not None:
             delete_election(unit, meeting, election)
@@ -318,103 +319,3 @@ def _has_changed_elections(unit: WriteUnit, meeting: Meeting, page: ShortMinutes
 
     # Versions 1.0 and 1.1 kept the result only in their PDF, and in other words.
     return has_changed_records(unit.session, meeting, get_or_create_minutes(unit, meeting))
-
-
-def _resolve_body(unit: WriteUnit, body: MinutesBody) -> tuple[int, str]:
-    """Return the committee's id, creating it if needed, and the title of its meetings."""
-    body_id = body.id or ensure_committee_id(unit, body.kind)
-    title = unit.get(Committee, body_id).name if body.kind is MeetingKind.COMMISSION else _(body.kind.label)
-    return body_id, title
-
-
-def _create_meeting(unit: WriteUnit, content: ShortMinutes) -> Meeting:
-    body_id, title = _resolve_body(unit, content.body)
-    command = SaveMeeting(kind=content.body.kind, held_on=content.held_on, starts=content.starts)
-    return add_meeting(unit, command, title=title, body_id=body_id)
-
-
-def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: ShortMinutes) -> None:
-    """Write the content as a draft, which also records that the meeting was held."""
-    if new.body != old.body:
-        meeting.kind = new.body.kind
-        meeting.body_id, meeting.title = _resolve_body(unit, new.body)
-        meeting.statutes = None
-
-    former_on = meeting.held_on
-    meeting.held_on = new.held_on
-    propagate_date_change(unit, meeting, former_on)
-    meeting.starts = new.starts
-    if new.place != queries.format_place(meeting):
-        meeting.room = new.place
-        meeting.street = ""
-        meeting.postcode = ""
-        meeting.city = ""
-    if not load_signed_records(unit.session, meeting.id):  # A correction may still be discarded.
-        update_reference(unit, meeting)
-
-    meeting.state = MeetingState.CLOSED
-    meeting.minutes_state = MinutesState.DRAFT
-    minutes = get_or_create_minutes(unit, meeting)
-    minutes.is_short = True
-    minutes.body = new.text
-    minutes.saved_at = unit.now
-
-    with changing_attendance(unit, meeting, meeting.held_on):
-        _store_attendance(unit, meeting, new.people)
-        _store_proxies(unit, meeting, old.people, new.people)
-    sync_linked_rows(unit, meeting, minutes, old, new)
-    unit.session.flush()
-
-
-def _store_attendance(unit: WriteUnit, meeting: Meeting, people: tuple[ListedPerson, ...]) -> None:
-    """Write one row per person, reusing the rows in order, since their ids give the printed order."""
-    rows = load_attendance_records(unit.session, meeting.id)
-    for index, person in enumerate(people):
-        row = rows[index] if index < len(rows) else Attendance(meeting_id=meeting.id)
-        row.party_id = person.party_id
-        row.name = person.name
-        row.title = person.title
-        row.votes = 0 if person.is_guest else 1
-        row.presence = person.presence
-        row.represented_by = person.represented_by
-        unit.add(row)
-    for row in rows[len(people) :]:
-        unit.delete(row)
-
-
-def _store_proxies(
-    unit: WriteUnit, meeting: Meeting, old: tuple[ListedPerson, ...], new: tuple[ListedPerson, ...]
-) -> None:
-    """Record the changes of holder as proxies."""
-    if not new:  # A planned meeting keeps its proxies when its draft is deleted.
-        return
-
-    before = {person.party_id: person.represented_by for person in old if person.represented_by}
-    after = {person.party_id: person.represented_by for person in new if person.represented_by}
-    if dropped_ids := before.keys() - after.keys():
-        delete_given_proxies(unit, meeting, dropped_ids)
-
-    for giver_id, name in after.items():
-        holder_id = next((other.party_id for other in new if other.name == name and other.party_id != giver_id), None)
-        if giver_id is not None and holder_id is not None and name != before.get(giver_id):
-            set_proxy_holder(unit, meeting, [giver_id], holder_id, meeting.held_on)
-
-
-def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinutes) -> None:
-    """Store the finished content again, with its attendance list even if the rules now judge a proxy otherwise."""
-    last = queries.load_last_version(unit.session, meeting, content.body)
-    _store_content(unit, meeting, content, last)
-
-    # Storing the content applies the rules on proxies, which may change the list.
-    rows = load_attendance_records(unit.session, meeting.id)
-    meeting.quorum_counts_list_only = [row.presence for row in rows] != [person.presence for person in last.people]
-    _store_attendance(unit, meeting, last.people)
-
-
-def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, today: date) -> None:
-    """Store who sat on the committee, from which absences and attendance rates are computed."""
-    session = unit.session
-    delete_frozen_roll(unit, meeting)
-    if entries := tuple(queries.build_roll_entries(content.people)):
-        detail = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
-        save_frozen_roll(unit, meeting, replace(detail, entries=entries))

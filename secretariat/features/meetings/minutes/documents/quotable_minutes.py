@@ -1,21 +1,15 @@
-"""Hold the text of minutes in the form that copies and extracts quote, and build certified extracts from it."""
+"""Hold the text of minutes in the form that copies and extracts quote."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import date
-from itertools import groupby
 from typing import Any
 
-from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_long_date
-from secretariat.core.rich_text import escape_markdown_inline
-from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
-from secretariat.features.meetings.minutes.documents.minutes import VoteLine, build_votes_csv, list_vote_lines
-from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.fact_placeholders import apply_rewordings, remove_signing_line
+from secretariat.features.meetings.minutes.documents.vote_statement import VoteLine, list_vote_lines
+from secretariat.features.meetings.minutes.rules.fact_placeholders import apply_rewordings
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
@@ -23,11 +17,6 @@ from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKi
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
-
-WHOLE_TEXT_NOTICE = N_(
-    "The extract will contain the whole text of the minutes, because a vote cannot be told from the rest. "
-    "Read it before you hand it over."
-)
 
 # A pattern, because these paragraphs may have been reworded by the user or written by an earlier program version.
 _PROXY_HOLDERS = re.compile(r"(détient|a voté avec) les? pouvoirs? d|^Pouvoirs exercés")
@@ -178,55 +167,3 @@ def quote_attendance(paragraphs: Sequence[str]) -> str:
     """Join the paragraphs on attendance, except those that say who held whose proxy: a bank need not know."""
     others = [paragraph for paragraph in paragraphs[1:] if not _PROXY_HOLDERS.search(paragraph)]
     return "\n\n".join((*paragraphs[:1], *others))
-
-
-def needs_whole_text(votes: Iterable[VotePassage]) -> bool:
-    """Return whether an extract of these votes has to quote all the minutes."""
-    return not all(vote.text for vote in votes)
-
-
-def build_certified_extract(
-    minutes: QuotableMinutes,
-    votes: Sequence[VotePassage],
-    *,
-    notes: Iterable[str],
-    signing_line: str,
-    signatory: DocumentSignatory,
-) -> MinutesContent:
-    """Build a certified extract that quotes the attendance and some votes (AG-35); ``notes`` name its source."""
-    source = minutes.document
-    introduction = _(
-        "Extract of the minutes {of_meeting} of {association}, held on {date}.",
-        of_meeting=minutes.of_meeting,
-        association=source.letterhead.name,
-        date=format_long_date(minutes.held_on),
-    )
-    blocks = [escape_markdown_inline(drop_repeated_association(introduction))]
-
-    if not needs_whole_text(votes):
-        if minutes.opening:  # It names the meeting and its date like the introduction, and its place too.
-            blocks = [minutes.opening]
-        blocks.append(minutes.attendance)
-        if any(not vote.is_election for vote in votes):
-            blocks.append(minutes.rules)
-        for heading, passages in groupby(votes, key=lambda vote: vote.heading):
-            blocks.append(format_markdown_heading(escape_markdown_inline(heading)))
-            blocks += [passage.text for passage in passages]
-    else:
-        # Nothing marks the votes in a free text, and sentences rebuilt from the records would not be a true copy.
-        blocks.append(remove_signing_line(source.body).strip())
-
-    blocks += [escape_markdown_inline(note) for note in notes]
-    blocks += ["**{}**".format(_("Certified true extract")), signing_line]
-    vote_lines = [line for vote in votes for line in vote.lines]
-
-    return MinutesContent(
-        letterhead=source.letterhead,
-        title=_("Extract of the minutes {of_meeting}", of_meeting=minutes.of_meeting),
-        subtitle=capitalise_first(format_long_date(minutes.held_on)),
-        held_on=minutes.held_on,
-        facts=source.facts,
-        body="\n\n".join(filter(None, blocks)),
-        signatories=(signatory,),
-        votes=build_votes_csv(minutes.reference, minutes.held_on, vote_lines),
-    )

@@ -14,7 +14,7 @@ from secretariat.features.meetings.minutes.documents.ballot_papers import (
     build_election_ballots,
     build_resolution_ballots,
 )
-from secretariat.features.meetings.minutes.documents.minutes import build_decisions_listing
+from secretariat.features.meetings.minutes.documents.decisions_list import build_decisions_listing
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
 from secretariat.features.meetings.minutes.queries.minutes import (
     iter_meeting_texts,

@@ -1,0 +1,74 @@
+"""Build a certified extract from the passages of minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import groupby
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_long_date
+from secretariat.core.rich_text import escape_markdown_inline
+from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
+from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
+from secretariat.features.meetings.minutes.documents.vote_statement import build_votes_csv
+from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
+from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
+from secretariat.features.meetings.pdf.minutes import MinutesContent
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+WHOLE_TEXT_NOTICE = N_(
+    "The extract will contain the whole text of the minutes, because a vote cannot be told from the rest. "
+    "Read it before you hand it over."
+)
+
+
+def needs_whole_text(votes: Iterable[VotePassage]) -> bool:
+    """Return whether an extract of these votes has to quote all the minutes."""
+    return not all(vote.text for vote in votes)
+
+
+def build_certified_extract(
+    minutes: QuotableMinutes,
+    votes: Sequence[VotePassage],
+    *,
+    notes: Iterable[str],
+    signing_line: str,
+    signatory: DocumentSignatory,
+) -> MinutesContent:
+    """Build a certified extract that quotes the attendance and some votes (AG-35); ``notes`` name its source."""
+    source = minutes.document
+    introduction = _(
+        "Extract of the minutes {of_meeting} of {association}, held on {date}.",
+        of_meeting=minutes.of_meeting,
+        association=source.letterhead.name,
+        date=format_long_date(minutes.held_on),
+    )
+    blocks = [escape_markdown_inline(drop_repeated_association(introduction))]
+
+    if needs_whole_text(votes):
+        # Nothing marks the votes in a free text, and sentences rebuilt from the records would not be a true copy.
+        blocks.append(remove_signing_line(source.body).strip())
+    else:
+        if minutes.opening:  # It names the meeting and its date like the introduction, and its place too.
+            blocks = [minutes.opening]
+        blocks.append(minutes.attendance)
+        if any(not vote.is_election for vote in votes):
+            blocks.append(minutes.rules)
+        for heading, passages in groupby(votes, key=lambda vote: vote.heading):
+            blocks.append(format_markdown_heading(escape_markdown_inline(heading)))
+            blocks += [passage.text for passage in passages]
+
+    blocks += [escape_markdown_inline(note) for note in notes]
+    blocks += ["**{}**".format(_("Certified true extract")), signing_line]
+    vote_lines = [line for vote in votes for line in vote.lines]
+
+    return MinutesContent(
+        letterhead=source.letterhead,
+        title=_("Extract of the minutes {of_meeting}", of_meeting=minutes.of_meeting),
+        subtitle=capitalise_first(format_long_date(minutes.held_on)),
+        held_on=minutes.held_on,
+        facts=source.facts,
+        body="\n\n".join(filter(None, blocks)),
+        signatories=(signatory,),
+        votes=build_votes_csv(minutes.reference, minutes.held_on, vote_lines),
+    )

@@ -1,0 +1,40 @@
+"""Build the printable list of a meeting's resolutions and decisions."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    MeetingFacts,
+)
+from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
+from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.pdf.printed_list import PdfColumn, PrintedList
+
+
+def build_decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> PrintedList:
+    """Build a meeting's list of decisions: number, text, vote result, person in charge, due date (CA-7)."""
+    meeting = draft.meeting
+    resolutions = [resolution for item in facts.all_items for resolution in item.resolutions]
+    rows = [
+        (str(resolution.number), resolution.title or resolution.text, format_short_result(resolution), "", "")
+        for resolution in sorted(resolutions, key=lambda resolution: resolution.number)
+    ]
+    for decision in facts.decisions:
+        due_on = format_date(decision.due_on) if decision.due_on else ""
+        rows.append((decision.reference, decision.text, "", decision.responsible, due_on))
+
+    return PrintedList(
+        letterhead=build_letterhead(draft.association, draft.logo),
+        title=_("List of decisions"),
+        columns=(
+            PdfColumn(title=_("No."), width=26.0),
+            PdfColumn(title=_("Decision"), width=62.0),
+            PdfColumn(title=_("Result of the vote"), width=38.0),
+            PdfColumn(title=_("In charge"), width=26.0),
+            PdfColumn(title=pgettext("decision", "Due"), width=20.0),
+        ),
+        rows=tuple(rows),
+        notes=(f"{meeting.title} · {format_date(meeting.held_on)}",),
+    )
