@@ -264,8 +264,8 @@ def test_small_logo_is_saved_with_a_warning(demo_window: MainWindow, settings: S
     app = demo_window.context.app
     assert app is not None
     assert app.association.logo() is not None
-    assert section.too_small.isVisibleTo(section)
-    assert "40 × 20 pixels" in section.too_small.text()
+    assert section.small_logo_warning.isVisibleTo(section)
+    assert "40 × 20 pixels" in section.small_logo_warning.text()
 
 
 def test_new_signatory_is_saved_and_does_not_become_a_second_default(
@@ -443,7 +443,7 @@ def test_truncated_logo_is_refused_and_the_complete_one_is_saved(
     section.logo.chosen.emit(content)
     settle(demo_window)
     assert QImage.fromData(demo_window.context.app.association.logo() or b"") == image
-    assert not section.too_small.isVisibleTo(section)
+    assert not section.small_logo_warning.isVisibleTo(section)
 
 
 def test_sample_convocation_has_a_value_for_every_merge_field() -> None:

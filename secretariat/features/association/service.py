@@ -19,7 +19,7 @@ from secretariat.core.registry import get_features, list_optional_features
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association import queries
+from secretariat.features.association import queries, template_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.commands import (
     CompleteSender,
@@ -76,10 +76,10 @@ class AssociationService(BaseService):
     statutes = query_method(queries.load_statutes_on)
     statute_rows = query_method(queries.load_statute_rows)
     signatories = query_method(queries.load_signatories)
-    template = query_method(queries.load_template_body)
-    subject = query_method(queries.load_template_subject)
-    template_last_change = query_method(queries.load_template_last_change)
-    customised_template_names = query_method(queries.load_customised_template_names)
+    template = query_method(template_queries.load_template_body)
+    subject = query_method(template_queries.load_template_subject)
+    template_last_change = query_method(template_queries.load_template_last_change)
+    customised_template_names = query_method(template_queries.load_customised_template_names)
 
     def letterhead(self) -> Letterhead:
         """Build the header and footer of the association's documents."""
@@ -90,7 +90,7 @@ class AssociationService(BaseService):
     def exists(self) -> bool:
         """Return whether the file contains an association yet."""
         with self._store.read() as unit:
-            return unit.session.get(Association, 1) is not None
+            return unit.session.get(Association, queries.ASSOCIATION_ID) is not None
 
     def create_association(self, command: CreateAssociation) -> None:
         """Create the association of a new file, with its card signing key. Cannot be undone.
@@ -100,13 +100,13 @@ class AssociationService(BaseService):
         """
         with self._store.write(N_("{name} created"), name=command.name) as unit:
             unit.is_undoable = False
-            if unit.session.get(Association, 1) is not None:
+            if unit.session.get(Association, queries.ASSOCIATION_ID) is not None:
                 raise AssociationExistsError(N_("This file holds an association already. Create another file."))
 
             association = copy_fields(
                 Association,
                 command,
-                id=1,
+                id=queries.ASSOCIATION_ID,
                 card_key=secrets.token_hex(32),
                 departements=list(command.departements),
                 enabled_features=_list_initial_features(command.member_kind),
@@ -239,8 +239,7 @@ class AssociationService(BaseService):
             if command.previous is not None and row is not None:
                 _check_template_unchanged(unit, command)
 
-            _prefix, _colon, custom_title = command.name.partition(":")  # only a custom template's name has a title
-            if custom_title:
+            if custom_title := _get_custom_title(command.name):
                 message = N_("Template “{title}” saved") if body else N_("Template “{title}” deleted")
                 unit.label(message, title=custom_title)
 
@@ -264,11 +263,17 @@ class AssociationService(BaseService):
         return body == default_body and subject in ("", load_default_subject(name))
 
 
+def _get_custom_title(template_name: str) -> str:
+    """Return the title that follows the colon in a custom template's name; empty for a built-in template."""
+    _prefix, _colon, title = template_name.partition(":")
+    return title
+
+
 def _check_template_unchanged(unit: WriteUnit, command: SetTemplate) -> None:
     """Raise ``TemplateConflictError`` unless the stored template is the one that was edited, or the one being saved."""
     current = (
-        queries.load_template_subject(unit.session, command.name),
-        queries.load_template_body(unit.session, command.name),
+        template_queries.load_template_subject(unit.session, command.name),
+        template_queries.load_template_body(unit.session, command.name),
     )
     if current not in (command.previous, (command.subject, command.body)):
         raise TemplateConflictError(N_("This template was changed in the meantime"))
@@ -283,6 +288,7 @@ def _list_initial_features(member_kind: MemberKind) -> list[str]:
 
 
 def _may_change_season(unit: WriteUnit, association: Association, command: UpdateAssociation) -> bool:
+    """Return whether the season's dates stay the same, or every feature accepts the new ones."""
     kind = association.year_kind if command.year_kind is UNCHANGED else command.year_kind
     month = association.year_start_month if command.year_start_month is UNCHANGED else command.year_start_month
     if (kind, month) == (association.year_kind, association.year_start_month):
@@ -309,6 +315,7 @@ def build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] |
 
 @contextmanager
 def _follow_statutes(unit: WriteUnit) -> Iterator[None]:
+    """Let the features that depend on the statutes act before and after a change."""
     with ExitStack() as stack:
         for follow in STATUTE_CHANGES.all():
             stack.enter_context(follow(unit))

@@ -80,7 +80,7 @@ class UserAccountsService(BaseService):
         self.users: Sequence[UserAccountRow] = ()
         self.current: UserAccountRow | None = None
         self.is_decided_by_login = False
-        self._name = ""
+        self._chosen_name = ""  # the user chosen on this computer
         self._remember: Callable[[str], None] = lambda _name: None
         self._catch_up: Callable[[], None] | None = None
         # The store's own actor and person, which are in force while no user is known.
@@ -119,7 +119,7 @@ class UserAccountsService(BaseService):
         self._remember = remember
         self._catch_up = catch_up
         if self.list_users():
-            self._name = str(settings.users.get(self._load_association_key(), ""))
+            self._chosen_name = str(settings.users.get(self._load_association_key(), ""))
             self._apply_role()
         self._catch_up_if_allowed()
 
@@ -150,10 +150,10 @@ class UserAccountsService(BaseService):
         message = N_("User changed: {name}") if command.id else N_("User added: {name}")
         with self._store.write(message, name=command.name) as unit:
             if not _load_users(unit.session):
-                self._name = command.own_name or self._store.actor
-                unit.add(UserAccount(name=self._name, role=Role.FULL, login=self._load_login(unit.session)))
+                self._chosen_name = command.own_name or self._store.actor
+                unit.add(UserAccount(name=self._chosen_name, role=Role.FULL, login=self._load_login(unit.session)))
                 # Remembered first: a crash just after the commit must not leave her unknown in her own file.
-                self._remember(self._name)
+                self._remember(self._chosen_name)
 
             others = [user for user in _load_users(unit.session) if user.id != command.id]
             if _find_by_name(others, command.name):
@@ -215,9 +215,9 @@ class UserAccountsService(BaseService):
     def _recall_chosen_user(self, users: Sequence[UserAccountRow]) -> UserAccountRow | None:
         """Find the user chosen on this computer, by id or else by name, and remember her present name."""
         known_id = self.current.id if self.current else None
-        user = next((user for user in users if user.id == known_id), None) or _find_by_name(users, self._name)
+        user = next((user for user in users if user.id == known_id), None) or _find_by_name(users, self._chosen_name)
         if user is not None:
-            self._name = user.name
+            self._chosen_name = user.name
             self._remember(user.name)
         return user
 
@@ -253,7 +253,7 @@ def load_association_key(session: Session) -> str:
 
 def check_full_user_remains(unit: WriteUnit) -> None:
     """Raise ``UserError`` if an action, even an undo, leaves users among whom none has the full role."""
-    if any(change.table == _TABLE for change in unit.row_changes):
+    if _changes_users(unit):
         # The lock keeps two people on a server from demoting each other at the same moment.
         roles = set(unit.session.scalars(select(UserAccount.role).with_for_update()))
         if roles and Role.FULL not in roles:
@@ -263,7 +263,7 @@ def check_full_user_remains(unit: WriteUnit) -> None:
 def update_server_rights(unit: WriteUnit) -> None:
     """Make the rights of a server's logins follow the users that an action, even an undo, changed."""
     engine = unit.session.get_bind().engine
-    if any(change.table == _TABLE for change in unit.row_changes) and engine.dialect.name == "postgresql":
+    if _changes_users(unit) and engine.dialect.name == "postgresql":
         query = select(UserAccount.login, UserAccount.role).where(UserAccount.login != "")
         with engine.connect() as connection:  # sees the users as they were before this action
             before = dict(connection.execute(query).all())
@@ -272,6 +272,10 @@ def update_server_rights(unit: WriteUnit) -> None:
         for login in before.keys() | after.keys():
             if before.get(login) != after.get(login):
                 server_logins.grant_role(unit.session.connection(), login, after.get(login))
+
+
+def _changes_users(unit: WriteUnit) -> bool:
+    return any(change.table == _TABLE for change in unit.row_changes)
 
 
 def _load_users(session: Session) -> list[UserAccountRow]:

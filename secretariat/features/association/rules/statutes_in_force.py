@@ -247,13 +247,17 @@ class Statutes:
         """Return the rules for a vote that amends the statutes."""
         if self.statutes_quorum is None:
             return self
-        return self._with_quorum(self.statutes_quorum, self.statutes_quorum_plus_one, "statutes_quorum")
+        return self._with_quorum(
+            self.statutes_quorum, is_plus_one=self.statutes_quorum_plus_one, source="statutes_quorum"
+        )
 
     def for_dissolution(self) -> Statutes:
         """Return the rules for a vote that dissolves or merges the association."""
         rules = self
         if self.dissolution_quorum is not None:
-            rules = self._with_quorum(self.dissolution_quorum, self.dissolution_quorum_plus_one, "dissolution_quorum")
+            rules = self._with_quorum(
+                self.dissolution_quorum, is_plus_one=self.dissolution_quorum_plus_one, source="dissolution_quorum"
+            )
 
         if self.dissolution_majority is None:
             return rules
@@ -264,7 +268,8 @@ class Statutes:
             majority_base=self.dissolution_majority_base,
         )
 
-    def _with_quorum(self, share: Fraction | None, is_plus_one: bool, source: str) -> Statutes:
+    def _with_quorum(self, share: Fraction | None, *, is_plus_one: bool, source: str) -> Statutes:
+        """Return a copy with another quorum, without floor or cap, which cites the article of the rule ``source``."""
         return replace(
             self._with_article_of("quorum", source),
             quorum=share,

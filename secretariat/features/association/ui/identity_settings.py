@@ -232,7 +232,7 @@ class IdentitySection(FormSection):
             values["year_start_month"] = 1
         return UpdateAssociation(version=self._detail.version, **values)
 
-    def execute_command(self, app: Application, command: Any) -> None:
+    def execute_command(self, app: Application, command: UpdateAssociation) -> None:
         app.association.update_association(command)
 
     def _update_month_field(self) -> None:
@@ -242,14 +242,14 @@ class IdentitySection(FormSection):
         is_caledonian = self.territory.value() is Territory.CALEDONIE
         self.form.fields["ridet"].setVisible(is_caledonian)
 
-    def _check_postcode(self, text: Any) -> tuple[str, str] | None:
+    def _check_postcode(self, text: str) -> tuple[str, str] | None:
         territory = self.territory.value().value
         check = make_field_validator(
             lambda typed: find_departement(check_postcode(typed, territory)), departement_label
         )
         return check(text)
 
-    def _check_phone(self, text: Any) -> tuple[str, str] | None:
+    def _check_phone(self, text: str) -> tuple[str, str] | None:
         territory = self.territory.value().value
         postcode = str(self.form.value("postcode"))
         check = make_field_validator(

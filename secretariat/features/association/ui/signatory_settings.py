@@ -43,9 +43,10 @@ class SignatoriesSection(SettingsSection):
         self.logo.chosen.connect(lambda image: self.run_change(lambda app: app.association.set_logo(image)))
         self.logo.refused.connect(lambda text: self.show_error(UserError(text)))
         self.body.add(SectionTitle(_("Logo"), role="sub"), self.logo)
-        self.too_small = label("", "small", tone="warn", wrap=True)
+        self.small_logo_warning = label("", "small", tone="warn", wrap=True)
         self.body.add(
-            label(_("A PNG or JPEG image of at least {count} pixels.", count=_MIN_LOGO_PIXELS), "small"), self.too_small
+            label(_("A PNG or JPEG image of at least {count} pixels.", count=_MIN_LOGO_PIXELS), "small"),
+            self.small_logo_warning,
         )
 
         self.list = CardList(
@@ -65,8 +66,8 @@ class SignatoriesSection(SettingsSection):
         logo, rows = result
         self.logo.show_image(logo)
         size = self.logo.preview.image_size()
-        self.too_small.setVisible(logo is not None and max(size.width(), size.height()) < _MIN_LOGO_PIXELS)
-        self.too_small.setText(
+        self.small_logo_warning.setVisible(logo is not None and max(size.width(), size.height()) < _MIN_LOGO_PIXELS)
+        self.small_logo_warning.setText(
             _(
                 "The logo has only {wide} × {high} pixels: it will look blurred on paper.",
                 wide=size.width(),

@@ -89,23 +89,23 @@ class UserCard(RecordEditCard):
             self.form.add_text("own_name", _("Your name"), span=7, help=hint)
             self.form.set_values({"own_name": section.app.store.actor})
 
-        current = section.app.users.current
-        self._is_present = record is not None and current is not None and record.id == current.id
-        self.add_footer(draft, _("you") if self._is_present else "", {})
+        you = section.app.users.current
+        self._is_you = record is not None and you is not None and record.id == you.id
+        self.add_footer(draft, _("you") if self._is_you else "", {})
 
     def save(self) -> None:
-        if self.form.value("role") == Role.FULL or self._confirm_own_loss():
+        if self.form.value("role") == Role.FULL or self._confirm_giving_up_full_role():
             super().save()
 
     def remove(self) -> None:
-        if self._confirm_own_loss():
+        if self._confirm_giving_up_full_role():
             super().remove()
 
-    def _confirm_own_loss(self) -> bool:
+    def _confirm_giving_up_full_role(self) -> bool:
         """Ask before the present user gives up the full role. Its last holder is refused later, so is not asked."""
         names = self.section.app.store.list_allowed_users(Permission.ADMINISTRATION)
         others = [name for name in names if self.record and name != self.record.name]
-        if not self._is_present or not others:
+        if not self._is_you or not others:
             return True
         text = _("You will not be able to undo this yourself. You would have to ask {name}.", name=others[0])
         return self.section.context.ask(self, _("Give up the role “Everything”?"), text, verb=_("Give up the role"))

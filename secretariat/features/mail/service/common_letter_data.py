@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.features.association import queries
+from secretariat.features.association import queries, template_queries
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.rows import Stationery
 from secretariat.features.mail.correspondence import LETTER_KEY
@@ -60,8 +60,8 @@ class LetterServiceBase(BaseService):
 
         return {
             "template": kind,
-            "subject": queries.load_template_subject(unit.session, kind.name),
-            "body": queries.load_template_body(unit.session, kind.name),
+            "subject": template_queries.load_template_subject(unit.session, kind.name),
+            "body": template_queries.load_template_body(unit.session, kind.name),
             "enclosures": (
                 Enclosure(key=LETTER_KEY, label=_(kind.label), is_selected=attach_letter),
                 *optional_enclosures,

@@ -236,6 +236,11 @@ class ParticipantImportStep:
         return self.line.id
 
     @property
+    def is_left_unticked(self) -> bool:
+        """Return whether the line has an action to apply, but is not ticked."""
+        return self.can_tick and not self.is_ticked
+
+    @property
     def name(self) -> str:
         if self.participant:
             return self.participant.name
@@ -261,7 +266,7 @@ class ParticipantImportPlan:
 
     def count(self, *actions: ParticipantImportAction) -> int:
         """Count the steps that have one of these actions, excluding unticked steps."""
-        return sum(step.action in actions and step.is_ticked == step.can_tick for step in self.steps)
+        return sum(step.action in actions and not step.is_left_unticked for step in self.steps)
 
     @property
     def unchanged_since(self) -> date | None:

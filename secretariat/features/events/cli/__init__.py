@@ -1,0 +1,1 @@
+"""Define the event commands of the command line."""
