@@ -78,7 +78,7 @@ def iter_refund_todos(refunds_due: Iterable[RegistrationBalanceRow], today: date
     for event_id, group in groupby(refunds_due, key=lambda registration: registration.event_id):
         registrations = list(group)
         first = registrations[0]
-        total = -sum((registration.left for registration in registrations), ZERO)
+        total = -sum((registration.left for registration in registrations), ZERO)  # an overpaid balance is negative
         amount = locale_formatting.format_money(total, first.currency)
         names = ", ".join(registration.name for registration in registrations[:_MAX_NAMES_SHOWN])
         if len(registrations) > _MAX_NAMES_SHOWN:
@@ -151,6 +151,8 @@ def build_events_figure(events: Iterable[EventRow], today: date, season: Members
     for event in season_events:
         monthly_counts[(event.starts_on.month - season.starts_on.month) % 12] += 1
     first_days = (add_months(season.starts_on, rank) for rank in range(12))
+    month_initials = tuple(locale_formatting.format_month_year(day)[0].upper() for day in first_days)
+
     past_month_count = (today.month - season.starts_on.month) % 12
     if today.day > _MID_MONTH_DAY:
         past_month_count += 1
@@ -164,7 +166,7 @@ def build_events_figure(events: Iterable[EventRow], today: date, season: Members
         ),
         chart=MonthChart(
             values=tuple(monthly_counts),
-            labels=tuple(locale_formatting.format_month_year(day)[0].upper() for day in first_days),
+            labels=month_initials,
             past_count=past_month_count,
             description=_(
                 "{held} events held of {total} in {year}", held=len(held), total=len(season_events), year=season.label

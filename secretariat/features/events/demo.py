@@ -36,8 +36,8 @@ _SELDOM = 0.3
 _FAITHFUL = 0.75
 
 _PAST_EXCUSED_SHARE = 0.17
-_FEATURED_COUNT = 60
-_POOL_SIZE = 600
+_FEATURED_COUNT = 60  # the organisations of this many first guests do attend
+_POOL_SIZE = 600  # regular attendees are drawn among this many first guests
 
 
 class DemoAttendee(NamedTuple):
@@ -127,10 +127,11 @@ def _generate_event(
     guests: Sequence[DemoAttendee],
     city: str,
 ) -> BulkEvent:
-    is_free = series.kind not in (EventKind.TRAINING, EventKind.CONFERENCE)
-    guest_price_euros = _GUEST_PRICES.get(series.kind, 0) if day < today else 0
+    is_past = day < today
+    is_free_for_members = series.kind not in (EventKind.TRAINING, EventKind.CONFERENCE)
     is_euro = profile.currency == "EUR"
-    if is_free:
+    if is_free_for_members:
+        guest_price_euros = _GUEST_PRICES.get(series.kind, 0) if is_past else 0
         member_price = Decimal(0)
         guest_price = Decimal(guest_price_euros if is_euro else _FRANCS_PER_EURO * guest_price_euros)
     else:
@@ -140,7 +141,6 @@ def _generate_event(
     details = replace(
         build_series_event(profile, series, day, city), member_price=member_price, guest_price=guest_price
     )
-    is_past = day < today
     return BulkEvent(
         details=details,
         state=EventState.HELD if is_past else EventState.OPEN,
@@ -159,9 +159,10 @@ def _generate_registrations(
     attendees = random.sample(list(guests), k=min(count, len(guests)))
     registered = datetime.combine(min(day, today) - timedelta(days=random.randint(3, 30)), time(10), zone)
 
+    is_past = day < today
     rows = []
     for position, guest in enumerate(attendees):
-        state = _draw_registration_state(random, is_past=day < today)
+        state = _draw_registration_state(random, is_past=is_past)
         arrived = None
         if state is RegistrationState.PRESENT:
             arrived = datetime.combine(day, details.starts, zone) - timedelta(minutes=random.randint(0, 20))
@@ -171,7 +172,7 @@ def _generate_registrations(
             options = {"Repas": "sans gluten" if position % 3 else "végétarien"}
 
         # One person in four has not yet paid for a coming event.
-        has_paid = state in CHARGED_STATES and (day < today or position % 4 != 0)
+        has_paid = state in CHARGED_STATES and (is_past or position % 4 != 0)
         rows.append(
             copy_fields(
                 BulkRegistration,
@@ -211,9 +212,10 @@ def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAt
         registered_ids = {registration.person_id for registration in event.registrations}
         for registration in event.registrations:
             assert registration.organisation_id is not None  # every demo attendee has an employer
-            chance = affinity[registration.organisation_id]
+            firm_affinity = affinity[registration.organisation_id]
+            is_reassigned = firm_affinity < _NEVER or (firm_affinity < _SELDOM and random.random() < 0.8)
             available = []
-            if chance < _NEVER or (chance < _SELDOM and random.random() < 0.8):
+            if is_reassigned:
                 available = [guest for guest in faithful if guest.person_id not in registered_ids]
                 if not available:
                     available = [guest for guest in others if guest.person_id not in registered_ids]
@@ -333,7 +335,9 @@ def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
     ]
     by_id = {guest.person_id: guest for guest in guests}
     commission = [by_id[person.person_id] for person in demo.commission]
-    former_names = {member.name for member in demo.members if member.left_on}  # former members attended no event
+
+    # Former members attended no event, but the last guest is always kept.
+    former_names = {member.name for member in demo.members if member.left_on}
     guests = [guest for guest in guests if guest.organisation_name not in former_names or guest is guests[-1]]
 
     # Once the year's programme is over, the full demo must have held all the events that its profile announces.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -15,9 +14,6 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.hookspecs.cli import Subparsers
-
-if TYPE_CHECKING:
-    pass
 
 
 def add_commands(commands: Subparsers) -> None:

@@ -66,6 +66,7 @@ class EventFields:
         """List the dates of the copies to create, which follow ``starts_on``."""
         if not self.frequency:
             return []
+        # The first date of a series is the event's own.
         return list_series_dates(self.starts_on, self.frequency, self.repeat_until)[1:]
 
 

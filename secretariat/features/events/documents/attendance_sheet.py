@@ -22,7 +22,7 @@ from secretariat.features.events.rules.events import OCCUPYING_STATES
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
 from secretariat.pdf.attendance_sheet import MAX_SIGNING_COLUMNS, AttendanceSheetContent, AttendanceSheetRow
 
-# For those who come without having registered.
+# Blank lines are for those who come without having registered: at least ``SPARE_LINES``, and enough to fill a page.
 SPARE_LINES = 6
 FIRST_PAGE_LINES = 11
 
@@ -40,7 +40,7 @@ def build_event_attendance_sheet(
     ``members`` are listed if nobody is registered.
     """
     event = detail.row
-    signing = _build_signature_headings(detail.row, half_days)
+    signing = _build_signature_headings(event, half_days)
     hours = f"{format_time(event.starts_at.time())} – {format_time(event.ends_at.time())}"
     days = format_long_date(event.starts_on)
     if event.ends_on != event.starts_on:

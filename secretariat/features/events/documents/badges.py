@@ -29,6 +29,7 @@ from secretariat.pdf.writer import PdfWriter, create_pdf
 DEFAULT_BADGE_SHEET = "L7418"
 _FULL_HEIGHT = 55.0  # mm: the height of a cell in which nothing shrinks
 _DEMONSTRATION_TAG_WIDTH = 17.0
+_SHRINKING_STEPS = (1.0, 0.9, 0.8, 0.7, 0.6)  # the shares of its font size at which a line is tried
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +46,10 @@ class Badge:
     is_member: bool = False
     token: str = ""
 
+    @property
+    def is_blank(self) -> bool:
+        return not self.token
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventBadges:
@@ -54,6 +59,43 @@ class EventBadges:
     title: str
     day: str
     badges: Sequence[Badge]
+
+
+def list_badge_holders(detail: EventDetail) -> list[RegistrationRow]:
+    """Return the expected and present participants of an event, sorted by family name."""
+    return sorted((row for row in detail.registrations if row.state in OCCUPYING_STATES), key=last_name_sort_key)
+
+
+def build_badges(
+    association: AssociationDetail, logo: bytes | None, detail: EventDetail, *, only: int | None = None, blank: int = 0
+) -> EventBadges:
+    """Build the badges of an event, or of the registration id ``only``, plus ``blank`` empty badges."""
+    named_badges = [
+        _build_badge(association.card_key, row) for row in list_badge_holders(detail) if only in (None, row.id)
+    ]
+    blank_badges = [Badge()] * blank
+    return EventBadges(
+        issuer=copy_fields(CardIssuer, association, logo=logo),
+        title=detail.row.title,
+        day=format_date(detail.row.starts_on),
+        badges=(*named_badges, *blank_badges),
+    )
+
+
+def _build_badge(key: str, row: RegistrationRow) -> Badge:
+    name = split_full_name(row.name)
+    is_split = bool(name.first_name) and not row.is_organisation
+
+    member = pgettext("she", "Member") if row.is_feminine else _("Member")
+    guest = pgettext("she", "Guest") if row.is_feminine else _("Guest")
+    return Badge(
+        first_name=name.first_name if is_split else row.name,
+        last_name=name.last_name if is_split else "",
+        organisation=row.organisation_name,
+        role=member if row.member_number else guest,
+        is_member=bool(row.member_number),
+        token=build_badge_code(key, row.event_id, str(row.id)),
+    )
 
 
 @document_language()
@@ -130,7 +172,7 @@ class _BadgePainter:
     def draw_badge(self, canvas: PdfCanvas, badge: Badge, x: float, y: float) -> None:
         """Draw a badge in the cell whose top left corner is (x, y). A blank badge has only the header."""
         canvas.draw_shared(self._header, dx=x, dy=y, is_under=True)
-        if not badge.token:
+        if badge.is_blank:
             return
 
         left = x + CARD_PADDING
@@ -178,43 +220,6 @@ def _draw_fitted_line(
 ) -> None:
     """Draw one line, shrunk and then condensed if it is too long, but never truncated."""
     if text:
-        fitted = fit_line(text, face, tuple(size * share for share in (1.0, 0.9, 0.8, 0.7, 0.6)), max_width)
+        fitted = fit_line(text, face, tuple(size * share for share in _SHRINKING_STEPS), max_width)
         canvas.tag(PARAGRAPH)
         canvas.draw_spans(x, y, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=fill)
-
-
-def list_badge_holders(detail: EventDetail) -> list[RegistrationRow]:
-    """Return the expected and present participants of an event, sorted by family name."""
-    return sorted((row for row in detail.registrations if row.state in OCCUPYING_STATES), key=last_name_sort_key)
-
-
-def build_badges(
-    association: AssociationDetail, logo: bytes | None, detail: EventDetail, *, only: int | None = None, blank: int = 0
-) -> EventBadges:
-    """Build the badges of an event, or of the registration id ``only``, plus ``blank`` empty badges."""
-    named_badges = [
-        _build_badge(association.card_key, row) for row in list_badge_holders(detail) if only in (None, row.id)
-    ]
-    blank_badges = [Badge()] * blank
-    return EventBadges(
-        issuer=copy_fields(CardIssuer, association, logo=logo),
-        title=detail.row.title,
-        day=format_date(detail.row.starts_on),
-        badges=(*named_badges, *blank_badges),
-    )
-
-
-def _build_badge(key: str, row: RegistrationRow) -> Badge:
-    name = split_full_name(row.name)
-    is_split = bool(name.first_name) and not row.is_organisation
-
-    member = pgettext("she", "Member") if row.is_feminine else _("Member")
-    guest = pgettext("she", "Guest") if row.is_feminine else _("Guest")
-    return Badge(
-        first_name=name.first_name if is_split else row.name,
-        last_name=name.last_name if is_split else "",
-        organisation=row.organisation_name,
-        role=member if row.member_number else guest,
-        is_member=bool(row.member_number),
-        token=build_badge_code(key, row.event_id, str(row.id)),
-    )

@@ -10,7 +10,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_duration, format_long_date, format_time_range
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.association.rows import Stationery
+from secretariat.features.association.rows import SignatoryRow, Stationery
 from secretariat.features.events.rows.events import HalfDaysDetail, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.half_days import HalfDayHours, sum_half_day_minutes
 from secretariat.pdf.atomic_file_output import Target
@@ -52,45 +52,6 @@ class TrainingCertificates:
     certificates: Sequence[TraineeCertificate]
 
 
-def write_certificates(target: Target, document: TrainingCertificates, *, progress: Progress | None = None) -> int:
-    """Write the training certificates as one PDF, each on a new page, and return the page count.
-
-    Raises ``PdfWriteError``; can be cancelled through ``progress``.
-    """
-    with create_pdf(target, title=document.title, author=document.letterhead.name) as pdf:
-        for done, certificate in enumerate(document.certificates, start=1):
-            write_block_pages(pdf, document.letterhead, document.title, _build_blocks(pdf, document, certificate))
-            pdf.end_section()
-            if progress is not None:
-                progress.update(done, len(document.certificates))
-        return pdf.page_count
-
-
-def _build_blocks(pdf: PdfWriter, document: TrainingCertificates, certificate: TraineeCertificate) -> tuple[Block, ...]:
-    facts: list[Strip] = []
-    for label, value in certificate.facts:
-        facts += paragraph(label, size=9.0, pitch=4.6, keeps_with_next=True)
-        facts += [*paragraph(value, size=11.5, pitch=5.6, face=Face.SEMIBOLD), gap(2.2)]
-
-    table = PdfTableLayout(document.columns, size=9.0, pitch=4.4)
-    header = add_background(table.build_header(document.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
-
-    ending = (
-        gap(6.0),
-        *paragraph(document.undertaking, size=8.5, pitch=4.2, keeps_with_next=True),
-        gap(5.0),
-        *paragraph(document.dated, keeps_with_next=True),
-        *build_signature_strips(pdf, (document.signatory,), signing_height=22.0),
-    )
-
-    return (
-        Block((*build_heading_strips(document.title, wide=TEXT_WIDTH), *paragraph(document.opening), gap(4.0), *facts)),
-        Block((gap(2.0),)),
-        Block(tuple(strip for cells in certificate.half_days for strip in table.build_row(cells)), header=header),
-        Block(ending),
-    )
-
-
 def format_total_duration(half_days: Sequence[HalfDayHours]) -> str:
     """Format the total duration of half-days, such as « 7 h » or « 10 h 30 »."""
     return format_duration(sum_half_day_minutes(half_days))
@@ -101,8 +62,7 @@ def build_completion_certificates(
 ) -> TrainingCertificates:
     """Build one training certificate per person for the hours attended, sorted by family name."""
     association = stationery.association
-    # The default signatory if there is one, otherwise the first.
-    signer = min(stationery.signatories, key=lambda signatory: not signatory.is_default, default=None)
+    signer = _choose_signer(stationery.signatories)
     day = format_date(stationery.on)
     if signer:
         signatory = DocumentSignatory(role=signer.title, name=signer.name, image=signer.signature)
@@ -132,6 +92,14 @@ def build_completion_certificates(
         signatory=signatory,
         certificates=[_build_certificate(detail, row) for row in sorted(people, key=last_name_sort_key)],
     )
+
+
+def _choose_signer(signatories: Sequence[SignatoryRow]) -> SignatoryRow | None:
+    """Return the default signatory, otherwise the first one."""
+    for signatory in signatories:
+        if signatory.is_default:
+            return signatory
+    return signatories[0] if signatories else None
 
 
 def _build_certificate(detail: HalfDaysDetail, row: RegistrationRow) -> TraineeCertificate:
@@ -177,3 +145,42 @@ def _format_date_range(first: date, last: date) -> str:
     if first == last:
         return _("on {day}", day=format_date(first))
     return _("from {first} to {last}", first=format_date(first), last=format_date(last))
+
+
+def write_certificates(target: Target, document: TrainingCertificates, *, progress: Progress | None = None) -> int:
+    """Write the training certificates as one PDF, each on a new page, and return the page count.
+
+    Raises ``PdfWriteError``; can be cancelled through ``progress``.
+    """
+    with create_pdf(target, title=document.title, author=document.letterhead.name) as pdf:
+        for done, certificate in enumerate(document.certificates, start=1):
+            write_block_pages(pdf, document.letterhead, document.title, _build_blocks(pdf, document, certificate))
+            pdf.end_section()
+            if progress is not None:
+                progress.update(done, len(document.certificates))
+        return pdf.page_count
+
+
+def _build_blocks(pdf: PdfWriter, document: TrainingCertificates, certificate: TraineeCertificate) -> tuple[Block, ...]:
+    facts: list[Strip] = []
+    for label, value in certificate.facts:
+        facts += paragraph(label, size=9.0, pitch=4.6, keeps_with_next=True)
+        facts += [*paragraph(value, size=11.5, pitch=5.6, face=Face.SEMIBOLD), gap(2.2)]
+
+    table = PdfTableLayout(document.columns, size=9.0, pitch=4.4)
+    header = add_background(table.build_header(document.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+
+    ending = (
+        gap(6.0),
+        *paragraph(document.undertaking, size=8.5, pitch=4.2, keeps_with_next=True),
+        gap(5.0),
+        *paragraph(document.dated, keeps_with_next=True),
+        *build_signature_strips(pdf, (document.signatory,), signing_height=22.0),
+    )
+
+    return (
+        Block((*build_heading_strips(document.title, wide=TEXT_WIDTH), *paragraph(document.opening), gap(4.0), *facts)),
+        Block((gap(2.0),)),
+        Block(tuple(strip for cells in certificate.half_days for strip in table.build_row(cells)), header=header),
+        Block(ending),
+    )

@@ -62,9 +62,9 @@ class EventLetters(LetterCorrespondence):
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the merge values for the event and for the addressee's registration and balance."""
         detail = self.event_detail
-        event = self.event_detail.row
+        event = detail.row
         person = self.people.get(addressee.party_id)
-        left = person.uncovered if person is not None else ZERO
+        balance = person.uncovered if person is not None else ZERO  # negative if a refund is owed
         standing = self._get_standing(addressee)
         reader = self.readers[addressee.party_id]
 
@@ -80,8 +80,8 @@ class EventLetters(LetterCorrespondence):
             "participant": (person or reader).name,
             "price_account": self._format_price(person),
             "how_to_pay": self._format_payment_instructions(),
-            "price_due": format_money(left, detail.currency) if left > 0 else "",
-            "refund_due": format_money(-left, detail.currency) if left < 0 else "",
+            "price_due": format_money(balance, detail.currency) if balance > 0 else "",
+            "refund_due": format_money(-balance, detail.currency) if balance < 0 else "",
             "is_waiting": standing is PlaceStanding.WAITING,
             "has_no_place": standing is PlaceStanding.NO_PLACE,
             "is_cancelled": event.state is EventState.CANCELLED,

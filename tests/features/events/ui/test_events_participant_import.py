@@ -21,7 +21,7 @@ from secretariat.core.routes import EventRoute
 from secretariat.db.store import Store
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
-from secretariat.features.events.letter_templates import format_wrong_event_warning
+from secretariat.features.events.import_warnings import format_wrong_event_warning
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.participant_actions import build_caterer_list, build_participant_list
@@ -292,7 +292,7 @@ def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, user: S
     screen.context.go_to = routes.append
     open_member_import(screen.page, screen.context, write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
     user.wait()
-    user.click(visible_dialog().elsewhere)
+    user.click(visible_dialog().elsewhere_button)
     assert visible_dialog().windowTitle() == "Pour quel événement\u202f?"
     user.press("Return")
     assert (type(visible_dialog()), routes) == (ParticipantImportDialog, [EventRoute(1)])

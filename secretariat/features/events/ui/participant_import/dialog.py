@@ -21,7 +21,8 @@ from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
-from secretariat.features.events.letter_templates import REGISTRATION, format_import_warnings
+from secretariat.features.events.import_warnings import format_import_warnings
+from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
 from secretariat.features.events.rules.events import EventState
