@@ -19,18 +19,17 @@ from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
-from secretariat.features.dues.ui.shared import payment_edit_dialog
-from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
-from secretariat.features.dues.ui.side_forms import (
+from secretariat.features.dues.ui.payment_side_forms import (
     build_bounce_form,
-    build_cancel_due_form,
     build_cancel_payment_form,
-    build_follow_up_form,
     build_gift_form,
     build_refund_form,
     build_reservation_form,
 )
+from secretariat.features.dues.ui.shared import payment_edit_dialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
+from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
+from secretariat.features.dues.ui.side_forms import build_cancel_due_form, build_follow_up_form
 from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment

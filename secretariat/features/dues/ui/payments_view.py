@@ -27,14 +27,14 @@ from secretariat.features.dues.ui.payment_columns import (
     build_payment_columns,
 )
 from secretariat.features.dues.ui.payment_inspector import PaymentInspector
-from secretariat.features.dues.ui.side_forms import (
+from secretariat.features.dues.ui.payment_side_forms import (
     build_bounce_form,
     build_cancel_payment_form,
     build_gift_form,
     build_refund_form,
     build_reservation_form,
-    get_single_row,
 )
+from secretariat.features.dues.ui.row_selection import get_single_row
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -38,6 +38,7 @@ from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
 from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.dues.ui.new_season_dialog import open_new_season_dialog
+from secretariat.features.dues.ui.row_selection import get_single_row
 from secretariat.features.dues.ui.season_card import SeasonCard
 from secretariat.features.dues.ui.season_columns import (
     EARLIER,
@@ -55,7 +56,6 @@ from secretariat.features.dues.ui.side_forms import (
     build_adjust_due_form,
     build_cancel_due_form,
     build_due_actions,
-    get_single_row,
     submit_due_command,
 )
 from secretariat.features.ledger.rules.kinds import ZERO

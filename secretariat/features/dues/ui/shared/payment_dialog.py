@@ -98,7 +98,8 @@ def open_payment_form(
         payer = None
         if draft is not None:
             text = join_details(draft.name, draft.number)
-            payer = PayerChoice(party_id=draft.party_id or None, name=draft.name, display_text=text, debt_ids=debt_ids)
+            payer_id = draft.party_id or None  # a debtor without a record has the id 0 in a draft
+            payer = PayerChoice(party_id=payer_id, name=draft.name, display_text=text, debt_ids=debt_ids)
 
         entry = PaymentEntry(
             method=method or destinations.find_method(account_id) or usual_method,
@@ -172,9 +173,9 @@ class PaymentDialog(ModalDialog):
         self._draft_name = ""
         self._initial_input: Draft = {}
         self._is_for_member = False
-        self._split: Callable[[int], object] | None = None
-        self._seen_balances: dict[int, Decimal] = {}
-        self._owed: Decimal | None = None
+        self._split: Callable[[int], object] | None = None  # set only while the link that splits submits the form
+        self._seen_balances: dict[int, Decimal] = {}  # of places, sales and grants, as first shown
+        self._owed: Decimal | None = None  # the payer's dues as last shown
 
         self.form = PaymentForm(context, self)
         self.form.keeps_input = True
@@ -211,7 +212,7 @@ class PaymentDialog(ModalDialog):
 
     def _choose_new_category(self, category_id: int, name: str) -> None:
         category = self.form.income.category
-        category.insertItem(1, name, category_id)
+        category.insertItem(1, name, category_id)  # just after the blank option
         category.set_value(category_id)
         category.setFocus()
         self.form.update_hints()
@@ -271,14 +272,15 @@ class PaymentDialog(ModalDialog):
 
     def _show_debts(self, debts: PaymentDraft | None) -> None:
         self.form.show_debts(debts)
-        if debts is not None:
-            if self._owed not in (None, debts.owed):
-                self.form.strip.set_result(
-                    "warn", str(build_balance_changed_error(debts.name, debts.owed, debts.currency))
-                )
-            self._owed = debts.owed
-            for debt in debts.others:
-                self._seen_balances.setdefault(debt.charge.id, debt.charge.balance)
+        if debts is None:
+            return
+
+        has_balance_changed = self._owed is not None and self._owed != debts.owed
+        if has_balance_changed:
+            self.form.strip.set_result("warn", str(build_balance_changed_error(debts.name, debts.owed, debts.currency)))
+        self._owed = debts.owed
+        for debt in debts.others:
+            self._seen_balances.setdefault(debt.charge.id, debt.charge.balance)
 
     def _forget_payer(self) -> None:
         self._debts_query.clear()
@@ -360,7 +362,9 @@ class PaymentDialog(ModalDialog):
     def _finish(self, paid_on: date, split: Callable[[int], object] | None, payment_ids: list[int]) -> None:
         self._forget_input()
         self.accept()
+
+        first_id = payment_ids[0]  # several cheques make several payments
         if self._then is not None:
-            self._then(payment_ids[0], paid_on)
+            self._then(first_id, paid_on)
         if split is not None:
-            split(payment_ids[0])
+            split(first_id)

@@ -109,6 +109,7 @@ class PaymentEditDialog(FormDialog):
         if values["method"] is not PaymentMethod.CHEQUE:
             changes.pop("deposit_from", None)
         elif "deposit_from" in changes:
+            # In the command, None would leave the former date, so an emptied field means the day of the payment.
             changes["deposit_from"] = values["deposit_from"] or values["paid_on"]
         if values["method"] is PaymentMethod.VOUCHER:
             changes["account_id"] = self._means.account_id()
@@ -138,7 +139,8 @@ class PaymentEditDialog(FormDialog):
         """Show the season that the other changes lead to, unless the user chose one. It is not sent as her choice."""
         year, text = season or (None, _("No change"))
         field = self.form.get_control("year", ComboField)
-        if field.value() != self._recorded_values["year"] or field.value() == year:
+        is_chosen_by_user = field.value() != self._recorded_values["year"]
+        if is_chosen_by_user or field.value() == year:
             return
 
         if field.findText(text) < 0:

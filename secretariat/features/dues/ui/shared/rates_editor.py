@@ -153,7 +153,7 @@ class RatesEditor(QWidget):
         # Go backwards, so that the focus ends in the first row with an error.
         for position, line in reversed(list(enumerate(lines))):
             rate = line.rate()
-            is_name_wrong = position in errors and rate.amount >= 0
+            is_name_wrong = position in errors and rate.amount >= 0  # the only error about an amount is its sign
             field = line.name if is_name_wrong else line.amount
             line.show_error(str(errors.get(position) or line.find_amount_error()), field)
             if line.error:
