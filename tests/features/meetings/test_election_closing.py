@@ -18,7 +18,7 @@ from secretariat.features.committees.queries.officers import load_officers_chang
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
-from secretariat.features.meetings.minutes.queries.vote_facts import load_ballot_choices
+from secretariat.features.meetings.minutes.queries.ballot_choices import load_ballot_choices
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.service_base import MeetingEndedError, MinutesLockedError

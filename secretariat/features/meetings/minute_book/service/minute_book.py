@@ -51,11 +51,8 @@ from secretariat.features.meetings.minute_book.service.mailings import MinutesMa
 from secretariat.features.meetings.minute_book.service.state_checks import check_minutes_finished
 from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
-from secretariat.features.meetings.minutes.queries.minutes import (
-    load_annexes,
-    load_checks_for_facts,
-    load_meeting_facts,
-)
+from secretariat.features.meetings.minutes.queries.checks import load_checks_for_facts
+from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
 from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes

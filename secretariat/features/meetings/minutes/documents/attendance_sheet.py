@@ -12,8 +12,8 @@ from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_attendance_document
 from secretariat.features.meetings.minutes.documents.minutes import build_minutes_signatories
-from secretariat.features.meetings.minutes.queries.attendance import (
-    AttendanceTimeline,
+from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
+from secretariat.features.meetings.minutes.queries.presence_periods import (
     MeetingTimeSpan,
     ProxyPeriod,
     compute_presence_spans,

@@ -48,7 +48,11 @@ _UNKNOWN_PARTY = _PartyDetails("", "", PartyKind.PERSON)
 def strip_civility(name: str) -> str:
     """Return a name without « Mme » or « M. »."""
     text = " ".join(name.split())
-    return text.split(" ", 1)[-1] if text.casefold().startswith(_CIVILITIES) else text
+    return text.split(" ", 1)[-1] if _starts_with_civility(text) else text
+
+
+def _starts_with_civility(name: str) -> bool:
+    return name.casefold().startswith(_CIVILITIES)
 
 
 class ParticipantNames:
@@ -148,7 +152,7 @@ class ParticipantNames:
 
     def format_with_title(self, name: str, *, in_full: bool = False) -> str:
         """Format a name as title and surname (« Mme Toumi »), or in full if the civility is unknown."""
-        if name.casefold().startswith(_CIVILITIES):
+        if _starts_with_civility(name):
             return name
         civility = self._civilities.get(name_key(name), "")
         is_short = not in_full and infer_gender(civility) is not Gender.NONE
@@ -177,7 +181,7 @@ class ParticipantNames:
         text = text.strip()
         if not text:
             return None
-        if text.casefold().startswith(_CIVILITIES):
+        if _starts_with_civility(text):
             return FormattedName(text=text, gender=infer_gender(text.split(" ")[0]))
 
         civility = self._civilities.get(name_key(text))

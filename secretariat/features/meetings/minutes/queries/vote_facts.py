@@ -15,8 +15,10 @@ from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import EmptyCollegePolicy
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, QuorumTracker
+from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
+from secretariat.features.meetings.minutes.queries.quorum_tracker import QuorumTracker
+from secretariat.features.meetings.minutes.queries.round_withdrawals import find_round_withdrawals
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     CandidateFact,
     CollegeFact,
@@ -67,9 +69,7 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_named_votes,
 )
 from secretariat.features.meetings.voting.rules.election_winners import (
-    count_vacant_seats,
     find_tie_break_used,
-    get_max_names_per_ballot,
     keeps_seat,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import (
@@ -90,42 +90,6 @@ class _TimedVote(NamedTuple):
     at: datetime
     rank: int
     record: Resolution | ElectionRound
-
-
-def find_round_withdrawals(
-    candidates: Iterable[Candidate], record: ElectionRound, following: ElectionRound | None
-) -> tuple[list[Candidate], list[Candidate]]:
-    """Return (winners that declined, candidates that withdrew) between a round and the next."""
-    all_withdrawn = [
-        candidate
-        for candidate in candidates
-        if candidate.election_id == record.election_id and candidate.withdrawn_at is not None
-    ]
-    dropped_ids = _get_contender_ids(record) - _get_contender_ids(following)
-    withdrawn = [
-        candidate for candidate in all_withdrawn if candidate.elected_in is None and candidate.id in dropped_ids
-    ]
-    declined = [candidate for candidate in all_withdrawn if _has_declined(candidate, record, following)]
-    return declined, withdrawn
-
-
-def _has_declined(candidate: Candidate, record: ElectionRound, following: ElectionRound | None) -> bool:
-    """Return whether a winner of this round or of an earlier one withdrew between this round and the next."""
-    withdrawn_at = candidate.withdrawn_at
-    elected_in = candidate.elected_in
-    if withdrawn_at is None or elected_in is None or elected_in > record.number:
-        return False
-
-    is_since_round = elected_in == record.number or withdrawn_at >= record.opened_at
-    is_before_next = following is None or withdrawn_at < following.opened_at
-    return is_since_round and is_before_next
-
-
-def _get_contender_ids(record: ElectionRound | None) -> set[int]:
-    """Return the ids of the candidates of a closed round."""
-    if record is None or not record.figures:
-        return set()
-    return {*record.figures.get("elected", ()), *record.figures.get("staying", ())}
 
 
 class VoteFactsLoader:
@@ -157,11 +121,11 @@ class VoteFactsLoader:
 
         # If no agenda was sent, no resolution can be missing from it.
         is_sent = detail.meeting.convened_on is not None
-        self._late = find_late_resolution_ids(session, resolutions) if is_sent else frozenset()
+        self._late_ids = find_late_resolution_ids(session, resolutions) if is_sent else frozenset()
 
         self._resolutions: dict[int, ResolutionFact] = {}
         self._rounds: dict[int, list[RoundFact]] = {}
-        self._voted: set[int] = set()  # candidates who had votes, even if they withdrew afterwards
+        self._counted_candidate_ids: set[int] = set()  # even of those who withdrew afterwards
         self._build_facts(resolutions)
 
         self._by_item: dict[int | None, list[Resolution]] = {}
@@ -229,7 +193,7 @@ class VoteFactsLoader:
             amended_by=record.amended_by,
             part=record.part,
             method=record.method,
-            is_late=record.id in self._late,
+            is_late=record.id in self._late_ids,
             explanation=record.explanation,
             result_text=record.result_text,
         )
@@ -372,9 +336,9 @@ class VoteFactsLoader:
 
         voted = self._load_voter_ids(record)
         recused = set(self._session.scalars(select(Recusal.party_id).where(Recusal.resolution_id == record.id)))
-        moment = self._detail.snapshot(at)
-        recused_givers = {giver for giver, holder in moment.represented.items() if holder in recused}
-        missing = moment.voters() - voted - recused - recused_givers
+        presence = self._detail.snapshot(at)
+        recused_givers = {giver for giver, holder in presence.represented.items() if holder in recused}
+        missing = presence.voters() - voted - recused - recused_givers
         return self._names.format_parties(missing) if len(missing) <= _MAX_NAMED_NON_VOTERS else ()
 
     def _build_round_fact(self, record: ElectionRound, movements: tuple[MovementFact, ...]) -> RoundFact:
@@ -384,7 +348,7 @@ class VoteFactsLoader:
         against = {row.candidate_id: row.against for row in counted}
         kind = self._kinds[record.election_id]
         votes = {row.candidate_id: row.votes for row in counted}
-        self._voted |= votes.keys()
+        self._counted_candidate_ids |= votes.keys()
 
         of_election = (round_ for round_ in self._all_rounds if round_.election_id == record.election_id)
         following = next((round_ for round_ in of_election if round_.number == record.number + 1), None)
@@ -482,7 +446,9 @@ class VoteFactsLoader:
             candidates=self._format_candidates(
                 candidate
                 for candidate in candidates
-                if candidate.withdrawn_at is None or candidate.elected_in is not None or candidate.id in self._voted
+                if candidate.withdrawn_at is None
+                or candidate.elected_in is not None
+                or candidate.id in self._counted_candidate_ids
             ),
             rounds=tuple(self._rounds.get(record.id, ())),
             elected=self._format_candidates(elected),
@@ -541,33 +507,3 @@ def _get_decision_time(record: Resolution) -> datetime | None:
     if record.figures is not None and record.state in _VOTED:
         return VoteFigures.from_json(record.figures).at
     return record.closed_at or (record.opened_at if record.state is ResolutionState.NOT_PUT else None)
-
-
-class BallotChoices(NamedTuple):
-    """Hold the names printed on a ballot, the vacant seats, and how many names a voter may choose."""
-
-    names: tuple[str, ...]
-    seats: int
-    name_limit: int
-
-
-def load_ballot_choices(session: Session, election: Election) -> BallotChoices:
-    """Load what the ballot of an election's next round offers."""
-    all_candidates = load_candidates(session, election.id)
-    candidates = [
-        candidate for candidate in all_candidates if candidate.withdrawn_at is None and candidate.elected_in is None
-    ]
-    seats = max(0, count_vacant_seats(election.seats, all_candidates))
-
-    if election.kind is ElectionKind.LIST:
-        lists: dict[str, list[str]] = {}
-        for candidate in candidates:
-            lists.setdefault(candidate.list_name, []).append(candidate.name)
-        names = tuple(f"{name} ({', '.join(people)})" for name, people in lists.items())
-        return BallotChoices(names, seats, name_limit=1)
-
-    names = tuple(
-        f"{candidate.name}, {candidate.organisation}" if candidate.organisation else candidate.name
-        for candidate in candidates
-    )
-    return BallotChoices(names, seats, name_limit=get_max_names_per_ballot(election.kind, seats))

@@ -16,14 +16,12 @@ from secretariat.features.meetings.minutes.documents.ballot_papers import (
 )
 from secretariat.features.meetings.minutes.documents.decisions_list import build_decisions_listing
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
-from secretariat.features.meetings.minutes.queries.minutes import (
-    iter_meeting_texts,
-    load_meeting_facts,
-    load_minutes_checks,
-    load_minutes_page,
-)
+from secretariat.features.meetings.minutes.queries.ballot_choices import load_ballot_choices
+from secretariat.features.meetings.minutes.queries.checks import load_minutes_checks
+from secretariat.features.meetings.minutes.queries.editor_data import load_minutes_page
+from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
-from secretariat.features.meetings.minutes.queries.vote_facts import load_ballot_choices
+from secretariat.features.meetings.minutes.queries.searchable_texts import iter_meeting_texts
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, find_missing_content
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts, ResolutionFact
