@@ -16,7 +16,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.queries.conditions import build_unmatched_filter, is_unmatched
-from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
+from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.ledger.bank_models import BankLine

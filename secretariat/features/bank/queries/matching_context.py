@@ -18,7 +18,7 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.bank.queries.conditions import is_unmatched, select_bank_movements
 from secretariat.features.bank.queries.counterparts import load_counterparts, load_offered_counterparts
 from secretariat.features.bank.queries.uncalled_dues import iter_uncalled_dues
-from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
+from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import (
     BankMovement,
     Counterpart,

@@ -7,7 +7,8 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, ParsedBankLine
-from secretariat.features.bank.rules.match_finders import USUAL_GAP_DAYS, build_entry_date_clue
+from secretariat.features.bank.rules.matchers.evidence import build_entry_date_clue
+from secretariat.features.bank.rules.matchers.scores import USUAL_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import (
     CERTAIN_SCORE,
     NAMED_SCORE,

@@ -1,0 +1,506 @@
+"""Find the dues that a bank line may pay."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import N_
+from secretariat.features.bank.rules.line_text_parsing import (
+    CategoryHint,
+    ParsedBankLine,
+)
+from secretariat.features.bank.rules.matchers.evidence import (
+    append_clue,
+    build_payment_date_clue,
+    build_reference_clue,
+    build_sum_clue,
+    find_proof,
+    is_anonymous_line,
+)
+from secretariat.features.bank.rules.matchers.scores import (
+    AMOUNT_ONLY_SCORE,
+    EXCESS_PENALTY,
+    MAX_COMBINED_DUES,
+    MAX_GAP_DAYS,
+    MAX_SAME_AMOUNT,
+    PARTIAL_PENALTY,
+    USUAL_GAP_DAYS,
+)
+from secretariat.features.bank.rules.matchers.searches import iter_groups
+from secretariat.features.bank.rules.matching_types import (
+    PROBABLE_SCORE,
+    BankLineShare,
+    BankMatchProposal,
+    BankMovement,
+    Clue,
+    ClueTopic,
+    MatchableDue,
+    MatchablePayment,
+    MatchingContext,
+    MatchKind,
+    MemberHeldCheque,
+    UncalledDue,
+    build_payment_share,
+    build_receivable_share,
+)
+from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, was_too_far_ahead
+from secretariat.features.dues.rules.settlement import format_year_label
+from secretariat.features.ledger.rules.kinds import ZERO
+
+_ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part of it
+
+
+# These lower the payer's score if the amount is not the one owed.
+_HINT_PENALTY = 4
+
+_NO_DUE_PENALTY = 22
+
+_UNOPENED_SEASON_PENALTY = _NO_DUE_PENALTY + 1
+
+
+class DuesMatcher:
+    """Match bank lines with open dues, excluding the dues that earlier lines certainly paid."""
+
+    def __init__(self, context: MatchingContext, payers: PayerIndex) -> None:
+        self._members = payers.members
+        self._open_on = context.open_on
+        self._today = context.today
+        self._first_renewals = _find_first_renewals(context.dues)
+        self._categories = context.categories
+        self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.held_cheques)}
+        self._enrolled: set[tuple[int | None, int | None]] = set()  # the (party id, year) that earlier lines paid
+
+        self._uncalled: defaultdict[int, list[UncalledDue]] = defaultdict(list)
+        for uncalled_due in context.uncalled:
+            for party_id in (uncalled_due.party_id, *uncalled_due.covered_ids):
+                self._uncalled[party_id].append(uncalled_due)
+
+        self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)  # by party id, then by due id
+        self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
+        for due in context.dues:
+            if due.left > 0 and due.party_id in self._members:
+                for party_id in (due.party_id, *due.covered_ids):
+                    self._open[party_id][due.id] = due
+                self._by_amount[due.left].append(due)
+
+        self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
+        for payment in context.payments:
+            if payment.is_awaited:
+                for party_id in payment.party_ids:
+                    self._recorded[party_id, payment.amount].append(payment)
+
+    def settle(self, share: BankLineShare) -> None:
+        """Remove a due from the candidates because a bank line certainly pays it in full."""
+        if share.is_called:
+            self._enrolled.add((share.party_id, share.year))
+        if share.party_id is None or share.receivable_id is None:
+            return
+        if (due := self._open[share.party_id].pop(share.receivable_id, None)) is not None:
+            for party_id in due.covered_ids:
+                self._open[party_id].pop(due.id, None)
+
+    def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
+        """Yield the dues that an incoming bank line may match.
+
+        No proposal is certain for a member whose cheque is being held.
+        """
+        for proposal in self._iter_proposals(parsed, candidates):
+            cheque = self._find_held_cheque(proposal)
+            if cheque is None:
+                yield proposal
+            else:
+                message = N_("a cheque of {amount} is already held until {day}")
+                clue = Clue(ClueTopic.AMOUNT, "against", message, {"amount": cheque.amount, "day": cheque.until})
+                yield proposal._replace(clues=append_clue(proposal.clues, clue), proof=None)
+
+    def _find_held_cheque(self, proposal: BankMatchProposal) -> MemberHeldCheque | None:
+        for share in proposal.shares:
+            if share.party_id in self._held_cheques:
+                return self._held_cheques[share.party_id]
+        return None
+
+    def _iter_proposals(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        proposed = set()  # a household's due is proposed once, however many of its members the line names
+        for candidate in candidates:
+            if not self._members[candidate.party_id].is_member:
+                continue
+            for proposal in sorted(self._propose_for_member(parsed, candidate), key=lambda item: -item.score):
+                if proposal.shares not in proposed:
+                    proposed.add(proposal.shares)
+                    yield proposal
+
+        yield from self._propose_several_members(parsed, candidates)
+        if is_anonymous_line(parsed, candidates):
+            yield from self._propose_by_amount(parsed.line.amount)
+
+    def _propose_by_amount(self, amount: Decimal) -> Iterator[BankMatchProposal]:
+        """Propose the dues of exactly this amount, if there are only a few."""
+        same_amount = self._by_amount.get(amount, ())
+        if len(same_amount) > MAX_SAME_AMOUNT:
+            return
+
+        for due in same_amount:
+            if due.id in self._open[due.party_id]:
+                clues = (_build_exact_amount_clue(due), *MemberCandidate(due.party_id).clues)
+                yield BankMatchProposal((self._build_due_share(due, due.left),), AMOUNT_ONLY_SCORE, clues)
+
+    def propose_recorded_payments(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate
+    ) -> Iterator[BankMatchProposal]:
+        """Yield a payer's payments of the line's amount that were entered by hand."""
+        line = parsed.line
+        for payment in self._recorded.get((candidate.party_id, line.amount), ()):
+            if payment.account_id not in (None, line.account_id):
+                continue
+
+            days = abs((line.booked_on - payment.paid_on).days)
+            quoted = next((due for due in candidate.quoted if due.id in payment.due_ids), None)
+            proof = None
+            if payment.ended_on is not None:  # the original receipt or a new payment: the user must decide
+                days_since_reversal = (line.booked_on - payment.ended_on).days
+                if days_since_reversal > USUAL_GAP_DAYS or days > MAX_GAP_DAYS:
+                    continue
+                score = candidate.score + (1 if days_since_reversal <= 0 else -1)
+            elif days <= USUAL_GAP_DAYS and not (payment.is_cheque or payment.is_cash):
+                score = candidate.score + 1
+                proof = find_proof(parsed, candidate, quoted)
+            elif quoted:
+                score = candidate.score - 1
+            elif days <= MAX_GAP_DAYS:
+                score = candidate.score - EXCESS_PENALTY
+            else:
+                continue
+
+            clues = (
+                *candidate.clues,
+                build_payment_date_clue(payment, line, self._open_on),
+                build_reference_clue(parsed, candidate, quoted),
+            )
+            yield BankMatchProposal((build_payment_share(payment),), score, clues, proof)
+
+    def _list_uncalled(self, parsed: ParsedBankLine, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
+        """List by season the expected dues that a line names, or else those that could be paid on its date.
+
+        Without a headcount, they are in the bracket that costs ``amount``.
+        """
+        dues = [due for due in self._uncalled.get(party_id, ()) if (due.party_id, due.year) not in self._enrolled]
+        by_year = {due.year: due for due in dues if due.price is None}
+        by_year |= {due.year: due for due in dues if due.price == amount}
+        dues = [by_year[year] for year in sorted(by_year)]
+
+        named = [due for due in dues if parsed.names_season(due.year, due.label)]
+        if named or any(parsed.names_season(due.year, due.label) for due in self._open[party_id].values()):
+            return named
+        day = parsed.line.booked_on
+        return [due for due in dues if day <= due.last_on and not was_too_far_ahead(due.starts_on, day, self._today)]
+
+    def _list_debts(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> list[MatchableDue]:
+        """List a member's open dues, without those that came long after the line if it has anything else to pay."""
+        debts = list(self._open[candidate.party_id].values())
+        day = parsed.line.booked_on
+        timely = []
+        for due in debts:
+            is_payable = due.called_on <= day or not was_too_far_ahead(due.starts_on or due.called_on, day, self._today)
+            if is_payable or due in candidate.quoted or parsed.names_season(due.year, due.label):
+                timely.append(due)
+
+        if timely or self._list_uncalled(parsed, candidate.party_id):
+            return timely
+        return debts
+
+    def _propose_for_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
+        """Propose to enrol a member, or to pay what she owes. For the same amount, the line's season comes first."""
+        line = parsed.line
+        debts = self._list_debts(parsed, candidate)
+        renewals = self._list_uncalled(parsed, candidate.party_id, line.amount)
+        if renewals:
+            yield from self._propose_renewals(parsed, candidate, renewals, debts)
+
+        if not debts and any(renewal.starts_on <= line.booked_on for renewal in renewals):
+            return
+        if debts and not candidate.quoted and all(parsed.names_other_season(due.year, due.label) for due in debts):
+            yield from self._propose_for_other_year(parsed, candidate, renewals)
+        else:
+            yield from self._propose_single_member(parsed, candidate)
+
+    def _propose_renewals(
+        self,
+        parsed: ParsedBankLine,
+        candidate: MemberCandidate,
+        renewals: Sequence[UncalledDue],
+        debts: Sequence[MatchableDue],
+    ) -> Iterator[BankMatchProposal]:
+        """Propose to enrol a member for each season, ranked against her debts and her payments entered by hand."""
+        line = parsed.line
+        is_for_debt = any(
+            due.left == line.amount or line.amount in due.parts or due in candidate.quoted for due in debts
+        )
+        is_typed = any(self.propose_recorded_payments(parsed, candidate))
+
+        for renewal in renewals:
+            proposal = self._propose_uncalled_due(parsed, candidate, renewal)
+            is_exact = renewal.amount == line.amount
+            if renewal.starts_on > line.booked_on:
+                # Money for a season to come is never certain: it may be this season's, paid twice.
+                is_near = renewal.starts_on - line.booked_on <= EARLY_PAYMENT
+                is_likely = is_near or parsed.names_season(renewal.year, renewal.label)
+                if is_exact and not is_typed:
+                    penalty = 1 if is_likely or self._was_open(renewal, line.booked_on) else _UNOPENED_SEASON_PENALTY
+                    yield proposal._replace(score=proposal.score - penalty, proof=None)
+                elif candidate.is_payer and not debts and is_likely:
+                    yield proposal._replace(score=candidate.score - _NO_DUE_PENALTY, proof=None)
+            elif not debts or (renewal.amount is not None and not is_for_debt):
+                yield proposal
+            elif is_exact:
+                # The line fits a debt too, so this is only ranked just above or just below it.
+                is_meant = not (candidate.quoted or is_typed) and _is_year_compatible(parsed, renewal)
+                yield proposal._replace(score=proposal.score + (1 if is_meant else -1), proof=None)
+            elif parsed.names_season(renewal.year, renewal.label) and renewal.amount and not candidate.quoted:
+                yield proposal._replace(score=candidate.score + (-1 if is_typed else 1))
+
+    def _was_open(self, renewal: UncalledDue, day: date) -> bool:
+        """Return whether anything shows that a season took renewals on a day, months before its start."""
+        is_offered_early = renewal.starts_on - self._today > EARLY_PAYMENT
+        return is_offered_early or self._first_renewals.get(renewal.year, date.max) <= day
+
+    def _propose_for_other_year(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, renewals: Sequence[UncalledDue]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose the later year that the payer names, by enrolling him or as an advance, and only then his arrears.
+
+        A debtor chooses which debt he pays (Code civil, article 1342-10).
+        """
+        year = parsed.dues_year
+        assert year is not None  # the line names another season than that of the debts
+        party_id = candidate.party_id
+        is_later = all(due.year < year for due in self._open[party_id].values())
+        named = [due for due in renewals if due.amount and not parsed.names_other_season(due.year, due.label)]
+        is_exact = any(due.amount == parsed.line.amount for due in named)
+
+        if is_later and candidate.is_payer and not is_exact:
+            if named:
+                yield self._propose_uncalled_due(parsed, candidate, named[0])._replace(score=candidate.score - 2)
+
+            name = self._members[party_id].name
+            share = BankLineShare(MatchKind.PAYMENT, parsed.line.amount, party_id, name=name, is_credit=True, year=year)
+            clue = Clue(ClueTopic.TEXT, "for", N_("the payer names the dues of {year}"), {"year": str(year)})
+            yield BankMatchProposal((share,), candidate.score - (3 if named else 2), (*candidate.clues, clue))
+
+        clue = Clue(ClueTopic.TEXT, "against", N_("the payer names another year: {year}"), {"year": str(year)})
+        for proposal in self._propose_single_member(parsed, candidate):
+            score = proposal.score - EXCESS_PENALTY if is_later and candidate.is_payer else proposal.score
+            yield proposal._replace(score=score, clues=append_clue(proposal.clues, clue), proof=None)
+
+    def _build_enrolment_share(self, due: UncalledDue, amount: Decimal) -> BankLineShare:
+        return BankLineShare(
+            MatchKind.PAYMENT,
+            amount,
+            due.party_id,
+            name=self._members[due.party_id].name,
+            number=format_year_label(due.year, due.label),
+            left=max((due.amount or ZERO) - amount, ZERO),
+            is_called=True,
+            year=due.year,
+        )
+
+    def _propose_uncalled_due(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, due: UncalledDue
+    ) -> BankMatchProposal:
+        """Propose to enrol a member, or to keep her money as credit if her price is unknown."""
+        amount = parsed.line.amount
+        owed = due.amount
+        name = self._members[due.party_id].name
+        year_label = format_year_label(due.year, due.label)
+        if owed is None:
+            message = N_("{year} dues not requested (no headcount or rate): the amount will be kept as credit")
+            clue = Clue(ClueTopic.AMOUNT, "open", message, {"year": year_label})
+            credit = BankLineShare(MatchKind.PAYMENT, amount, due.party_id, name=name)
+            return BankMatchProposal((credit,), candidate.score - EXCESS_PENALTY, (*candidate.clues, clue))
+
+        share = self._build_enrolment_share(due, amount)
+        values = {"owed": owed, "year": year_label}
+        if due.price is not None:  # the due is corrected once the headcount is known
+            message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
+            clue = Clue(ClueTopic.AMOUNT, "open", message, values | {"bracket": due.bracket})
+            return BankMatchProposal((share,), candidate.score - EXCESS_PENALTY, (*candidate.clues, clue))
+
+        clue = Clue(ClueTopic.AMOUNT, "for" if amount == owed else "open", N_("{owed} expected for {year}"), values)
+        clues = (*candidate.clues, clue)
+        if amount == owed:
+            proof = find_proof(parsed, candidate, None) if _is_year_compatible(parsed, due) else None
+            return BankMatchProposal((share,), candidate.score, clues, proof)
+        if parsed.hint and amount > owed:
+            category = self._categories[parsed.hint.category]
+            rest = BankLineShare(MatchKind.CLASSED, amount - owed, due.party_id, counterpart=category, name=name)
+            return BankMatchProposal((share._replace(amount=owed), rest), candidate.score - _HINT_PENALTY, clues)
+        return BankMatchProposal((share,), candidate.score - EXCESS_PENALTY, clues)
+
+    def _propose_single_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
+        """Propose each of a member's dues that equals the line, or else to spread the line over her dues."""
+        quoted_ids = {due.id for due in candidate.quoted}
+        dues = sorted(
+            self._list_debts(parsed, candidate),
+            key=lambda due: (due.id not in quoted_ids, str(due.year) not in parsed.words),
+        )
+        exact = [due for due in dues if due.left == parsed.line.amount]
+
+        # What the payer names comes before another debt that happens to equal the amount.
+        meant = [due for due in dues if due.id in quoted_ids or parsed.names_season(due.year, due.label)]
+        is_overruled = bool(meant) and set(meant).isdisjoint(exact)
+        for rank, due in enumerate(exact):
+            penalty = PARTIAL_PENALTY if rank and exact[0].id in quoted_ids else rank
+            proposal = self._propose_exact_due(parsed, candidate, due, penalty, is_quoted=due.id in quoted_ids)
+            if is_overruled:
+                proposal = proposal._replace(score=proposal.score - _NO_DUE_PENALTY, proof=None)
+            yield proposal
+        if exact and not is_overruled:
+            return
+
+        dues = [due for due in dues if due in meant or _is_called_in_time(due, parsed.line)]
+        if candidate.is_payer or candidate.quoted or (candidate.name_match and dues):
+            yield self._spread_over_dues(parsed, candidate, dues)
+
+    def _propose_exact_due(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, due: MatchableDue, penalty: int, *, is_quoted: bool
+    ) -> BankMatchProposal:
+        quoted = due if is_quoted else None
+        clues = (*candidate.clues, _build_exact_amount_clue(due), build_reference_clue(parsed, candidate, quoted))
+        proof = None
+        if due.called_on > parsed.line.booked_on:
+            early = Clue(ClueTopic.DATE, "against", N_("before the dues request of {day}"), {"day": due.called_on})
+            clues = append_clue(clues, early)
+        elif is_quoted or _is_year_compatible(parsed, due):
+            proof = find_proof(parsed, candidate, quoted)
+
+        share = self._build_due_share(due, parsed.line.amount)
+        return BankMatchProposal((share,), candidate.score - penalty, clues, proof)
+
+    def _spread_over_dues(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, dues: Sequence[MatchableDue]
+    ) -> BankMatchProposal:
+        """Propose paying dues in order with an amount that equals none of them."""
+        amount = parsed.line.amount
+        shares = []
+        rest = amount
+        for due in dues:
+            # If the line names another purpose too, only the first due may be paid in part.
+            if rest > 0 and (due is dues[0] or not parsed.hint or due.left <= rest):
+                shares.append(self._build_due_share(due, min(rest, due.left)))
+                rest -= shares[-1].amount
+
+        if rest and not dues:
+            shares.append(self._build_excess_share(rest, candidate.party_id, None))
+            penalty = _NO_DUE_PENALTY
+            clue = Clue(ClueTopic.AMOUNT, "against", N_("this member owes nothing"), {"rest": rest})
+        elif rest:
+            shares.append(self._build_excess_share(rest, dues[0].party_id, parsed.hint))
+            penalty = _HINT_PENALTY if parsed.hint else EXCESS_PENALTY
+            clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the amount owed"), {"rest": rest})
+        elif not shares[-1].left:
+            penalty = 1
+            clue = build_sum_clue(shares)
+        elif amount in dues[0].parts:
+            penalty = 1
+            clue = Clue(ClueTopic.AMOUNT, "for", N_("equal to an instalment"))
+        else:
+            penalty = PARTIAL_PENALTY
+            owed = sum((due.left for due in dues), ZERO)
+            clue = Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": owed})
+
+        reference = build_reference_clue(parsed, candidate, next(iter(candidate.quoted), None))
+        return BankMatchProposal(tuple(shares), candidate.score - penalty, (*candidate.clues, clue, reference))
+
+    def _build_excess_share(self, amount: Decimal, party_id: int, hint: CategoryHint | None) -> BankLineShare:
+        """Build the share of what exceeds the dues: an income of the suggested category, or else credit."""
+        share = BankLineShare(MatchKind.PAYMENT, amount, party_id, name=self._members[party_id].name)
+        if hint:
+            return share._replace(kind=MatchKind.CLASSED, counterpart=self._categories[hint.category])
+        return share._replace(is_credit=True)
+
+    def _propose_several_members(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose dues of several members that add up to the line. These proposals are never certain."""
+        amount = parsed.line.amount
+        payers = self._find_smaller_dues(parsed, candidates)
+        quoted_ids = {due.id for candidate in candidates for due in candidate.quoted}
+        pool = sorted(payers, key=lambda share: (share.receivable_id not in quoted_ids, share.is_called))
+        pool = pool[:MAX_COMBINED_DUES]
+        if sum(share.amount for share in pool) < amount:
+            return
+
+        for shares in iter_groups(pool):
+            if sum(share.amount for share in shares) != amount:
+                continue
+            chosen = [payers[share] for share in shares]
+            if not _are_distinct_members(chosen):
+                continue
+
+            first = chosen[0]
+            mean_score = sum(candidate.score for candidate in chosen) // len(chosen)
+            clues = (
+                *chosen[-1].clues[:1],
+                build_sum_clue(shares),
+                build_reference_clue(parsed, first, next(iter(first.quoted), None)),
+            )
+            yield BankMatchProposal(shares, max(mean_score, min(first.score, PROBABLE_SCORE) - 1), clues)
+
+    def _find_smaller_dues(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> dict[BankLineShare, MemberCandidate]:
+        """Return a share for each due or first enrolment that costs less than the line, with who would pay it."""
+        amount = parsed.line.amount
+        payers = {}
+        for candidate in candidates:
+            for due in self._open[candidate.party_id].values():
+                if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line)):
+                    payers[self._build_due_share(due, due.left)] = candidate
+            for renewal in self._list_uncalled(parsed, candidate.party_id)[:1]:
+                if renewal.amount and renewal.amount < amount:
+                    payers[self._build_enrolment_share(renewal, renewal.amount)] = candidate
+        return payers
+
+    def _build_due_share(self, due: MatchableDue, amount: Decimal) -> BankLineShare:
+        return build_receivable_share(due, amount, self._members[due.party_id].name)
+
+
+def _find_first_renewals(dues: Sequence[MatchableDue]) -> dict[int, date]:
+    """Return by season the day of the first enrolment that was made before its start."""
+    first_days: dict[int, date] = {}
+    for due in dues:
+        if due.renewed_on is not None:
+            first_days[due.year] = min(due.renewed_on, first_days.get(due.year, date.max))
+    return first_days
+
+
+def _is_called_in_time(due: MatchableDue, line: BankMovement) -> bool:
+    return (due.called_on - line.booked_on).days <= _ADVANCE_DAYS
+
+
+def _are_distinct_members(candidates: Sequence[MemberCandidate]) -> bool:
+    """Return whether the line identifies several members; namesakes found by the same words count as one."""
+    identities: set[frozenset[int] | int] = set()
+    for candidate in candidates:
+        if candidate.name_match and not (candidate.paid_on or candidate.guardian):
+            identities.add(candidate.name_match.word_indexes)
+        else:
+            identities.add(candidate.party_id)
+    return len(identities) > 1
+
+
+def _is_year_compatible(parsed: ParsedBankLine, due: MatchableDue | UncalledDue) -> bool:
+    """Return whether the text mentions a due's year or no year at all."""
+    years = {word for word in parsed.words if len(word) == 4 and word.startswith("20")}
+    return not years or (str(due.year) in years and not parsed.names_other_season(due.year, due.label))
+
+
+def _build_exact_amount_clue(due: MatchableDue) -> Clue:
+    return Clue(
+        ClueTopic.AMOUNT, "for", N_("equal to the balance for {year}"), {"year": format_year_label(due.year, due.label)}
+    )
