@@ -15,7 +15,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.date_warnings import format_date_warning
 from secretariat.features.events.commit_hooks import list_updated_event_ids
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.events import load_registration_states
+from secretariat.features.events.queries.registrations import load_registration_states
 from secretariat.features.events.rules.events import (
     CALLED_OFF_STATES,
     EXPECTED,

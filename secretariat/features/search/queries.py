@@ -24,8 +24,8 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.queries import load_member_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_party_registration_balances
-from secretariat.features.events.rows.events import format_ticket_balance
 from secretariat.features.events.rules.events import EXPECTED, NOT_COUNTED, RegistrationState
+from secretariat.features.events.text import format_ticket_balance
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.proxies import Proxy

@@ -57,9 +57,9 @@ def import_participants(context: CommandContext, arguments: argparse.Namespace) 
     Raises ``UserError`` if the list holds no name.
     """
     from secretariat.features.events.commands.tickets import ImportParticipants
-    from secretariat.features.events.import_warnings import format_import_warnings
     from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
+    from secretariat.features.events.text import format_import_warnings
     from secretariat.importing.values import parse_value_answers
 
     tickets = context.app.tickets

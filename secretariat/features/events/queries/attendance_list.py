@@ -13,7 +13,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.event_members import load_attendance_members
-from secretariat.features.events.queries.events import load_registration_rows
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.rows.events import AttendanceListRow, last_name_sort_key
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.models import Category, Contact, Membership, Party
@@ -39,12 +39,12 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
     ]
 
     # A person is known by her id or, outside the directory, by her name.
-    listed = {row.person_id or name_key(row.name) for row in rows}
+    listed_identities = {row.person_id or name_key(row.name) for row in rows}
     members = load_attendance_members(session, event.first_day)
     for member in _load_member_lines(session, members, event.first_day):
         member_name_key = name_key(member.name)
-        if member.person_id not in listed and member_name_key not in listed:
-            listed.add(member.person_id or member_name_key)
+        if member.person_id not in listed_identities and member_name_key not in listed_identities:
+            listed_identities.add(member.person_id or member_name_key)
             rows.append(member)
 
     rows.sort(key=lambda row: (row.sort_key, row.name))
@@ -66,10 +66,11 @@ def _add_groups(
             return row
 
         # Former pupils who have yet to renew are expected too: in September they are most of the class.
+        is_concerned = event.activity_id is None or event.activity_id in member.activity_ids
         activities = [name for id_, name in activity_names.items() if id_ in member.activity_ids]
         return replace(
             row,
-            is_expected=row.registration_id is not None or event.activity_id in (None, *member.activity_ids),
+            is_expected=row.registration_id is not None or is_concerned,
             groups=" · ".join((rate_names[member.category_id], *activities)),
             # Not an organisation's key, by which a contact's name would find all of her colleagues.
             member_search_key="" if row.person_id is None else search_keys.get(row.person_id, ""),

@@ -13,7 +13,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.signed_qr_codes import is_card_number, list_candidate_member_numbers
 from secretariat.core.text_normalization import is_same_name
-from secretariat.features.events.queries.events import load_registration_rows
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.rows.events import EventCardHolder, EventRow, ParticipantSuggestion
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.models import Contact, Party
@@ -36,13 +36,14 @@ def find_card_holder(session: Session, event: EventRow, text: str, today: date) 
         return None
 
     numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
+    typed_number = numbers[0]
     party_id = find_party_by_number(session, *numbers)
     if party_id is None:
-        raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
+        raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=typed_number)
 
     party = session.get_one(Party, party_id)
     people = _load_representatives(session, party)
-    contact = find_contact_by_card_number(session, party_id, numbers[0])
+    contact = find_contact_by_card_number(session, party_id, typed_number)
     holder = None
     if contact is not None:
         holder = next((person for person in people if person.person_id == contact.person_id), None)

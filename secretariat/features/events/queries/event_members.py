@@ -59,7 +59,7 @@ def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonM
         return arrivals
 
     remaining = {}
-    entered_on = _load_list_entry_date(session, before_year=day.year + 3)
+    entered_on = _load_list_entry_date(session, day, max_years_later=2)
     for party_id, member in arrivals.items():
         is_date_chosen = member.joined_on is not None and member.joined_on < entered_on
         if not (member.joins_later and is_date_chosen):
@@ -67,9 +67,13 @@ def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonM
     return remaining
 
 
-def _load_list_entry_date(session: Session, *, before_year: int) -> date:
-    """Load the day on which the list of members was entered, capped at the start of a calendar year."""
-    return load_member_coverage(session, datetime(before_year, 1, 1, tzinfo=UTC)).entered_on
+def _load_list_entry_date(session: Session, event_day: date, *, max_years_later: int) -> date:
+    """Load the day on which the list of members was entered.
+
+    It is capped just after the calendar year that comes ``max_years_later`` after the event's.
+    """
+    cap = datetime(event_day.year + max_years_later + 1, 1, 1, tzinfo=UTC)
+    return load_member_coverage(session, cap).entered_on
 
 
 def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMember]:
@@ -79,7 +83,7 @@ def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMemb
     takes those of the day of entry.
     """
     members = load_event_members(session, day, with_later_arrivals=True)
-    entered_on = _load_list_entry_date(session, before_year=day.year + 2)
+    entered_on = _load_list_entry_date(session, day, max_years_later=1)
     if entered_on <= day:
         return members
 

@@ -9,7 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance
-from secretariat.features.events.queries.events import load_event_row, load_registration_rows
+from secretariat.features.events.queries.events import load_event_row
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.rows.events import EventRow, HalfDaysDetail
 from secretariat.features.events.rules.events import OCCUPYING_STATES, EventKind, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, guess_half_days
@@ -81,8 +82,8 @@ def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> 
     Raises ``NotFoundError`` if the event does not exist.
     """
     event = load_event_row(session, event_id, now=now)
-    rows = load_half_days(session, event_id)
-    half_days = tuple(rows) or guess_half_days(event.starts_at, event.ends_at)
+    saved_half_days = load_half_days(session, event_id)
+    half_days = tuple(saved_half_days) or guess_half_days(event.starts_at, event.ends_at)
     attendances = {
         (attendance.registration_id, attendance.half_day_id)
         for attendance in load_half_day_attendances(session, event_id)
@@ -93,13 +94,13 @@ def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> 
     def get_attended(registration_id: int) -> tuple[HalfDayHours, ...]:
         if len(half_days) == 1:
             return half_days
-        return tuple(hours for hours, row in rows.items() if (registration_id, row.id) in attendances)
+        return tuple(hours for hours, row in saved_half_days.items() if (registration_id, row.id) in attendances)
 
     return HalfDaysDetail(
         event=event,
         half_days=half_days,
         begun=tuple(half_day for half_day in half_days if half_day.has_begun(event.starts_at, now)),
-        is_recorded=bool(rows),
+        is_recorded=bool(saved_half_days),
         people=people,
         attended={row.id: get_attended(row.id) if row.state is RegistrationState.PRESENT else () for row in people},
     )

@@ -18,7 +18,8 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.events import load_registration_rows, load_zone_and_currency
+from secretariat.features.events.queries.events import load_zone_and_currency
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import RegistrationState, can_promote_waiting
@@ -89,7 +90,16 @@ def load_directory_index(session: Session) -> DirectoryIndex:
     firms = {}
     for id_, name, short_name, email, website, extra in session.execute(firms_query):
         other = get_other_identities(id_, extra)
-        firms[id_] = IndexedFirm(id_, name, short_name, email, other.former_names, other.emails, other.numbers, website)
+        firms[id_] = IndexedFirm(
+            id_,
+            name,
+            short_name=short_name,
+            email=email,
+            former_names=other.former_names,
+            other_emails=other.emails,
+            numbers=other.numbers,
+            website=website,
+        )
 
     people_query = (
         select(Party.id, Party.name, Party.email, Party.civility, Party.extra)
@@ -291,7 +301,7 @@ def _build_registration_snapshot(
         price_source=stored.price_source,
         listed_state=stored.listed_state,
         listed_at=stored.listed_at,
-        is_erased=bool(stored.ticket) and not stored.folded_name,
+        is_erased=bool(stored.ticket) and not stored.folded_name,  # erasure empties the name key, and keeps the ticket
         paid=row.paid,
         at_bank=at_bank,
         by_ticket=by_ticket,

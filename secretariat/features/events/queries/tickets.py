@@ -84,7 +84,8 @@ def load_registration_price_category(
     session: Session, row: Registration, event: Event, prices: EventPrices
 ) -> ParticipantPriceCategory:
     """Return the best price category (member, late or guest) of a participant or their organisation."""
-    return load_place_price_categories(session, [row], event, prices)[0]
+    (category,) = load_place_price_categories(session, [row], event, prices)
+    return category
 
 
 def load_place_price_categories(

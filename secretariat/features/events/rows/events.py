@@ -8,8 +8,6 @@ from datetime import date, datetime
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize, search_key
 from secretariat.features.association.rules import Territory
 from secretariat.features.events.rules.events import (
@@ -294,7 +292,7 @@ class RegistrationResult:
 
     name: str
     state: RegistrationState
-    rank: int = 0
+    rank: int = 0  # from 1 on the waiting list, otherwise 0
     promoted: tuple[PromotedParticipant, ...] = ()
     is_member: bool = False
     is_late: bool = False
@@ -416,15 +414,3 @@ class RegistrationBalanceRow:
     held_on: date
     left: Decimal
     currency: str
-
-
-def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
-    """Format the amount owed or to refund on a registration, naming the person and the event."""
-    values = {
-        "amount": format_money(abs(registration.left), registration.currency),
-        "name": registration.name,
-        "title": registration.title,
-    }
-    if registration.left > 0:
-        return _("{name} owes {amount} for “{title}”", **values)
-    return _("{amount} to refund to {name} for “{title}”", **values)

@@ -1,4 +1,4 @@
-"""Define the event enums and the rules on capacity, waiting list and status."""
+"""Define the enums of events, and the rules on their kinds, times, capacity and status."""
 
 from __future__ import annotations
 
@@ -62,10 +62,6 @@ class EventState(enum.StrEnum):
     CANCELLED = "cancelled"
 
 
-CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
-"""States of an event that will not take place as announced."""
-
-
 class EventStatus(enum.StrEnum):
     """List the statuses of an event at a given time, computed from its state, hours and capacity."""
 
@@ -91,18 +87,30 @@ class RegistrationState(TextChoices):
     EXCUSED = "excused", N_("Excused")
 
 
+class PlaceStanding(TextChoices):
+    """List what a message can tell a participant about their place."""
+
+    CONFIRMED = "confirmed", N_("Place confirmed")
+    WAITING = "waiting", N_("On the waiting list")
+    NO_PLACE = "no_place", N_("No place")
+
+
 class NonexistentTimeError(UserError):
     """Raised for a local time that is skipped when the clocks go forward."""
 
+
+# States of an event that will not take place as announced.
+CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
+# States in which an event is not counted in its season.
+NOT_COUNTED = frozenset({EventState.DRAFT, EventState.CANCELLED, EventState.POSTPONED})
+TAKES_REGISTRATIONS = frozenset({EventState.DRAFT, EventState.OPEN, EventState.POSTPONED})
 
 # States that count against the capacity.
 OCCUPYING_STATES = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED, RegistrationState.PRESENT})
 # A participant who did not cancel in time still owes the price.
 CHARGED_STATES = OCCUPYING_STATES | {RegistrationState.ABSENT}
+# States of somebody who has a place and has not arrived yet.
 EXPECTED = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED})
-# States in which an event is not counted in its season.
-NOT_COUNTED = frozenset({EventState.DRAFT, EventState.CANCELLED, EventState.POSTPONED})
-TAKES_REGISTRATIONS = frozenset({EventState.DRAFT, EventState.OPEN, EventState.POSTPONED})
 
 CLUB_KINDS = frozenset(
     {
@@ -132,12 +140,34 @@ _STATUS_BY_STATE = {
 }
 
 
-class PlaceStanding(TextChoices):
-    """List what a message can tell a participant about their place."""
-
-    CONFIRMED = "confirmed", N_("Place confirmed")
-    WAITING = "waiting", N_("On the waiting list")
-    NO_PLACE = "no_place", N_("No place")
+# The built-in kind that is stored on an event of a custom kind, by family.
+DEFAULT_KIND_BY_GROUP = {
+    EventGroup.GATHERING: EventKind.OTHER,
+    EventGroup.TRAINING: EventKind.TRAINING,
+    EventGroup.CLUB: EventKind.CLUB,
+    EventGroup.BODY: EventKind.COMMISSION,
+}
+_CUSTOM_PREFIX = "own-"
+PLURALS = {
+    EventKind.REHEARSAL: N_("Rehearsals and practices"),
+    EventKind.PERFORMANCE: N_("Concerts and shows"),
+    EventKind.COMPETITION: N_("Competitions"),
+    EventKind.COURSE: N_("Short courses"),
+    EventKind.OUTING: N_("Outings"),
+    EventKind.PARTY: N_("Meals and parties"),
+    EventKind.BREAKFAST: N_("Breakfasts"),
+    EventKind.AFTERWORK: N_("After-works"),
+    EventKind.CONFERENCE: N_("Conferences"),
+    EventKind.TRAINING: N_("Courses"),
+    EventKind.WORKSHOP: N_("Workshops"),
+    EventKind.CLUB: N_("Clubs"),
+    EventKind.COMMISSION: N_("Commissions"),
+    EventKind.FAIR: N_("Fairs"),
+    EventKind.VISIT: N_("Visits"),
+    EventKind.WEBINAR: N_("Webinars"),
+    EventKind.OTHER: N_("Other gatherings"),
+}
+_BUILT_IN_KINDS = {kind.value: kind for kind in EventKind}
 
 
 def get_place_standing(state: RegistrationState, *, is_over: bool = False) -> PlaceStanding:
@@ -161,6 +191,24 @@ def is_kind_suited(kind: EventKind, member_kind: MemberKind) -> bool:
     if kind in CLUB_KINDS:
         return member_kind.has_persons
     return member_kind.has_organisations
+
+
+def format_kind_plural(key: str, name: str) -> str:
+    """Return the plural label of a built-in event kind; empty for a renamed or custom kind."""
+    kind = _BUILT_IN_KINDS.get(key)
+    if kind is None or name != _(kind.label):
+        return ""
+    return _(PLURALS[kind])
+
+
+def build_kind_key(kind: EventKind, kind_id: int | None) -> str:
+    """Build the unique key of an event kind: ``breakfast`` if built in, ``own-3`` if custom."""
+    return kind.value if kind_id is None else f"{_CUSTOM_PREFIX}{kind_id}"
+
+
+def parse_custom_kind_id(key: str) -> int | None:
+    """Return the row id in the key of a custom event kind, or None for a built-in kind."""
+    return int(key.removeprefix(_CUSTOM_PREFIX)) if key.startswith(_CUSTOM_PREFIX) else None
 
 
 def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
@@ -219,51 +267,3 @@ def compute_event_status(
     if capacity is not None and taken_count >= capacity:
         return EventStatus.FULL
     return EventStatus.OPEN
-
-
-# The built-in kind that is stored on an event of a custom kind, by family.
-DEFAULT_KIND_BY_GROUP = {
-    EventGroup.GATHERING: EventKind.OTHER,
-    EventGroup.TRAINING: EventKind.TRAINING,
-    EventGroup.CLUB: EventKind.CLUB,
-    EventGroup.BODY: EventKind.COMMISSION,
-}
-_CUSTOM_PREFIX = "own-"
-PLURALS = {
-    EventKind.REHEARSAL: N_("Rehearsals and practices"),
-    EventKind.PERFORMANCE: N_("Concerts and shows"),
-    EventKind.COMPETITION: N_("Competitions"),
-    EventKind.COURSE: N_("Short courses"),
-    EventKind.OUTING: N_("Outings"),
-    EventKind.PARTY: N_("Meals and parties"),
-    EventKind.BREAKFAST: N_("Breakfasts"),
-    EventKind.AFTERWORK: N_("After-works"),
-    EventKind.CONFERENCE: N_("Conferences"),
-    EventKind.TRAINING: N_("Courses"),
-    EventKind.WORKSHOP: N_("Workshops"),
-    EventKind.CLUB: N_("Clubs"),
-    EventKind.COMMISSION: N_("Commissions"),
-    EventKind.FAIR: N_("Fairs"),
-    EventKind.VISIT: N_("Visits"),
-    EventKind.WEBINAR: N_("Webinars"),
-    EventKind.OTHER: N_("Other gatherings"),
-}
-_BUILT_IN_KINDS = {kind.value: kind for kind in EventKind}
-
-
-def format_kind_plural(key: str, name: str) -> str:
-    """Return the plural label of a built-in event kind; empty for a renamed or custom kind."""
-    kind = _BUILT_IN_KINDS.get(key)
-    if kind is None or name != _(kind.label):
-        return ""
-    return _(PLURALS[kind])
-
-
-def build_kind_key(kind: EventKind, kind_id: int | None) -> str:
-    """Build the unique key of an event kind: ``breakfast`` if built in, ``own-3`` if custom."""
-    return kind.value if kind_id is None else f"{_CUSTOM_PREFIX}{kind_id}"
-
-
-def parse_custom_kind_id(key: str) -> int | None:
-    """Return the row id in the key of a custom event kind, or None for a built-in kind."""
-    return int(key.removeprefix(_CUSTOM_PREFIX)) if key.startswith(_CUSTOM_PREFIX) else None

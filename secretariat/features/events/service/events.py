@@ -43,24 +43,28 @@ from secretariat.features.events.models import (
 )
 from secretariat.features.events.queries.attendance_list import load_attendance_list
 from secretariat.features.events.queries.check_in_card_lookup import find_card_holder
+from secretariat.features.events.queries.event_kinds import load_event_kinds
 from secretariat.features.events.queries.events import (
     count_year_events,
-    fuzzy_search_participants,
-    load_attendee_counts,
     load_committee_events,
     load_event_detail,
-    load_event_kinds,
     load_event_row,
     load_event_rows,
-    load_registration_rows,
-    load_registration_states,
-    load_venues,
     load_zone_and_currency,
+)
+from secretariat.features.events.queries.half_days import load_half_days_to_sign
+from secretariat.features.events.queries.participant_search import (
+    fuzzy_search_participants,
     search_participants,
     search_participants_by_details,
 )
-from secretariat.features.events.queries.half_days import load_half_days_to_sign
+from secretariat.features.events.queries.registrations import (
+    load_attendee_counts,
+    load_registration_rows,
+    load_registration_states,
+)
 from secretariat.features.events.queries.tickets import load_event_prices, load_registrations_to_refund
+from secretariat.features.events.queries.venues import load_venues
 from secretariat.features.events.rows.events import (
     EventCardHolder,
     EventDefaults,

@@ -20,19 +20,19 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance, Registration
 from secretariat.features.events.queries.attendance_list import load_attendance_list
-from secretariat.features.events.queries.events import (
-    find_member_organisation_id,
-    find_participant_phone,
-    is_member,
-    load_registration_rows,
-    load_registration_states,
-    load_waiting_list_ids,
-)
 from secretariat.features.events.queries.half_days import (
     find_checkin_half_day,
     load_half_day_attendances,
     load_half_days,
     load_half_days_detail,
+)
+from secretariat.features.events.queries.participant_search import find_member_organisation_id
+from secretariat.features.events.queries.registrations import (
+    find_participant_phone,
+    is_member,
+    load_registration_rows,
+    load_registration_states,
+    load_waiting_list_ids,
 )
 from secretariat.features.events.queries.tickets import (
     AmountLeft,

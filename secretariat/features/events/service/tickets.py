@@ -26,8 +26,9 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.models import Event, EventOption, Registration
 from secretariat.features.events.queries.event_members import load_event_members
-from secretariat.features.events.queries.events import load_registration_rows, load_zone_and_currency
+from secretariat.features.events.queries.events import load_zone_and_currency
 from secretariat.features.events.queries.participant_import import load_directory_index
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.queries.tickets import (
     late_pay_as_guests,
     load_event_prices,

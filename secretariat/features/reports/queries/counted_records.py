@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import load_association, load_time_zone
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.events import load_event_kinds
+from secretariat.features.events.queries.event_kinds import load_event_kinds
 from secretariat.features.events.rules.events import (
     NOT_COUNTED,
     EventState,

@@ -21,9 +21,9 @@ from secretariat.core.routes import EventRoute
 from secretariat.db.store import Store
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
-from secretariat.features.events.import_warnings import format_wrong_event_warning
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.text import format_wrong_event_warning
 from secretariat.features.events.ui.participant_actions import build_caterer_list, build_participant_list
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.participant_import.preview import ParticipantPreviewTable

@@ -21,7 +21,6 @@ from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
-from secretariat.features.events.import_warnings import format_import_warnings
 from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
@@ -37,6 +36,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportStep,
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_pasted_cells
+from secretariat.features.events.text import format_import_warnings
 from secretariat.features.events.ui.participant_import.preview import (
     EventCapacityCard,
     ParticipantCandidatesPane,

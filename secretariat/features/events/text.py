@@ -1,10 +1,23 @@
-"""Format what the user should check before importing a list of participants."""
+"""Format the sentences about tickets that several screens and commands share."""
 
 from __future__ import annotations
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_long_date
+from secretariat.core.locale_formatting import format_long_date, format_money
+from secretariat.features.events.rows.events import RegistrationBalanceRow
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
+
+
+def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
+    """Format the amount owed or to refund on a registration, naming the person and the event."""
+    values = {
+        "amount": format_money(abs(registration.left), registration.currency),
+        "name": registration.name,
+        "title": registration.title,
+    }
+    if registration.left > 0:
+        return _("{name} owes {amount} for “{title}”", **values)
+    return _("{amount} to refund to {name} for “{title}”", **values)
 
 
 def format_import_warnings(preview: ParticipantImportDetail) -> str:

@@ -1,0 +1,183 @@
+"""Load the registrations of an event, and what is known of a participant."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.text_normalization import (
+    search_key,
+)
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.event_members import load_event_members
+from secretariat.features.events.queries.tickets import (
+    AmountLeft,
+    load_amounts_left,
+    load_registration_payments,
+)
+from secretariat.features.events.rows.events import (
+    AttendeeCount,
+    RegistrationRow,
+)
+from secretariat.features.events.rules.events import (
+    RegistrationState,
+)
+from secretariat.features.events.rules.tickets import ZERO
+from secretariat.features.ledger.models import Receivable
+from secretariat.features.ledger.queries.invoices import load_invoiced_receivable_ids
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.rules.members import Gender, infer_gender
+
+
+def load_attendee_counts(session: Session, event_ids: Iterable[int]) -> tuple[AttendeeCount, ...]:
+    """Count how many of the given events each person attended, most frequent first.
+
+    Guests are identified by name.
+    """
+    query = select(Registration).where(
+        Registration.event_id.in_(list(event_ids)), Registration.state == RegistrationState.PRESENT
+    )
+
+    attendees: dict[int | str, AttendeeCount] = {}
+    for row in session.scalars(query.order_by(Registration.id)):
+        key = row.person_id or row.folded_name
+        earlier_count = attendees[key].count if key in attendees else 0
+        attendees[key] = copy_fields(AttendeeCount, row, count=earlier_count + 1)
+    return tuple(sorted(attendees.values(), key=lambda attendee: (-attendee.count, attendee.name)))
+
+
+def load_registration_rows(
+    session: Session, event_id: int, *, now: datetime | None = None
+) -> tuple[RegistrationRow, ...]:
+    """Load an event's registrations, including cancelled ones, sorted by name.
+
+    ``now`` tells whether the event is over, and so whether its waiting list is owed a refund.
+    """
+    query = (
+        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at)
+        .join(Event, Event.id == Registration.event_id)
+        .outerjoin(Party, Party.id == Registration.person_id)
+        .where(Registration.event_id == event_id)
+        .order_by(Registration.folded_name, Registration.id)
+    )
+    records = session.execute(query).all()
+    if not records:
+        return ()
+
+    zone = ZoneInfo(records[0].time_zone)
+    numbers = _load_member_numbers(session, event_id, records[0].starts_at.astimezone(zone).date())
+
+    # The book is read only if some place has a receivable.
+    has_money = any(record.Registration.receivable_id for record in records)
+    of_event = Registration.event_id == event_id
+    payments = load_registration_payments(session, of_event) if has_money else {}
+    amounts_left = load_amounts_left(session, of_event, now=now) if has_money else {}
+    debtor_names = _load_debtor_names(session, event_id) if has_money else {}
+    invoiced_ids = load_invoiced_receivable_ids(session, list(debtor_names))
+
+    rows = []
+    for row, civility, sort_key, _time_zone, _starts_at in records:
+        left = amounts_left.get(row.id, AmountLeft())
+        debtor_name = "" if row.receivable_id is None else debtor_names.get(row.receivable_id, "")
+        rows.append(
+            RegistrationRow(
+                id=row.id,
+                version=row.version,
+                event_id=row.event_id,
+                person_id=row.person_id,
+                organisation_id=row.organisation_id,
+                name=row.name,
+                organisation_name=row.organisation_name,
+                email=row.email,
+                state=row.state,
+                registered_at=row.registered_at.astimezone(zone),
+                arrived_at=row.arrived_at.astimezone(zone) if row.arrived_at else None,
+                price=row.price,
+                note=row.note,
+                is_walk_in=row.is_walk_in,
+                is_feminine=infer_gender(civility or "") is Gender.WOMAN,
+                member_number=numbers.get(row.organisation_id, numbers.get(row.person_id, "")),
+                search_key=search_key(row.name, row.organisation_name),
+                sort_key=sort_key or "",
+                channel=row.channel,
+                ticket=row.ticket,
+                tariff=row.tariff,
+                debtor_name=debtor_name or row.name,
+                is_invoiced=row.receivable_id in invoiced_ids,
+                options=tuple((row.options or {}).items()),
+                receivable_id=row.receivable_id,
+                payments=tuple(payments.get(row.id, ())),
+                paid=sum((payment.amount for payment in payments.get(row.id, ())), ZERO),
+                left=left.balance,
+                held=left.held,
+            )
+        )
+    return tuple(rows)
+
+
+def _load_debtor_names(session: Session, event_id: int) -> dict[int, str]:
+    """Load by receivable id the name of whoever is charged for each place of an event."""
+    query = (
+        select(Receivable.id, Receivable.counterparty, Party.name)
+        .join(Registration, Registration.receivable_id == Receivable.id)
+        .outerjoin(Party, Party.id == Receivable.party_id)
+        .where(Registration.event_id == event_id)
+    )
+    return {row.id: row.name or row.counterparty for row in session.execute(query)}
+
+
+def load_registration_states(session: Session, event_id: int) -> list[RegistrationState]:
+    """Load the states of all registrations of an event, in order of registration."""
+    query = select(Registration.state).where(Registration.event_id == event_id)
+    return list(session.scalars(query.order_by(Registration.registered_at, Registration.id)))
+
+
+def load_waiting_list_ids(session: Session, event_id: int) -> list[int]:
+    """Load the registration ids on an event's waiting list, oldest first."""
+    query = (
+        select(Registration.id)
+        .where(Registration.event_id == event_id, Registration.state == RegistrationState.WAITING)
+        .order_by(Registration.registered_at, Registration.id)
+    )
+    return list(session.scalars(query))
+
+
+def is_member(session: Session, row: Registration) -> bool:
+    """Return whether a participant, or their organisation, is listed as a member at the event."""
+    day = session.get_one(Event, row.event_id).first_day
+    return bool(load_event_members(session, day, (row.organisation_id, row.person_id), with_later_arrivals=True))
+
+
+def find_participant_phone(session: Session, row: Registration) -> str:
+    """Return a participant's phone number, or else the organisation's; empty if none is known."""
+    numbers: list[str] = []
+    if row.person_id is not None:
+        person = session.get_one(Party, row.person_id)
+        query = select(Contact.phone).where(
+            Contact.person_id == row.person_id, Contact.organisation_id == row.organisation_id, Contact.until.is_(None)
+        )
+        numbers += [person.mobile, *session.scalars(query), person.phone]
+    if row.organisation_id is not None:
+        numbers.append(session.get_one(Party, row.organisation_id).phone)
+    return next(filter(None, numbers), "")
+
+
+def _load_member_numbers(session: Session, event_id: int, on: date) -> dict[int | None, str]:
+    """Load by party id the number of the registered parties that are listed as members on a date."""
+    query = (
+        select(Membership.party_id, Membership.number)
+        .join(
+            Registration,
+            or_(Registration.organisation_id == Membership.party_id, Registration.person_id == Membership.party_id),
+        )
+        .where(Registration.event_id == event_id)
+        .order_by(Membership.id)
+    )
+    numbers = {row.party_id: row.number for row in session.execute(query)}
+    members = load_event_members(session, on, numbers, with_later_arrivals=True)
+    return {party_id: numbers[party_id] for party_id in members}
