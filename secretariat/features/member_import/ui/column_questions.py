@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout, QSizePolicy, QWidget
 from secretariat.core.i18n import _
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
 from secretariat.features.member_import.rows import ImportReport
-from secretariat.features.member_import.ui.import_questions import ImportChoiceRow
+from secretariat.features.member_import.ui.question_rows import ImportChoiceRow
 from secretariat.ui.widgets.basic_controls import clear_layout, column, label, show_added_widgets, wrap_layout
 from secretariat.ui.widgets.layout_containers import Panel
 

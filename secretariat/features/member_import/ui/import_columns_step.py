@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import islice
-from typing import Any
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
@@ -45,6 +44,17 @@ _ORGANISATION_ROLES = (
 _ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
 _DELIMITERS = (";", ",", "\t", "|")
 _ENCODING_LABELS = {"utf-8": "UTF-8", "utf-8-sig": "UTF-8", "cp1252": "Windows-1252", "cp850": "DOS (cp850)"}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListReadOptions:
+    """Say how to read a file, as ``MemberImportService.read_source`` takes it. What is None is detected."""
+
+    encoding: str | None = None
+    delimiter: str | None = None
+    sheet: str | None = None
+    has_header: bool | None = None
+    joins_sheets: bool = False
 
 
 def _build_custom_key(name: str) -> str:
@@ -189,14 +199,14 @@ class ImportColumnsStep(QWidget):
         self.has_header.setChecked(table.has_header)
         self.has_header.setVisible(table.format != "vcard")
 
-    def read_options(self) -> dict[str, Any]:
-        """Return the chosen encoding, delimiter, worksheet and header flag, as keyword arguments."""
-        return {
-            "encoding": self.encoding.value() or None,
-            "delimiter": self.delimiter.value() or None,
-            "sheet": self.worksheet.value() or None,
-            "has_header": self.has_header.isChecked(),
-        }
+    def read_options(self) -> ListReadOptions:
+        """Return the chosen encoding, delimiter, worksheet and header flag."""
+        return ListReadOptions(
+            encoding=self.encoding.value() or None,
+            delimiter=self.delimiter.value() or None,
+            sheet=self.worksheet.value() or None,
+            has_header=self.has_header.isChecked(),
+        )
 
     def mapping(self) -> MemberColumnMapping:
         """Return the current mapping of columns to member fields."""

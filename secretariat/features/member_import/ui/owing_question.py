@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout, QSizePolicy
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.member_import.rows import ImportReport, ListedDebt
-from secretariat.features.member_import.ui.import_questions import ImportChoiceRow
+from secretariat.features.member_import.ui.question_rows import ImportChoiceRow
 from secretariat.ui.widgets.basic_controls import column, label, wrap_layout
 from secretariat.ui.widgets.layout_containers import Panel
 
@@ -103,7 +103,7 @@ class ImportOwingQuestion(Panel):
         """Return the keys of the lines that still owe, or None unless the user said that some have paid."""
         return frozenset(self._ticked_keys) if self.everybody.answer.value() is False else None
 
-    def restore(self, line_keys: list[int] | None) -> None:
+    def restore(self, line_keys: frozenset[int] | None) -> None:
         """Put back an earlier :meth:`answer`; None leaves the question open."""
         self._debts = ()
         self._ticked_keys = set(line_keys or ())

@@ -24,7 +24,7 @@ from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.member_import.rows import LineStatus, MemberImportAction
-from secretariat.features.member_import.ui.import_review import format_line_outcome
+from secretariat.features.member_import.ui.review_table import format_line_outcome
 from secretariat.features.member_import.ui.shared.import_wizard import (
     COLUMNS,
     FILE,
@@ -430,7 +430,7 @@ def test_a_second_contact_is_added_and_leaves_nothing_to_check(
     review = wizard.review_step
     assert review.model.rows[1].line.handling == "Contact ajouté"
     assert review.chips.chip("unchanged").isHidden()
-    assert wizard.save.isHidden()
+    assert wizard.save_button.isHidden()
     wizard.reject()
 
 
@@ -443,7 +443,7 @@ def test_the_report_can_be_saved(
     _choose_field(wizard, 0, "name")
     wizard.check_lines()
     context.runner.wait_idle()
-    wizard.save.click()
+    wizard.save_button.click()
     context.runner.wait_idle()
     lines = target.read_text(encoding="utf-8-sig").splitlines()
     assert len(lines) == 4
@@ -720,9 +720,9 @@ def test_list_that_looks_like_a_statement_can_be_imported_anyway(
 ) -> None:
     file = csv_file(tmp_path / "a.csv", (("Date", "Nom", "Solde"), ("02/01/2026", "Tannerie du Port", "30")))
     wizard = _open_wizard(qtbot, window, context, file)
-    assert ("relevé" in wizard.suggestion.text.text(), wizard.anyway.isVisible()) == (True, True)
+    assert ("relevé" in wizard.suggestion.text.text(), wizard.anyway_button.isVisible()) == (True, True)
     assert_no_cut_text(wizard)
-    wizard.anyway.click()
+    wizard.anyway_button.click()
     context.runner.wait_idle()
     assert [row.line.name for row in wizard.review_step.model.rows] == ["Tannerie du Port"]
     assert not wizard.suggestion.isVisible()

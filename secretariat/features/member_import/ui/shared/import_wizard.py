@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TypeVar
 
-from PySide6.QtCore import QSize, Signal
+from PySide6.QtCore import QSize
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QGuiApplication, QKeySequence, QShortcut
 from PySide6.QtWidgets import QPushButton, QStackedWidget, QWidget
 
@@ -18,58 +19,32 @@ from secretariat.core.routes import BankLinesRoute, MembersRoute
 from secretariat.features.member_import.commands import ImportMembers, MemberImportSource
 from secretariat.features.member_import.errors import NotMemberListError, TicketListError
 from secretariat.features.member_import.rows import ImportReport, MemberImportAction
-from secretariat.features.member_import.ui.import_columns_step import ImportColumnsStep
+from secretariat.features.member_import.ui.choices_draft import ImportChoicesDraft
+from secretariat.features.member_import.ui.import_columns_step import ImportColumnsStep, ListReadOptions
+from secretariat.features.member_import.ui.import_file_step import MemberImportFileStep
 from secretariat.features.member_import.ui.import_review import ImportReviewStep
 from secretariat.formats.pasted_list_to_tsv import convert_pasted_list
 from secretariat.formats.table_reader import STATEMENT_NOT_LIST_MESSAGE
 from secretariat.hookspecs.window import TICKET_FILE_DIALOGS
-from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
+from secretariat.ui.widgets.basic_controls import button, divider_line, fill_layout, label
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
-FILE, COLUMNS, REVIEW = range(3)
+FILE, COLUMNS, REVIEW = range(3)  # the pages of ``MemberImportWizard.steps``
 _SIZE = QSize(1224, 720)
-_OWING_KEY = "owing"
-_TABLE_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
+_LIST_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods *.vcf"
+_Result = TypeVar("_Result")
 
 
-def build_import_file_filters(*, only_tables: bool = False) -> tuple[tuple[str, str], ...]:
-    """Return ``(label, pattern)`` file dialog filters for member lists or, with ``only_tables``, reports."""
-    if only_tables:
-        return ((_("CSV for spreadsheets"), "*.csv"), (_("Excel workbook"), "*.xlsx"), (_("OpenDocument"), "*.ods"))
-    return ((_("Lists of members"), f"{_TABLE_PATTERNS} *.vcf"), (_("All files"), "*"))
+class _OtherScreen(enum.Enum):
+    """Enumerate where a file that is not a list of members can be imported instead."""
 
-
-class MemberImportFileStep(QWidget):
-    """Invite the user to choose, drop or paste the list of members."""
-
-    choose_requested = Signal()
-    paste_requested = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.button = button(_("Choose a file…"), "primary", icon="folder", on=self.choose_requested.emit)
-        paste = button(_("Paste copied cells"), icon="table", tip="Ctrl+V", on=self.paste_requested.emit)
-        invitation = EmptyState(
-            "upload",
-            _("Drop your list of members here"),
-            _("Excel, OpenDocument, CSV or vCard. You will see a preview before the import."),
-            [self.button, paste],
-            tone="info",
-        )
-        invitation.setFixedWidth(theme.current().px(520))
-
-        drop_zone = Panel("soft", margins=(24,))
-        drop_zone.add(None)
-        drop_zone.add(row(None, invitation, None))
-        drop_zone.add(None)
-        self.setLayout(column((drop_zone, 1), spacing=0, margins=(0, 12, 0, 0)))
+    BANK = enum.auto()
+    EVENT = enum.auto()
 
 
 def read_clipboard_table() -> bytes:
@@ -115,20 +90,21 @@ class MemberImportWizard(ModalDialog):
         self._payers = payers
         self.source: MemberImportSource | None = None
         self.job: Job | None = None
-        self._path: Path | bytes | None = None
+        """The job in progress. Meanwhile no other one starts, and closing the dialog only cancels it."""
+        self._file_or_cells: Path | bytes | None = None
         self._shown_notes: tuple[str, ...] = ()
         self._line_choices: Mapping[int, MemberImportAction] = {}
         self._pending_preview: Callable[[Progress], ImportReport] | None = None
         self._is_kind_unknown = False
-        self._are_tickets = False
+        self._suggested_screen = _OtherScreen.BANK
         self.setAcceptDrops(True)
 
         self.problem = ResultStrip("bad")
         self.suggestion = ResultStrip("warn")
-        self.elsewhere = button("", on=self._import_elsewhere)
-        self.anyway = button(_("Import as members anyway"), on=self._read_anyway)
-        self.suggestion.add_action(self.elsewhere)
-        self.suggestion.add_action(self.anyway)
+        self.elsewhere_button = button("", on=lambda: self._hand_over(self._suggested_screen))
+        self.anyway_button = button(_("Import as members anyway"), on=self._read_anyway)
+        self.suggestion.add_action(self.elsewhere_button)
+        self.suggestion.add_action(self.anyway_button)
 
         self.file_step = MemberImportFileStep()
         self.columns_step = ImportColumnsStep()
@@ -141,8 +117,8 @@ class MemberImportWizard(ModalDialog):
 
         self.progress = JobProgressBar()
         self.footer.insertWidget(0, self.progress, 1)
-        self.save = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
-        self.footer.insertWidget(0, self.save)
+        self.save_button = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
+        self.footer.insertWidget(0, self.save_button)
         self.undecided_label = label("", "small", tone="warn", wrap=True)
         self.footer.addWidget(self.undecided_label)
         self.back = self.add_button(_("Back"), icon="left")
@@ -178,7 +154,8 @@ class MemberImportWizard(ModalDialog):
 
     def choose_file(self) -> None:
         """Ask for the file of members."""
-        chosen = self.context.ask_open(self, _("Choose the file of members"), build_import_file_filters())
+        filters = ((_("Lists of members"), _LIST_PATTERNS), (_("All files"), "*"))
+        chosen = self.context.ask_open(self, _("Choose the file of members"), filters)
         if chosen is not None:
             self.read(chosen)
 
@@ -191,25 +168,48 @@ class MemberImportWizard(ModalDialog):
                 "bad", _("There is nothing to paste. First copy the cells of your list, including the headers.")
             )
 
-    def read(self, path: Path | bytes, *, is_kind_unknown: bool = False) -> None:
+    def read(self, file_or_cells: Path | bytes, *, is_kind_unknown: bool = False) -> None:
         """Read a file or pasted cells in the background and preview the import. Errors appear in the dialog."""
         self._is_kind_unknown = is_kind_unknown
-        self._read_source(path, self._on_source_read)
+        self._file_or_cells = file_or_cells
+        self._read_source(ListReadOptions(), self._on_source_read, anyway=False)
 
-    def _read_source(self, path: Path | bytes, on_done: Callable[[MemberImportSource], None], **options: Any) -> None:
-        self._path = path
-        imports = self._import_service()
-        options = options | {"payers": self._payers}
-        title = _("Reading “{file}”", file=path.name) if isinstance(path, Path) else _("Reading the copied cells")
-        self._run_job(lambda progress: imports.read_source(path, progress=progress, **options), on_done, title)
+    def _read_source(
+        self, options: ListReadOptions, on_done: Callable[[MemberImportSource], None], *, anyway: bool
+    ) -> None:
+        """Read the last file or cells, if any. With ``anyway``, take them even if they look like another list."""
+        file_or_cells = self._file_or_cells
+        if file_or_cells is None:
+            return
+        imports = self.context.opened.imports
+
+        def read(progress: Progress) -> MemberImportSource:
+            return imports.read_source(
+                file_or_cells,
+                encoding=options.encoding,
+                delimiter=options.delimiter,
+                sheet=options.sheet,
+                has_header=options.has_header,
+                joins_sheets=options.joins_sheets,
+                payers=self._payers,
+                anyway=anyway,
+                progress=progress,
+            )
+
+        if isinstance(file_or_cells, Path):
+            title = _("Reading “{file}”", file=file_or_cells.name)
+        else:
+            title = _("Reading the copied cells")
+        self._run_job(read, on_done, title)
 
     def _on_source_read(self, source: MemberImportSource) -> None:
         """Restore drafted choices and go to the review. Stay on the columns step if no column gives a name."""
         self._show_columns(source)
-        self.job = None
-        draft = dict(self.context.drafts.get(self._draft_name) or {})
-        self.review_step.owing.restore(draft.pop(_OWING_KEY, None))
-        self._line_choices = {int(line): MemberImportAction(choice) for line, choice in draft.items()}
+        self._release_job()
+
+        draft = ImportChoicesDraft.from_stored(self.context.drafts.get(self._draft_name) or {})
+        self.review_step.owing.restore(draft.owing)
+        self._line_choices = draft.actions
         self.check_lines(self._line_choices)
 
     @property
@@ -218,11 +218,8 @@ class MemberImportWizard(ModalDialog):
         return f"import:{self.source.digest}:{self.source.table.sheet}" if self.source is not None else ""
 
     def _save_choices_draft(self) -> None:
-        chosen = self.review_step.choices()
-        draft: dict[str, object] = {str(line): str(choice) for line, choice in chosen.items()}
-        if (owing := self.review_step.owing.answer()) is not None:
-            draft[_OWING_KEY] = sorted(owing)
-        self.context.drafts.save(self._draft_name, draft)
+        draft = ImportChoicesDraft(actions=self.review_step.choices(), owing=self.review_step.owing.answer())
+        self.context.drafts.save(self._draft_name, draft.to_stored())
         self._refresh()
 
     def _show_columns(self, source: MemberImportSource) -> None:
@@ -233,19 +230,19 @@ class MemberImportWizard(ModalDialog):
         self._show_step(COLUMNS)
 
     def _read_again(self) -> None:
-        if self._path is not None:
-            self._read_source(self._path, self._show_columns, anyway=True, **self.columns_step.read_options())
+        self._read_source(self.columns_step.read_options(), self._show_columns, anyway=True)
 
     def _switch_sheets(self) -> None:
         """Read the sheets that have the same columns as one list, or go back to one sheet."""
-        if self._path is not None and self.source is not None:
-            options = {"sheet": self.source.table.sheet, "joins_sheets": self.source.sheet_column is None}
-            self._read_source(self._path, self._on_source_read, anyway=True, **options)
+        if self.source is not None:
+            options = ListReadOptions(sheet=self.source.table.sheet, joins_sheets=self.source.sheet_column is None)
+            self._read_source(options, self._on_source_read, anyway=True)
 
     def _bind_preview(self, choices: Mapping[int, MemberImportAction] | None) -> Callable[[Progress], ImportReport]:
         """Return the job that previews what « Importer » would do now, so without the undecided lines."""
+        assert self.source is not None
         return partial(
-            self._import_service().preview,
+            self.context.opened.imports.preview,
             self.source,
             self.columns_step.mapping(),
             choices,
@@ -303,14 +300,14 @@ class MemberImportWizard(ModalDialog):
         self.check_lines(self.review_step.choices())
 
     def _import_after_preview(self, report: ImportReport) -> None:
-        self.job = None
+        self._release_job()
         self._show_report(report, self.review_step.choices(), keeps_place=True)
         self.run_import()
 
     def run_import(self) -> None:
         """Import the members as one undoable action, skipping undecided lines."""
         source = self.source
-        imports = self._import_service()
+        imports = self.context.opened.imports
         if source is None:
             return
         if problem := self.review_step.focus_problem():
@@ -374,9 +371,8 @@ class MemberImportWizard(ModalDialog):
             return
 
         name = _("Import report – {file}", file=Path(report.file_name).stem)
-        target = self.context.ask_save(
-            self, _("Save the report"), f"{for_document(name)}.csv", build_import_file_filters(only_tables=True)
-        )
+        filters = ((_("CSV for spreadsheets"), "*.csv"), (_("Excel workbook"), "*.xlsx"), (_("OpenDocument"), "*.ods"))
+        target = self.context.ask_save(self, _("Save the report"), f"{for_document(name)}.csv", filters)
         if target is not None:
             act(
                 self.context,
@@ -389,13 +385,58 @@ class MemberImportWizard(ModalDialog):
     def _on_report_saved(self, path: Path) -> None:
         self.problem.set_result("ok", _("The report was saved: {file}", file=path.name))
 
+    # Files that are not lists of members
+
+    def _on_error(self, error: UserError) -> None:
+        """Show why a job was refused, or deal with a file that belongs to another screen."""
+        if isinstance(error, NotMemberListError):
+            self._on_other_list(error)
+        elif _is_statement_format_error(error) and self._can_hand_over(_OtherScreen.BANK):
+            self._hand_over(_OtherScreen.BANK)
+        else:
+            self.problem.set_result("bad", str(error))
+
+    def _on_other_list(self, error: NotMemberListError) -> None:
+        """Suggest the screen for a table of tickets or bank lines, or go there if the user did not say what it is."""
+        screen = _OtherScreen.EVENT if isinstance(error, TicketListError) else _OtherScreen.BANK
+        if self._is_kind_unknown and self._can_hand_over(screen):
+            self._hand_over(screen)
+            return
+
+        if screen is _OtherScreen.EVENT:
+            self.suggestion.set_result("warn", str(error))
+            self.elsewhere_button.setText(_("Register them for an event"))
+        else:
+            self.suggestion.set_result("warn", _("This file looks like a bank statement, not a list of members."))
+            self.elsewhere_button.setText(_("Import into “Bank”"))
+        self._suggested_screen = screen
+        self.elsewhere_button.setVisible(self._can_hand_over(screen))
+        self._show_step(FILE)
+
+    def _can_hand_over(self, screen: _OtherScreen) -> bool:
+        """Return whether another screen can take what was read. It needs a file, and the bank may be switched off."""
+        is_available = screen is _OtherScreen.EVENT or "bank" in self.context.features
+        return is_available and isinstance(self._file_or_cells, Path)
+
+    def _hand_over(self, screen: _OtherScreen) -> None:
+        """Close the wizard, and open its file in another screen."""
+        file = self._file_or_cells
+        assert isinstance(file, Path)
+        self._release_job()
+        self.reject()
+
+        if screen is _OtherScreen.BANK:
+            self.context.go_to(BankLinesRoute(file))
+        elif window := self.parentWidget():
+            for open_dialog in TICKET_FILE_DIALOGS.enabled(self.context.features):
+                open_dialog(window, self.context, file)
+
+    def _read_anyway(self) -> None:
+        self._read_source(ListReadOptions(), self._on_source_read, anyway=True)
+
     # Background jobs
 
-    def _import_service(self) -> Any:
-        app = self.context.opened
-        return app.imports
-
-    def _run_job(self, work: Any, on_done: Any, title: str) -> None:
+    def _run_job(self, work: Callable[[Progress], _Result], on_done: Callable[[_Result], None], title: str) -> None:
         if self.job is not None:
             return
 
@@ -406,38 +447,12 @@ class MemberImportWizard(ModalDialog):
         self.job.ended.connect(partial(self._on_job_ended, self.job))
         self._refresh()
 
-    def _on_error(self, error: UserError) -> None:
-        is_other_list = isinstance(error, NotMemberListError)
-        self._are_tickets = isinstance(error, TicketListError)
-        has_other_screen = isinstance(self._path, Path) and (self._are_tickets or "bank" in self.context.features)
+    def _release_job(self) -> None:
+        """Stop counting the job as running, so that its callback can start another one or close the dialog.
 
-        if has_other_screen and (
-            error.message == STATEMENT_NOT_LIST_MESSAGE or (is_other_list and self._is_kind_unknown)
-        ):
-            self._import_elsewhere()
-        elif is_other_list:
-            as_statement = _("This file looks like a bank statement, not a list of members.")
-            self.suggestion.set_result("warn", str(error) if self._are_tickets else as_statement)
-            self.elsewhere.setText(_("Register them for an event") if self._are_tickets else _("Import into “Bank”"))
-            self.elsewhere.setVisible(has_other_screen)
-            self._show_step(FILE)
-        else:
-            self.problem.set_result("bad", str(error))
-
-    def _read_anyway(self) -> None:
-        if self._path is not None:
-            self._read_source(self._path, self._on_source_read, anyway=True)
-
-    def _import_elsewhere(self) -> None:
-        """Close the wizard, and hand its file to an event or to the bank."""
-        assert isinstance(self._path, Path)
+        A job calls back before it signals its end.
+        """
         self.job = None
-        self.reject()
-        if not self._are_tickets:
-            self.context.go_to(BankLinesRoute(self._path))
-        elif window := self.parentWidget():
-            for open_dialog in TICKET_FILE_DIALOGS.enabled(self.context.features):
-                open_dialog(window, self.context, self._path)
 
     def _on_job_ended(self, job: Job) -> None:
         if self.job is job:
@@ -477,7 +492,7 @@ class MemberImportWizard(ModalDialog):
         self.back.setVisible(step > FILE)
         self.back.setText(_("Columns") if step == REVIEW else _("Back"))
         self.undecided_label.setText(self._format_undecided_warning() if step == REVIEW and is_idle else "")
-        self.save.setVisible(step == REVIEW and is_idle and self.review_step.count_lines_to_check() > 0)
+        self.save_button.setVisible(step == REVIEW and is_idle and self.review_step.count_lines_to_check() > 0)
         self.back.setEnabled(is_idle)
         self.steps.setEnabled(is_idle)
         self._refresh_next_button(step, is_idle=is_idle)
@@ -530,6 +545,11 @@ class MemberImportWizard(ModalDialog):
         if path is not None:
             event.acceptProposedAction()
             self.read(path)
+
+
+def _is_statement_format_error(error: UserError) -> bool:
+    """Return whether a file was refused for being in a bank's own format, which only the error's message tells."""
+    return error.message == STATEMENT_NOT_LIST_MESSAGE
 
 
 def _find_dropped_path(event: QDropEvent) -> Path | None:

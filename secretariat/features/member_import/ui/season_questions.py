@@ -1,0 +1,84 @@
+"""Ask which season an imported list is for, and how it changes that season's dues."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QSignalBlocker, Signal
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.member_import.rows import (
+    ListedSeasonSummary,
+)
+from secretariat.features.member_import.ui.question_rows import ImportChoiceRow
+from secretariat.ui.widgets.layout_containers import Panel
+
+_NO_SEASON = 0  # the choice for a list that enrols nobody, among starting years; None is no answer
+
+
+class ImportSeasonQuestions(Panel):
+    """Ask which season a list is for, how long its discounts last, and whether paid dues follow it."""
+
+    changed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__("soft", margins=(14, 6, 14, 6), spacing=4)
+        self.season = ImportChoiceRow(_("Season"))
+        self.discounts = ImportChoiceRow(_("Discount"), [(False, _("This season only")), (True, _("Every season"))])
+        self.protected = ImportChoiceRow(
+            _("This season or from the next?"),
+            [(False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
+        )
+        self._rows = (self.season, self.discounts, self.protected)
+        self.add(*self._rows)
+        for choice_row in self._rows:
+            choice_row.answer.currentIndexChanged.connect(self.changed)
+        self.season.answer.currentIndexChanged.connect(self._withdraw_approval)
+        self.hide()
+
+    @property
+    def year(self) -> int | None:
+        """Return the starting year of the chosen season, or None if none is."""
+        year: int | None = self.season.answer.value()
+        return None if year == _NO_SEASON else year
+
+    def _withdraw_approval(self) -> None:
+        self.protected.answer.setCurrentIndex(0)  # it was given for the dues of another season
+
+    def show_questions(self, summary: ListedSeasonSummary) -> None:
+        """Show the questions that a list raises, or hide the panel if there are none."""
+        seasons = [(year, _("Enrol for {season}", season=text)) for year, text in summary.choices.items()]
+        with QSignalBlocker(self):
+            self.season.answer.set_options(
+                [(None, _("Choose…")), *seasons, (_NO_SEASON, _("Not a list of enrolments"))]
+            )
+        self.season.ask(_("Which season is this list for?") if seasons else "")
+
+        lowered = ngettext(
+            "{count} amount is below the price. Is this discount for this season only or for every season?",
+            "{count} amounts are below the price. Are these discounts for this season only or for every season?",
+            summary.lowered_count,
+        )
+        self.discounts.ask(lowered if summary.lowered_count else "")
+
+        changes = summary.protected_changes
+        protected = ngettext(
+            "{count} due that was requested or paid would change ({first}). This season or from the next?",
+            "{count} dues that were requested or paid would change ({first}, etc.). This season or from the next?",
+            len(changes),
+            first=changes[0] if changes else "",
+        )
+        self.protected.ask(protected if changes else "")
+        self.protected.setToolTip("\n".join(changes))
+
+        self.setVisible(bool(seasons or summary.lowered_count or changes))
+
+    def forget(self) -> None:
+        with QSignalBlocker(self):
+            for choice_row in self._rows:
+                choice_row.answer.set_value(None)
+
+    def focus_problem(self) -> str:
+        """Focus the season if it is asked and not chosen, and return what to do; empty otherwise."""
+        if self.season.isHidden() or self.season.answer.value() is not None:
+            return ""
+        self.season.answer.setFocus()
+        return _("Choose the season that this list is for.")
