@@ -15,6 +15,7 @@ from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.queries import load_member_kind
+from secretariat.features.association.template_queries import load_template_body, load_template_subject
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import UNSENT_STATES, MessageState
 from secretariat.features.mail.text.template_engine import render_subject
@@ -131,7 +132,7 @@ def load_block_rows(
 
 def _load_default_blocks(session: Session, *, has_tenders: bool) -> tuple[BlockRow, ...]:
     """Load the blocks of the first issue."""
-    greeting = association_queries.load_template_body(session, NEWSLETTER.name)
+    greeting = load_template_body(session, NEWSLETTER.name)
     return tuple(
         BlockRow(
             id=standard_block_id(kind),
@@ -247,7 +248,7 @@ def load_issue_detail(
 def _render_issue_subject(session: Session, issue: Issue | None, week: date) -> str:
     """Render the issue's own subject, or else the template's."""
     association = association_queries.load_association_detail(session).name
-    template = (issue.subject if issue else "") or association_queries.load_template_subject(session, NEWSLETTER.name)
+    template = (issue.subject if issue else "") or load_template_subject(session, NEWSLETTER.name)
     return render_subject(template, {"association": association, "week": str(week.isocalendar().week)})
 
 

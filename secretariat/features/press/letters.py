@@ -11,13 +11,17 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_association_detail, load_stationery
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
-from secretariat.features.mail.addressees import build_addressee, build_guest_recipient, find_already_sent_reason
+from secretariat.features.mail.addressees import (
+    MemberAddressee,
+    build_addressee,
+    build_guest_recipient,
+    find_already_sent_reason,
+)
 from secretariat.features.mail.correspondence import ObstacleSource
 from secretariat.features.mail.queries.messages import load_previous_messages
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
-from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.press import queries
 from secretariat.features.press.correspondence import RELEASE_PDF_KEY, PressReleaseLetters
 from secretariat.features.press.documents import build_release_document, format_press_contact, write_release
