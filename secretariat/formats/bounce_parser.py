@@ -122,9 +122,7 @@ def stream_bounce(content: bytes) -> Iterator[tuple[tuple[str, ...], str]]:
     if not fields and not _DAEMON.search(str(message["From"])):
         return
 
-    quoted: dict[str, None] = {}
-    for part in message.walk():
-        quoted |= dict.fromkeys(_find_message_ids(part, message))
+    quoted_ids = [message_id for part in message.walk() for message_id in _find_message_ids(part, message)]
 
     if fields:
         report_text = "\n".join(map(str, fields))
@@ -132,7 +130,7 @@ def stream_bounce(content: bytes) -> Iterator[tuple[tuple[str, ...], str]]:
     else:
         report_text = "\n".join(map(_get_plain_text, message.walk()))
         has_failed = _REPLY.search(report_text) is not None and _DELAY.search(report_text) is None
-    if not (quoted and has_failed):
+    if not (quoted_ids and has_failed):
         return
 
     reply = _extract_server_reply(report_text)
@@ -142,7 +140,7 @@ def stream_bounce(content: bytes) -> Iterator[tuple[tuple[str, ...], str]]:
         reply += " (in reply to MAIL FROM command)"
     elif len({address.lower() for address in _RECIPIENT_FIELD.findall(report_text)}) > 1:
         reply += f" {FORWARDED_NOTE}"
-    yield tuple(quoted)[:_MAX_MESSAGE_IDS], reply
+    yield tuple(dict.fromkeys(quoted_ids))[:_MAX_MESSAGE_IDS], reply
 
 
 def _find_message_ids(part: Message, report: Message) -> list[str]:

@@ -19,6 +19,7 @@ DELIMITERS = (";", ",", "\t", "|")
 
 _SAMPLE_CHARACTERS = 65_536
 _SAMPLE_LINES = 200
+_PARTIAL_SPLIT_SCORE = 0.05
 _INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff"
 _TRIMMED = _INVISIBLE + " \t\n\r\v\f\u00a0\u2002\u2003\u2007\u2008\u2009\u200a\u202f\u3000"
 # Builds a ``Row`` from a pair without running the named tuple's slower constructor.
@@ -98,7 +99,7 @@ def _score_delimiter(sample: str, delimiter: str) -> float:
 
     if usual < 2:
         # A delimiter that splits only some lines still beats one that splits none.
-        return 0.05 if max(len(row.cells) for row in rows) > 1 else 0.0
+        return _PARTIAL_SPLIT_SCORE if max(len(row.cells) for row in rows) > 1 else 0.0
     evenness = widths.count(usual) / len(widths)
     return evenness * evenness * float((usual - 1) ** 0.5) * (1 + layout.known_count)
 

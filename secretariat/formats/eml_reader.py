@@ -13,7 +13,6 @@ from email import message_from_bytes, policy
 from email.message import EmailMessage, MIMEPart
 from email.utils import parseaddr, parsedate_to_datetime
 from html.parser import HTMLParser
-from typing import Any
 
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
@@ -55,7 +54,7 @@ def read_email(content: bytes, *, longest: int, progress: Progress | None = None
     return ParsedEmail(**head, at=datetime.fromisoformat(sent_at) if sent_at else None, files=attached)
 
 
-def stream_email_parts(content: bytes, *, longest: int) -> Iterator[Any]:
+def stream_email_parts(content: bytes, *, longest: int) -> Iterator[dict[str, object] | tuple[str, str]]:
     """Yield an e-mail's headers and text, then each attachment as (name, base64).
 
     Inline images are skipped. Runs in the sandbox process.

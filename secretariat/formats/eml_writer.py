@@ -72,11 +72,15 @@ class ComposedMail:
     at: datetime | None = None
     unsubscribe_subject: str = ""
 
+    @property
+    def is_draft(self) -> bool:
+        return self.at is None
+
 
 def build_eml_bytes(mail: ComposedMail) -> bytes:
     """Serialise a message as ``.eml`` (RFC 5322). Raises ``InvalidMailAddressError``."""
     encoded_headers = [_encode_header("Subject", mail.subject)]
-    if mail.email or mail.name or mail.at is not None:  # a draft may have no recipient yet
+    if mail.email or mail.name or not mail.is_draft:  # a draft may have no recipient yet
         encoded_headers.insert(0, _encode_header("To", mail.name, mail.email))
     if mail.sender:
         encoded_headers.insert(0, _encode_header("From", mail.sender_name, mail.sender))
@@ -87,9 +91,10 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
     if mail.unsubscribe_subject:
         address = to_ascii_address(mail.reply_to or mail.sender)
         lines.append(f"List-Unsubscribe: <mailto:{address}?subject={quote(mail.unsubscribe_subject)}>")
-    if mail.at is None:
+    if mail.is_draft:
         lines.append("X-Unsent: 1")  # Outlook and Thunderbird open it for writing
     else:
+        assert mail.at is not None
         lines += [f"Date: {format_datetime(mail.at)}", f"Message-ID: {_format_message_id(mail.number)}"]
 
     return b"".join([*encoded_headers, _encode_lines(*lines), _build_body(mail)])
@@ -112,6 +117,8 @@ def _encode_header(field: str, text: str, email: str | None = None) -> bytes:
     """Encode a header with user text; cached because the messages of a mailing share most headers.
 
     ``email.header`` and ``EmailMessage`` are not used: their folding loses or doubles spaces, depending on the version.
+
+    With an ``email``, even empty, the header is an address and ``text`` is the name that goes with it.
     """
     text = collapse_spaces(text)
     is_plain = text.isascii() and text.isprintable() and "=?" not in text and len(text) <= _LINE_LENGTH - len(field)

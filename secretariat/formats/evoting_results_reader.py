@@ -35,7 +35,7 @@ _LOOMIO_OPTIONS = "reason_format"
 _ROWS_PER_BLOCK = 2_000
 
 
-def stream_vote_file(data: bytes, *, file_name: str) -> Iterator[Any]:
+def stream_vote_file(data: bytes, *, file_name: str) -> Iterator[dict[str, Any] | list[list[object]]]:
     """Yield the fields of a ``VoteFile``, then its rows in blocks. Runs in the sandbox."""
     start = data[:200].lstrip(b"\xef\xbb\xbf \r\n\t")
     is_json = re.match(rb'\{\s*"|\[\s*\[', start)
@@ -65,7 +65,7 @@ def _parse_table(data: bytes, name: str) -> dict[str, Any]:
 
     # Under a title, headers that leave their first cell empty.
     start = _find_headers(rows)
-    if start and not rows[start].cells[0]:
+    if start is not None and start > 0 and not rows[start].cells[0]:
         return _build_table_fields("", rows[start].cells, rows[start + 1 :])
 
     table = read_table(data, file_name=name)
@@ -181,6 +181,7 @@ def _holds_ballots(result: list[Any]) -> bool:
 
 
 def _parse_question(question: dict[str, Any]) -> list[Any]:
+    """Return ``[question, answers, whether a blank vote is allowed]``, as the sandbox sends it."""
     definition = question.get("value", question)
     return [
         str(definition["question"]),

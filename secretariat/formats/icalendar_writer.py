@@ -106,10 +106,10 @@ def _build_component(event: CalendarEvent) -> Event:
     return component
 
 
-def _to_utc(moment: datetime | date, event: CalendarEvent) -> datetime | date:
+def _to_utc(local_time: datetime | date, event: CalendarEvent) -> datetime | date:
     """Convert a local time to UTC, which calendars read correctly without time zone definitions."""
-    if not isinstance(moment, datetime):
-        return moment
+    if not isinstance(local_time, datetime):
+        return local_time
     try:
         zone = ZoneInfo(event.zone)
     except (ZoneInfoNotFoundError, ValueError):
@@ -118,4 +118,4 @@ def _to_utc(moment: datetime | date, event: CalendarEvent) -> datetime | date:
             title=event.title,
             zone=event.zone,
         ) from None
-    return moment.replace(tzinfo=zone).astimezone(UTC)
+    return local_time.replace(tzinfo=zone).astimezone(UTC)

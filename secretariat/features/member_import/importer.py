@@ -58,6 +58,7 @@ from secretariat.features.member_import.image_answers import IMAGE_KEY, StoredIm
 from secretariat.features.member_import.import_groups import ImportGroupIds, find_new_categories
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.imported_lines import ImportedLines
+from secretariat.features.member_import.imported_numbers import drop_foreign_numbers, drop_line_numbers
 from secretariat.features.member_import.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.features.member_import.known_member_warnings import (
     flag_deleted_members,
@@ -99,12 +100,7 @@ from secretariat.features.member_import.rows import (
 )
 from secretariat.features.member_import.total_rows import compute_stated_due, read_column_totals
 from secretariat.features.member_import.value_comparison import strip_leading_zeros
-from secretariat.features.member_import.wrong_file_detection import (
-    build_no_name_error,
-    drop_foreign_numbers,
-    drop_line_numbers,
-    format_side_list_warning,
-)
+from secretariat.features.member_import.wrong_file_detection import build_no_name_error, format_side_list_warning
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
 from secretariat.features.members.fields.enum_parsing import is_unpaid_section
 from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
