@@ -13,9 +13,8 @@ from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QWidget
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
-from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES, MEETING_KIND_LABELS, MeetingKind
 from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.rules.states import ASSEMBLIES
 from secretariat.features.meetings.ui.meeting_list_model import (
     LINE_ROLE,
     WIDTH,

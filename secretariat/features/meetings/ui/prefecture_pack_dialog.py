@@ -12,7 +12,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.meetings.finished_minutes.rows import FilingPack
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.ui.icon_row import build_icon_row
-from secretariat.features.meetings.ui.statutes.questionnaire_dialog import attach_statutes
+from secretariat.features.meetings.ui.statutes.statutes_pdf import attach_statutes
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
-from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.value_edits import CountEdit
@@ -76,7 +76,7 @@ class AttendanceTotalsDialog(FactDialog):
             values = asdict(data.saved)
 
         save = partial(self._context.opened.meetings.record_totals, self._meeting_id)
-        self.open_with(f"fact:{self._meeting_id}:totals:0", values, _build_totals, save, "present")
+        self.open_with(build_fact_draft_name(self._meeting_id, "totals"), values, _build_totals, save, "present")
         self._show_fields(*(key for key, text in self.form.get_raw_input().items() if text))
 
     def _add_fields(self) -> None:

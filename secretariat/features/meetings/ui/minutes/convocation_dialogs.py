@@ -16,8 +16,8 @@ from secretariat.features.meetings.minutes.commands import (
 )
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation, build_fact_draft_name
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
+from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
 from secretariat.features.meetings.ui.minutes.postponement_fields import PostponementFields
 from secretariat.features.members.rules.members import Channel
 from secretariat.ui.context import UiContext

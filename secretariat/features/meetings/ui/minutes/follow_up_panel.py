@@ -30,8 +30,7 @@ from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRou
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
-from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.minutes_location import build_fact_draft_name
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
 from secretariat.features.meetings.ui.prefecture_pack_dialog import open_prefecture_pack_dialog
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.ui.context import UiContext

@@ -162,3 +162,11 @@ class FactDialog(ModalDialog):
             self.error_strip.set_result("bad", format_edit_conflict_message())
         else:
             self.error_strip.set_result("bad", str(error))
+
+
+def build_fact_draft_name(meeting_id: int, kind: str, number: int | None = None) -> str:
+    """Return the name under which the unsaved input of a fact dialog is stored.
+
+    ``number`` is the id of the fact that is corrected. The name ends in 0 for a new fact, or one that has no id.
+    """
+    return f"fact:{meeting_id}:{kind}:{number or 0}"

@@ -18,17 +18,9 @@ from secretariat.features.meetings.minutes.rows import (
     MinutesEditorData,
 )
 from secretariat.features.meetings.rules.minutes_structure import MinutesPosition
-from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.name_picker import build_text_picker
-
-
-def build_fact_draft_name(meeting_id: int, kind: str, number: int | None = None) -> str:
-    """Return the name under which the unsaved input of a fact dialog is stored.
-
-    ``number`` is the id of the fact that is corrected. The name ends in 0 for a new fact, or one that has no id.
-    """
-    return f"fact:{meeting_id}:{kind}:{number or 0}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
