@@ -17,14 +17,14 @@ from secretariat.features.events.rules.participant_import.deciding_values import
     Participation,
     read_participation,
 )
-from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
+from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
     IndexedFirm,
     IndexedPerson,
-    match_participants,
 )
+from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text

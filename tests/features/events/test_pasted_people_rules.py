@@ -9,14 +9,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from secretariat.features.events.rules.events import RegistrationState
-from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.features.events.rules.participant_import.person_matching import (
+from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
     IndexedFirm,
     IndexedPerson,
-    ParticipantMatchReason,
-    match_participants,
 )
+from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.match_types import ParticipantMatchReason
+from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,

@@ -11,7 +11,7 @@ import pytest
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import Territory
 from secretariat.features.events.commands.events import BulkRegistration
-from secretariat.features.events.rules.participant_import.person_matching import DirectoryIndex
+from secretariat.features.events.rules.participant_import.directory_index import DirectoryIndex
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
 from secretariat.features.members.commands import AddMember, NewContact, NewMemberData
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight

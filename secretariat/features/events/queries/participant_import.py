@@ -24,17 +24,19 @@ from secretariat.features.events.queries.tickets import load_event_prices, load_
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import RegistrationState, can_promote_waiting
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
+from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
     IndexedFirm,
     IndexedPerson,
+)
+from secretariat.features.events.rules.participant_import.match_types import (
     ParticipantCandidate,
     ParticipantCandidateKind,
     ParticipantMatch,
     ParticipantMatchReason,
-    match_participants,
 )
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     PlannedRegistration,

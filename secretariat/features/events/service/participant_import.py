@@ -39,12 +39,9 @@ from secretariat.features.events.rules.participant_import.event_hints import (
     score_event_match,
 )
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.match_types import FIRM_QUESTIONS, ParticipantCandidateKind
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
-    FIRM_QUESTIONS,
-    ParticipantCandidateKind,
-    match_participants,
-)
+from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,

@@ -36,14 +36,13 @@ from secretariat.features.events.queries.tickets import (
 )
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import get_registration_day, local_time_to_utc
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
-    DirectoryIndex,
-    KnownEmployers,
+from secretariat.features.events.rules.participant_import.directory_index import DirectoryIndex, KnownEmployers
+from secretariat.features.events.rules.participant_import.match_types import (
     ParticipantCandidate,
     ParticipantCandidateKind,
-    match_participants,
 )
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.tickets import PriceSource, TicketType, carry_ticket_types
 from secretariat.features.events.service.participant_import import ParticipantImportActions
 from secretariat.features.events.service.registrations import (

@@ -22,8 +22,8 @@ from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rows.events import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules.events import EventState, EventStatus, RegistrationState
+from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
-from secretariat.features.events.rules.participant_import.person_matching import ParticipantCandidateKind
 from secretariat.features.events.ui.checkin_controller import EventCheckInController
 from secretariat.features.events.ui.checkin_widgets import (
     CheckInResultBanner,

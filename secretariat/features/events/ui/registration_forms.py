@@ -23,7 +23,7 @@ from secretariat.features.events.commands.tickets import (
     RenameReason,
 )
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
-from secretariat.features.events.rules.participant_import.person_matching import KnownEmployers
+from secretariat.features.events.rules.participant_import.directory_index import KnownEmployers
 from secretariat.features.events.rules.tickets import (
     YES,
     ZERO,

@@ -57,16 +57,17 @@ def detect_participant_columns(table: ParsedTable) -> ParticipantColumns:
 
     # Whoever holds a ticket comes, so in a list of orders a yes or no is about an option.
     if ParticipantColumn.ORDER in roles:
-        asked = (ParticipantColumn.ATTENDS, ParticipantColumn.COMPANIONS)
-        roles = [ParticipantColumn.QUESTION if role in asked else role for role in roles]
+        attendance_roles = (ParticipantColumn.ATTENDS, ParticipantColumn.COMPANIONS)
+        roles = [ParticipantColumn.QUESTION if role in attendance_roles else role for role in roles]
 
     doubtful = {index for index, role in enumerate(roles) if role in _DECIDING_COLUMNS and not matches[index].is_sure}
     if ParticipantColumn.ATTENDS in roles:
         answer_index = roles.index(ParticipantColumn.ATTENDS)
         if _is_answer_contradicted(table, matches, answer_index):
             doubtful.add(answer_index)
-    doubtful |= _assign_unread_statuses(roles, matches, rows)
 
+    unread_statuses = _assign_unread_statuses(roles, matches, rows)
+    doubtful |= unread_statuses
     _assign_price(roles, headers, table)
     return ParticipantColumns(tuple(roles), _identifies_people(matches), tuple(sorted(doubtful)))
 
@@ -82,9 +83,9 @@ def _is_answer_contradicted(table: ParsedTable, matches: Sequence[ColumnMatch], 
 
 
 def _assign_price(roles: list[ParticipantColumn], headers: Sequence[str], table: ParsedTable) -> None:
-    """Read a bare « Prix » as the price of tickets that have an order or a status, and no other amount.
+    """Give the role of ticket price to a bare « Prix », in a list with orders or statuses and no other amount.
 
-    Beside a column of amounts paid, it would hide the partial payments.
+    Changes ``roles`` in place. Beside a column of amounts paid, the price would hide the partial payments.
     """
     has_amount = ParticipantColumn.AMOUNT in roles or ParticipantColumn.PAID in roles
     if has_amount or {ParticipantColumn.ORDER, ParticipantColumn.STATUS}.isdisjoint(roles):
@@ -113,7 +114,10 @@ def find_unread_money(table: ParsedTable, roles: Sequence[ParticipantColumn]) ->
 def _assign_unread_statuses(
     roles: list[ParticipantColumn], matches: Sequence[ColumnMatch], rows: Sequence[Sequence[str]]
 ) -> set[int]:
-    """Return the positions of the other columns that say who comes, to check; give them a role if one is free."""
+    """Return the positions of the other columns that say who comes, for the user to check.
+
+    Such a column takes the role of status or of answer in ``roles``, if one is free.
+    """
     unread = set()
     for index, match in enumerate(matches):
         is_free = roles[index] in (ParticipantColumn.QUESTION, ParticipantColumn.NOTHING)
@@ -138,6 +142,8 @@ def _match(headers: Sequence[str], rows: Sequence[Sequence[str]] = ()) -> tuple[
 def _get_role(header: str, match: ColumnMatch) -> ParticipantColumn:
     if match.key not in ("", SITE_FIELD.key):
         return ParticipantColumn(match.key)
+
+    # The header names a field, but the column did not get it.
     is_repeated = match.topic != ParticipantColumn.ATTENDS and get_vocabulary(_FIELDS).find_field(header)
     is_left_out = not header or is_repeated or match.topic == SITE_FIELD.key or match.subject is Subject.PAYER
     return ParticipantColumn.NOTHING if is_left_out else ParticipantColumn.QUESTION

@@ -1,4 +1,4 @@
-"""Define the meanings of the cells that say who comes, with how many people, and whether they have paid."""
+"""Define the meanings of the cells that say who comes."""
 
 from __future__ import annotations
 
@@ -9,24 +9,8 @@ from functools import lru_cache
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS
-from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.importing.cells import are_distinct, are_mostly, is_date, is_text, is_yes_no
 from secretariat.importing.values import ValueChoice, normalize_value
-
-MAX_PLACES = 50
-METHODS_BY_WORD = {
-    "carte": PaymentMethod.CARD,
-    "cb": PaymentMethod.CARD,
-    "card": PaymentMethod.CARD,
-    "cheque": PaymentMethod.CHEQUE,
-    "chq": PaymentMethod.CHEQUE,
-    "check": PaymentMethod.CHEQUE,
-    "especes": PaymentMethod.CASH,
-    "espece": PaymentMethod.CASH,
-    "cash": PaymentMethod.CASH,
-    "virement": PaymentMethod.TRANSFER,
-    "transfer": PaymentMethod.TRANSFER,
-}
 
 
 class Participation(TextChoices):
@@ -44,7 +28,7 @@ class Participation(TextChoices):
 
 
 _NOT = r"(?:non|pas|not|ne|n)(?: encore| yet)?"
-_PAID = r"payee?s?|reglee?s?|encaissee?|paid"
+PAID_PATTERN = r"payee?s?|reglee?s?|encaissee?|paid"
 _SCANNED = r"scannee?|enregistree?|checked in"
 _ATTENDING = r"presente?s?|participe\w*|participons|vien[dst]\w*|venir|venons|assiste\w*|attend(?:ing)?|going|coming"
 _AGREED = r"accept(?:ee?|ed)|confirm(?:ee?|ed)|inscrite?|validee?|valid|approuvee?|approved|registered|completed?"
@@ -68,7 +52,7 @@ _PHRASES = (
     ),
     (
         Participation.UNPAID,
-        rf"{_NOT} (?:{_PAID})|impayee?|unpaid|a (?:payer|regler)|(?:en )?attente d[eu] (?:paiement|reglement)"
+        rf"{_NOT} (?:{PAID_PATTERN})|impayee?|unpaid|a (?:payer|regler)|(?:en )?attente d[eu] (?:paiement|reglement)"
         r"|(?:paiement|reglement) en attente|(?:pending|awaiting) payment|payment pending",
     ),
     (Participation.DISPUTED, r"contestee?|litige|disputed?|chargeback"),
@@ -89,7 +73,7 @@ _PHRASES = (
     (Participation.CAME, rf"{_SCANNED}|{_ARRIVED}"),
     (
         Participation.COMING,
-        rf"{_ATTENDING}|{_AGREED}|{_PAID}|ser(?:ai|a|ons) la|hors ligne|gratuit|^(?:oui|yes)"
+        rf"{_ATTENDING}|{_AGREED}|{PAID_PATTERN}|ser(?:ai|a|ons) la|hors ligne|gratuit|^(?:oui|yes)"
         rf"|{_EXPECTED}|^(?:o|y|x|ok|vrai|true|1)$",
     ),
 )
@@ -133,7 +117,7 @@ def read_participation(cell: str) -> Participation | None:
 def is_paid_status(cell: str) -> bool:
     """Return whether a status says that the ticket is paid, such as « Payé », unlike « Confirmé » or « Non payé »."""
     is_coming = read_participation(cell) in (Participation.COMING, Participation.CAME)
-    return is_coming and bool(re.search(rf"\b(?:{_PAID})\b", normalize_value(cell)))
+    return is_coming and bool(re.search(rf"\b(?:{PAID_PATTERN})\b", normalize_value(cell)))
 
 
 def is_worded_answer(cell: str) -> bool:
@@ -166,6 +150,10 @@ def is_waiting_list(tariff: str) -> bool:
     return bool(re.search(_WAITING, normalize_value(tariff)))
 
 
+def build_meaning_test(meaning: Participation) -> Callable[[str], bool]:
+    return lambda cell: read_participation(cell) is meaning
+
+
 def build_flag_choices(meaning: Participation) -> tuple[ValueChoice, ...]:
     """Return the choices of a column such as « Remboursé », where a yes or a date has the meaning of the header."""
     return (
@@ -173,18 +161,14 @@ def build_flag_choices(meaning: Participation) -> tuple[ValueChoice, ...]:
             meaning.value,
             meaning.label,
             YES_WORDS,
-            test=lambda cell: is_date(cell) or _build_meaning_test(meaning)(cell),
+            test=lambda cell: is_date(cell) or build_meaning_test(meaning)(cell),
         ),
         ValueChoice(Participation.COMING.value, Participation.COMING.label, NO_WORDS | {"-", "0 00"}),
     )
 
 
-def _build_meaning_test(meaning: Participation) -> Callable[[str], bool]:
-    return lambda cell: read_participation(cell) is meaning
-
-
 PARTICIPATION_CHOICES = tuple(
-    ValueChoice(meaning.value, meaning.label, test=_build_meaning_test(meaning)) for meaning in Participation
+    ValueChoice(meaning.value, meaning.label, test=build_meaning_test(meaning)) for meaning in Participation
 )
 """For the column of order statuses."""
 
@@ -195,50 +179,7 @@ _ANSWER_TITLES = {
     Participation.WAITING: Participation.WAITING.label,
 }
 ANSWER_CHOICES = (
-    *(
-        ValueChoice(meaning.value, title, test=_build_meaning_test(meaning))
-        for meaning, title in _ANSWER_TITLES.items()
-    ),
+    *(ValueChoice(meaning.value, title, test=build_meaning_test(meaning)) for meaning, title in _ANSWER_TITLES.items()),
     *(replace(choice, is_offered=False) for choice in PARTICIPATION_CHOICES if choice.key not in _ANSWER_TITLES),
 )
 """For the column of answers, which may hold a status too."""
-
-_PAYMENT_WORDS = "|".join((*METHODS_BY_WORD, _PAID, "oui|yes|ok|recu"))
-_SETTLED = re.compile(rf"[xo✓✔☑✅]|vrai|true|(?:{_PAYMENT_WORDS})(?: (?:{_PAYMENT_WORDS}|e|par|en|le|n|bancaire|\d+))*")
-_UNSETTLED = NO_WORDS | {"", "-", "☐", "pas encore", "en attente", "pending"}
-PAID = ValueChoice("paid", N_("Has paid"), test=lambda cell: _SETTLED.fullmatch(normalize_value(cell)))
-PAYMENT_CHOICES = (
-    PAID,
-    ValueChoice("unpaid", N_("Has not paid"), _UNSETTLED, test=_build_meaning_test(Participation.UNPAID)),
-)
-
-_COUNT = re.compile(
-    r"\+? ?(?P<count>\d{1,2})(?:[.,]0+)? ?(?:pers\.?|(?:personne|place|accompagnant|invit[ée]|adulte)s?)?", re.I
-)
-_NUMBER_WORDS = ("zero aucun aucune", "un une one", "deux two", "trois three", "quatre four", "cinq five", "six")
-
-
-def read_count(cell: str) -> int | None:
-    """Return the number in a cell such as « 2 » or « 2 personnes »; None for other text or more than ``MAX_PLACES``."""
-    match = _COUNT.fullmatch(cell)
-    if match is None:
-        return None
-    count = int(match["count"])
-    return count if count <= MAX_PLACES else None
-
-
-def _build_count_choices(*, zero: tuple[str, ...], one: tuple[str, ...]) -> tuple[ValueChoice, ...]:
-    """Build the choices for numbers written as words; ``zero`` and ``one`` are further texts with those meanings."""
-    further_texts = {0: zero, 1: one}
-    return tuple(
-        ValueChoice(str(count), str(count), frozenset((*words.split(), *further_texts.get(count, ()))))
-        for count, words in enumerate(_NUMBER_WORDS)
-    )
-
-
-PLACE_CHOICES = _build_count_choices(zero=(), one=("", "-", "seul", "seule", "seul e"))
-COMPANION_CHOICES = _build_count_choices(zero=("", "-", "non", "no", "seul", "seule", "seul e"), one=("oui", "yes"))
-
-
-def is_number_of_people(cell: str) -> bool:
-    return read_count(cell) is not None or any(normalize_value(cell) in choice.texts for choice in PLACE_CHOICES)

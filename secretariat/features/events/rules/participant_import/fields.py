@@ -6,10 +6,10 @@ from typing import Any
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.name_recognition import is_person_name
+from secretariat.features.events.rules.participant_import.count_values import is_number_of_people
 from secretariat.features.events.rules.participant_import.deciding_values import (
     are_answers,
     are_statuses,
-    is_number_of_people,
     is_worded_answer,
 )
 from secretariat.importing import cells
@@ -53,10 +53,13 @@ class ParticipantColumn(TextChoices):
     EVENT_DAY = "event_day", N_("Date of the event")
 
 
-def _declare(role: ParticipantColumn, headers: str = "", *, is_strict: bool = True, **more: Any) -> ImportField:
-    """Build a field. Most are strict, because a header with other words is usually a question of the form."""
+def _declare(role: ParticipantColumn, headers: str = "", *, is_strict: bool = True, **options: Any) -> ImportField:
+    """Build a field. Most are strict, because a header with other words is usually a question of the form.
+
+    ``headers`` are separated by commas. ``options`` are the other attributes of ``ImportField``.
+    """
     names = tuple(filter(None, headers.split(", ")))
-    return ImportField(key=role.value, title=role.label, headers=names, is_strict=is_strict, **more)
+    return ImportField(key=role.value, title=role.label, headers=names, is_strict=is_strict, **options)
 
 
 def _split(words: str) -> tuple[str, ...]:

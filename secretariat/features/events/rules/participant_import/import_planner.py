@@ -8,31 +8,33 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from secretariat.core.text_normalization import NamesakeGroups, name_key
-from secretariat.features.events.rules.events import EXPECTED, OCCUPYING_STATES, RegistrationState
+from secretariat.features.events.rules.events import EXPECTED, RegistrationState
+from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
 from secretariat.features.events.rules.participant_import.later_answers import find_replaced_answers
+from secretariat.features.events.rules.participant_import.match_types import (
+    FIRM_QUESTIONS,
+    ParticipantCandidate,
+    ParticipantCandidateKind,
+    ParticipantMatch,
+    ParticipantMatchReason,
+)
 from secretariat.features.events.rules.participant_import.participant_line import (
     ParticipantLine,
     TicketOrderState,
     format_companion_name,
     parse_companion_host,
 )
-from secretariat.features.events.rules.participant_import.person_matching import (
-    FIRM_QUESTIONS,
-    ParticipantCandidate,
-    ParticipantCandidateKind,
-    ParticipantMatch,
-    ParticipantMatchReason,
-    may_be_same_firm,
-)
+from secretariat.features.events.rules.participant_import.place_allocation import allocate_places
 from secretariat.features.events.rules.participant_import.plan_types import (
-    ADDING_ACTIONS,
     ParticipantImportAction,
     ParticipantImportAnswers,
     ParticipantImportContext,
     ParticipantImportPlan,
     ParticipantImportStep,
     PlannedRegistration,
+    RegistrationKey,
 )
+from secretariat.features.events.rules.participant_import.planned_payments import add_payment, plan_partial_refund
 from secretariat.features.events.rules.tickets import (
     ZERO,
     ParticipantPriceCategory,
@@ -40,7 +42,6 @@ from secretariat.features.events.rules.tickets import (
     RegistrationChannel,
     TicketPaymentEntry,
 )
-from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 _CANCELLED = RegistrationState.CANCELLED
 _WAITING = RegistrationState.WAITING
@@ -62,16 +63,16 @@ def plan_participant_import(
     """
     planner = _ParticipantImportPlanner(context, answers)
     replaced = find_replaced_answers(context.lines, answers)
-    current = [match for match in context.lines if match.line.id not in replaced]
+    latest = [match for match in context.lines if match.line.id not in replaced]
 
-    active = [match for match in current if match.line.order is TicketOrderState.STANDS]
+    active = [match for match in latest if match.line.is_active]
     active.sort(key=lambda match: (match.line.ordered_at is None, match.line.ordered_at))
     steps = [planner.plan_active_order(match) for match in active]
-    steps += [planner.plan_ended_order(match) for match in current if match.line.order is not TicketOrderState.STANDS]
+    steps += [planner.plan_ended_order(match) for match in latest if not match.line.is_active]
 
     steps += planner.plan_dropped_companions(steps)
     steps += replaced.values()
-    return _allocate_places(context, steps)
+    return allocate_places(context, steps)
 
 
 @dataclass
@@ -80,22 +81,20 @@ class _ParticipantImportPlanner:
 
     context: ParticipantImportContext
     answers: ParticipantImportAnswers
-    registrations: dict[object, PlannedRegistration] = field(default_factory=dict)
-    by_ticket: dict[str, object] = field(default_factory=dict)
-    by_person: defaultdict[int | None, list[object]] = field(default_factory=lambda: defaultdict(list))
-    by_name: NamesakeGroups[object] = field(default_factory=NamesakeGroups)
-    matched_keys: set[object] = field(default_factory=set)  # registrations matched by an active order
+    registrations: dict[RegistrationKey, PlannedRegistration] = field(default_factory=dict)
+    by_ticket: dict[str, RegistrationKey] = field(default_factory=dict)
+    by_person: defaultdict[int | None, list[RegistrationKey]] = field(default_factory=lambda: defaultdict(list))
+    by_name: NamesakeGroups[RegistrationKey] = field(default_factory=NamesakeGroups)
+    matched_keys: set[RegistrationKey] = field(default_factory=set)  # registrations matched by an active order
     tickets: set[str] = field(default_factory=set)  # tickets of those orders
     noted_refunds: set[TicketPaymentEntry] = field(default_factory=set)  # those that a negative line accounts for
-    companions: Counter[str] = field(default_factory=Counter)
+    companions: Counter[str] = field(default_factory=Counter)  # the rank of the last one given to each name
 
     def __post_init__(self) -> None:
         for registration in self.context.registrations:
             self._index_registration(registration)
         lines = (match.line for match in self.context.lines)
-        self._ended_tickets = {
-            line.ticket for line in lines if line.order is not TicketOrderState.STANDS and not line.kept
-        }
+        self._ended_tickets = {line.ticket for line in lines if not line.is_active and not line.kept}
 
     def plan_active_order(self, match: ParticipantMatch) -> ParticipantImportStep:
         """Return the import step for a line whose ticket order is still valid."""
@@ -149,8 +148,7 @@ class _ParticipantImportPlanner:
 
         if line.is_given_back and line.ticket not in registration.by_ticket:
             # Equal refunds of one ticket look like the tickets of one order.
-            first_ticket, _separator, _rank = line.ticket.partition("+")
-            line = replace(line, ticket=first_ticket)
+            line = replace(line, ticket=line.first_ticket_of_order)
             step = replace(step, line=line)
 
         refund = ZERO
@@ -158,9 +156,9 @@ class _ParticipantImportPlanner:
             refund = registration.by_ticket.get(line.ticket, ZERO)
         refund = max(ZERO, min(refund, registration.paid))
         if line.is_given_back and refund:
-            refunded_part = self._compute_refund(line, registration, refund)
+            refunded_part = self._claim_refund(line, registration, refund)
             if refunded_part < refund:
-                return self._finish_step(_plan_partial_refund(step, registration, refunded_part))
+                return self._finish_step(plan_partial_refund(step, registration, refunded_part))
 
         return self._plan_withdrawal(replace(step, registration=registration), registration, refund)
 
@@ -200,7 +198,7 @@ class _ParticipantImportPlanner:
         planned_keys = {step.registration.key for step in steps if step.registration}
         host_lines = {}
         for step in steps:
-            if step.registration and not step.line.ticket and (step.line.counts_places or _is_withdrawal(step)):
+            if step.registration and not step.line.ticket and (step.line.counts_places or step.is_ticked_withdrawal):
                 host_lines[name_key(step.name)] = step.line
                 host_lines[name_key(step.line.name)] = step.line
 
@@ -231,12 +229,11 @@ class _ParticipantImportPlanner:
                 return True
         return False
 
-    def _compute_refund(
-        self, line: ParticipantLine, registration: PlannedRegistration, ticket_paid: Decimal
-    ) -> Decimal:
-        """Return the part of ``ticket_paid`` that a negative line refunds.
+    def _claim_refund(self, line: ParticipantLine, registration: PlannedRegistration, ticket_paid: Decimal) -> Decimal:
+        """Return the part of ``ticket_paid`` that a negative line refunds; zero if that refund is already recorded.
 
-        Each refund already recorded accounts for one such line, unless the line is dated after both it and the sale.
+        Each recorded refund accounts for one such line, unless the line is dated after both it and the sale. It is
+        then added to ``noted_refunds``, so that no other line claims it.
         """
         amount = line.amount_with_options
         day = registration.get_refund_day(line)
@@ -267,7 +264,7 @@ class _ParticipantImportPlanner:
         chosen = next((choice for choice in match.choices if choice.key == self.answers.chosen.get(line.id)), None)
         candidate = chosen
         if chosen is None and match.is_sure:
-            candidate = match.choices[0]
+            candidate = match.best_choice
 
         # Somebody who is not recognised in the directory may already be registered under this name.
         if chosen is None and (candidate is None or candidate.person_id is None):
@@ -287,7 +284,7 @@ class _ParticipantImportPlanner:
         If only the organisation is in doubt, any namesake whose address does not differ will do.
         """
         line = match.line
-        namesakes = self._get_registrations(self.by_name[line.name or match.choices[0].name])
+        namesakes = self._get_registrations(self.by_name[line.name or match.best_choice.name])
         for existing in namesakes:
             if line.email and existing.email.lower() == line.email.lower():
                 return existing
@@ -312,7 +309,7 @@ class _ParticipantImportPlanner:
                 return existing
         return None
 
-    def _get_registrations(self, keys: Sequence[object]) -> list[PlannedRegistration]:
+    def _get_registrations(self, keys: Sequence[RegistrationKey]) -> list[PlannedRegistration]:
         """Return the registrations with these keys, the cancelled ones last."""
         return sorted(
             (self.registrations[key] for key in keys), key=lambda registration: registration.state is _CANCELLED
@@ -341,7 +338,7 @@ class _ParticipantImportPlanner:
             note=line.note,
             listed_state=line.listed_state,
             listed_at=line.ordered_at,
-            channel=RegistrationChannel.FILE if line.number else RegistrationChannel.PASTED,
+            channel=RegistrationChannel.FILE if line.is_from_table else RegistrationChannel.PASTED,
         )
 
         if before is not None:
@@ -366,7 +363,7 @@ class _ParticipantImportPlanner:
             before=before,
             is_late=price_category is ParticipantPriceCategory.LATE,
         )
-        return _add_payment(step, registration)
+        return add_payment(step, registration)
 
     def _flag_unexpected_price(
         self, step: ParticipantImportStep, price_category: ParticipantPriceCategory, tariff: str
@@ -414,9 +411,9 @@ class _ParticipantImportPlanner:
 
         if registration.state is _WAITING and after.state is RegistrationState.REGISTERED:
             step = replace(step, action=ParticipantImportAction.REGISTER, before=registration)
-            return _add_payment(step, after)
+            return add_payment(step, after)
 
-        step = _add_payment(replace(step, before=registration), after)
+        step = add_payment(replace(step, before=registration), after)
         if is_present:
             action = ParticipantImportAction.PRESENT
         elif step.registration == registration:
@@ -475,7 +472,7 @@ class _ParticipantImportPlanner:
         step = replace(step, participant=same)
         if line.paid and line.ticket:
             return self._finish_step(
-                _add_payment(replace(step, action=ParticipantImportAction.UPDATE, before=registration), registration)
+                add_payment(replace(step, action=ParticipantImportAction.UPDATE, before=registration), registration)
             )
         return replace(step, action=ParticipantImportAction.TWICE, registration=registration)
 
@@ -488,7 +485,7 @@ class _ParticipantImportPlanner:
     ) -> ParticipantImportStep:
         """Tick a step according to the user's answer; later lines see the effect of a ticked step."""
         assert step.registration is not None
-        if step.line.order is TicketOrderState.STANDS:
+        if step.line.is_active:
             self.matched_keys.add(step.registration.key)
         if step.action is ParticipantImportAction.ALREADY:
             return step
@@ -514,7 +511,7 @@ def _was_withdrawn_by_hand(step: ParticipantImportStep, registration: PlannedReg
     """Return whether a cancelled registration came from this ticket, or from a file that did not cancel it."""
     if step.reason is ParticipantMatchReason.TICKET:
         return True
-    is_answer_in_file = bool(step.line.number) and not step.line.ticket
+    is_answer_in_file = step.line.is_from_table and not step.line.ticket
     return is_answer_in_file and registration.is_imported and registration.listed_state is not _CANCELLED
 
 
@@ -550,10 +547,6 @@ def _record_answer(registration: PlannedRegistration, line: ParticipantLine) -> 
     return replace(registration, listed_state=line.listed_state, listed_at=line.ordered_at or registration.listed_at)
 
 
-def _is_withdrawal(step: ParticipantImportStep) -> bool:
-    return step.is_ticked and step.action is ParticipantImportAction.WITHDRAW
-
-
 def _is_withdrawal_sure(line: ParticipantLine, registration: PlannedRegistration) -> bool:
     """Return whether a withdrawal is ticked by default.
 
@@ -569,120 +562,3 @@ def _is_withdrawal_sure(line: ParticipantLine, registration: PlannedRegistration
     is_by_hand = registration.channel is RegistrationChannel.TYPED
     is_overruled = is_by_hand and answered_on and registered_on and answered_on < registered_on
     return not (is_overruled or _has_other_email(line, registration))
-
-
-def _add_payment(step: ParticipantImportStep, registration: PlannedRegistration) -> ParticipantImportStep:
-    """Return the step with the line's payment that is not recorded yet, counted once per ticket.
-
-    A manual payment with the same amount and method is taken as the same payment if both together would exceed the
-    price.
-    """
-    line: ParticipantLine = step.line
-    listed_amount = registration.price if line.is_settled else line.paid
-    if line.ticket:
-        money = ZERO if line.ticket in registration.by_ticket else listed_amount
-    else:
-        money = max(ZERO, listed_amount - registration.paid)
-    if not money:
-        return replace(step, registration=registration)
-
-    step = replace(step, sold_for=money)
-    by_ticket = registration.by_ticket
-    if line.ticket:
-        by_ticket = {**by_ticket, line.ticket: money}
-    already_banked = min(money, registration.at_bank) if line.is_online else ZERO
-    paid = replace(
-        registration,
-        paid=registration.paid + money - already_banked,
-        at_bank=registration.at_bank - already_banked,
-        by_ticket=by_ticket,
-    )
-
-    if line.ticket and paid.paid > registration.price:
-        for payment in registration.by_hand:
-            is_same_method = payment.method == line.method or PaymentMethod.UNKNOWN in (payment.method, line.method)
-            if payment.amount == money and is_same_method:
-                others = tuple(other for other in registration.by_hand if other is not payment)
-                return replace(
-                    step,
-                    registration=replace(paid, paid=paid.paid - money, by_hand=others),
-                    money=money,
-                    replaced_payment=payment,
-                )
-    return replace(step, registration=paid, money=money - already_banked)
-
-
-def _plan_partial_refund(
-    step: ParticipantImportStep, registration: PlannedRegistration, refund: Decimal
-) -> ParticipantImportStep:
-    """Return a step that keeps the registration and deducts the refund from its price.
-
-    An overpayment that was to be refunded anyway is not deducted.
-    """
-    ticket = step.line.ticket
-    if registration.state is _CANCELLED:
-        overpaid = registration.paid
-    else:
-        overpaid = max(ZERO, registration.paid - registration.price)
-
-    after = replace(
-        registration,
-        paid=registration.paid - refund,
-        price=registration.price - max(ZERO, refund - overpaid),
-        by_ticket={**registration.by_ticket, ticket: registration.by_ticket[ticket] - refund},
-    )
-
-    return replace(
-        step,
-        action=ParticipantImportAction.UPDATE if refund else ParticipantImportAction.ALREADY,
-        registration=after,
-        before=registration,
-        money=-refund,
-    )
-
-
-def _count_taken_places(context: ParticipantImportContext, steps: Sequence[ParticipantImportStep]) -> int:
-    """Count the places taken once withdrawals are applied and the waiting list has moved up."""
-    states = {registration.key: registration.state for registration in context.registrations}
-    has_withdrawals = any(map(_is_withdrawal, steps))
-    for step in steps:
-        if step.registration is None:
-            continue
-        key = step.registration.key
-        state = step.registration.state
-        if step.is_ticked and state in (_CANCELLED, _WAITING) and key in states:
-            states[key] = state
-        if states.get(key) is _WAITING and (step.line.is_waiting or step.action in ADDING_ACTIONS):
-            del states[key]  # not in line for a freed place
-
-    counts = Counter(states.values())
-    taken = sum(counts[state] for state in OCCUPYING_STATES)
-    if context.capacity is not None and context.promotes_waiting and has_withdrawals:
-        taken += max(0, min(context.capacity - taken, counts[_WAITING]))
-    return taken
-
-
-def _allocate_places(
-    context: ParticipantImportContext, steps: Sequence[ParticipantImportStep]
-) -> ParticipantImportPlan:
-    """Give freed places to the existing waiting list, then the rest to the imported lines in order.
-
-    Someone whom the list itself puts on the waiting list gets no place, even if one is free.
-    """
-    taken = _count_taken_places(context, steps)
-    count = taken
-    waiting = set()
-    placed = []
-    for step in steps:
-        is_full = context.capacity is not None and count >= context.capacity and not context.is_over
-        must_wait = step.action is ParticipantImportAction.REGISTER and (is_full or step.line.is_waiting)
-        had_place = step.before is not None and step.before.state in OCCUPYING_STATES
-        if step.registration is not None and (step.registration.key in waiting or must_wait):
-            waiting.add(step.registration.key)
-            action = ParticipantImportAction.WAIT if step.action is ParticipantImportAction.REGISTER else step.action
-            step = replace(step, action=action, registration=replace(step.registration, state=_WAITING))
-        elif step.is_ticked and step.action in ADDING_ACTIONS and not had_place:
-            count += 1
-        placed.append(step)
-
-    return ParticipantImportPlan(steps=tuple(placed), taken=taken, added=count - taken)

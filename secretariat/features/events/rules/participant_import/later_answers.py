@@ -6,12 +6,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from secretariat.core.text_normalization import NamesakeGroups
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine, TicketOrderState
-from secretariat.features.events.rules.participant_import.person_matching import (
-    ParticipantCandidateKind,
-    ParticipantMatch,
-    may_be_same_firm,
-)
+from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
+from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind, ParticipantMatch
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
@@ -36,7 +33,7 @@ def find_replaced_answers(
     answered.sort(key=_rank_answer)
     for match in reversed(answered):
         line = match.line
-        candidate = match.choices[0]
+        candidate = match.best_choice
         person_id = candidate.person_id if match.is_sure else None
         group = by_person[person_id] if person_id else by_name[line.name or candidate.name]
         later = [other.line for other in group if _is_explicit(other.line) or other.line.ordered_at]
@@ -68,7 +65,7 @@ def _is_personal_answer(line: ParticipantLine) -> bool:
 
 def _build_namesake_step(match: ParticipantMatch, chosen_key: str | None) -> ParticipantImportStep | None:
     """Build the step that asks whether a guest is her later namesake; None once the user has said that she is not."""
-    candidate = match.choices[0]
+    candidate = match.best_choice
     same_person = candidate._replace(kind=ParticipantCandidateKind.SAME)
     other_person = candidate._replace(kind=ParticipantCandidateKind.OTHER)
     if chosen_key == other_person.key:
@@ -86,7 +83,7 @@ def _build_namesake_step(match: ParticipantMatch, chosen_key: str | None) -> Par
 
 def _is_explicit(line: ParticipantLine) -> bool:
     """Return whether a line gives an answer, and does not only mention a person."""
-    return bool(line.status) or line.order is not TicketOrderState.STANDS
+    return bool(line.status) or not line.is_active
 
 
 def _rank_answer(match: ParticipantMatch) -> tuple[float, bool]:
@@ -104,5 +101,5 @@ def _build_replaced_step(match: ParticipantMatch) -> ParticipantImportStep:
         line=match.line,
         reason=match.reason,
         action=ParticipantImportAction.SUPERSEDED,
-        participant=match.choices[0] if match.is_sure else None,
+        participant=match.best_choice if match.is_sure else None,
     )

@@ -19,6 +19,8 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
+TICKET_RANK_SEPARATOR = "+"
+
 # A placeholder name, in French or in English, since the file may have been written in either.
 _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(?P<host>.+)")
 _COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"
@@ -51,7 +53,7 @@ class ParticipantLine:
 
     # Where the line is.
     id: str
-    number: int = 0  # the line number in a file
+    number: int = 0  # the line number in a table; 0 in a free text
     span: tuple[int, int] | None = None  # the range of characters in a pasted text
 
     # Who it names.
@@ -92,13 +94,28 @@ class ParticipantLine:
     is_online: bool = False
 
     @property
+    def is_from_table(self) -> bool:
+        return self.number != 0
+
+    @property
+    def is_active(self) -> bool:
+        """Return whether the order or the answer still asks for a place."""
+        return self.order is TicketOrderState.STANDS
+
+    @property
+    def first_ticket_of_order(self) -> str:
+        """Return the ticket without the rank that tells the identical tickets of one order apart."""
+        ticket, _separator, _rank = self.ticket.partition(TICKET_RANK_SEPARATOR)
+        return ticket
+
+    @property
     def ordered_on(self) -> date | None:
         return self.ordered_at.date() if self.ordered_at else None
 
     @property
     def listed_state(self) -> RegistrationState | None:
         """Return the state that the line asks for; None if it gives no answer about this event."""
-        if self.order is TicketOrderState.STANDS:
+        if self.is_active:
             return RegistrationState.WAITING if self.is_waiting else RegistrationState.REGISTERED
         is_ended = self.order in (TicketOrderState.DECLINED, TicketOrderState.CANCELLED, TicketOrderState.REFUNDED)
         return RegistrationState.CANCELLED if is_ended else None

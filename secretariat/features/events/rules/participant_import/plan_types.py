@@ -10,12 +10,12 @@ from decimal import Decimal
 
 from secretariat.core.text_normalization import name_key, split_words
 from secretariat.features.events.rules.events import CHARGED_STATES, RegistrationState
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
+from secretariat.features.events.rules.participant_import.match_types import (
     ParticipantCandidate,
     ParticipantMatch,
     ParticipantMatchReason,
 )
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
@@ -25,6 +25,9 @@ from secretariat.features.events.rules.tickets import (
     TicketPaymentEntry,
 )
 from secretariat.importing.values import ValueQuestion
+
+RegistrationKey = int | str
+"""The id of an existing registration, or that of the line which creates one."""
 
 _GUEST_TARIFF_WORDS = frozenset(("non", "invite", "invites", "guest"))
 _MEMBER_TARIFF_WORDS = frozenset(("adherent", "adherents", "membre", "membres", "member"))
@@ -67,7 +70,7 @@ class PlannedRegistration:
     may turn out to be for one. ``listed_state`` and ``listed_at`` are the last answer that a list gave, and its time.
     """
 
-    key: object
+    key: RegistrationKey
     participant: ParticipantCandidate
     id: int | None = None
     email: str = ""
@@ -234,6 +237,10 @@ class ParticipantImportStep:
     @property
     def id(self) -> str:
         return self.line.id
+
+    @property
+    def is_ticked_withdrawal(self) -> bool:
+        return self.is_ticked and self.action is ParticipantImportAction.WITHDRAW
 
     @property
     def is_left_unticked(self) -> bool:

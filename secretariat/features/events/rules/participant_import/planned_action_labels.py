@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.features.events.rules.events import RegistrationState
-from secretariat.features.events.rules.participant_import.person_matching import FIRM_QUESTIONS, ParticipantMatchReason
+from secretariat.features.events.rules.participant_import.match_types import FIRM_QUESTIONS, ParticipantMatchReason
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportStep,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, time
 from decimal import Decimal
@@ -16,30 +16,36 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import Currency, check_amount
-from secretariat.core.text_normalization import collapse_spaces, is_named_in, is_same_name, name_key, split_words
+from secretariat.core.text_normalization import collapse_spaces, is_same_name, name_key, split_words
 from secretariat.core.total_row_detection import is_likely_total
+from secretariat.features.events.rules.participant_import.count_values import (
+    COMPANION_CHOICES,
+    PLACE_CHOICES,
+    read_count,
+)
 from secretariat.features.events.rules.participant_import.deciding_values import (
     ANSWER_CHOICES,
-    COMPANION_CHOICES,
-    METHODS_BY_WORD,
-    PAID,
     PARTICIPATION_CHOICES,
-    PAYMENT_CHOICES,
-    PLACE_CHOICES,
     Participation,
     build_flag_choices,
     is_paid_status,
     is_waiting_list,
-    read_count,
 )
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.features.events.rules.participant_import.participant_line import (
+    TICKET_RANK_SEPARATOR,
     ParticipantLine,
     TicketOrderState,
     clean_participant_name,
     format_companion_name,
     is_summary_label,
     parse_email_or_note,
+)
+from secretariat.features.events.rules.participant_import.payment_values import METHODS_BY_WORD, PAID, PAYMENT_CHOICES
+from secretariat.features.events.rules.participant_import.ticket_lines import (
+    ORDER_MARK,
+    apply_refund_lines,
+    disambiguate_lines,
 )
 from secretariat.features.events.rules.tickets import ZERO, EventPrices
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -122,7 +128,7 @@ def parse_participant_table(
             lines += reader.parse_row(row)
         else:
             lines += (replace(line, order=TicketOrderState.ELSEWHERE) for line in reader.parse_row(row))
-    return _disambiguate_lines(_apply_refund_lines(lines)), reader.list_questions(event_rows)
+    return disambiguate_lines(apply_refund_lines(lines)), reader.list_questions(event_rows)
 
 
 class _ParticipantTableReader:
@@ -140,12 +146,12 @@ class _ParticipantTableReader:
 
         # Of several columns with the same role, the first is read.
         self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
-        self._questions = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
-        self._fees = [index for index, role in enumerate(roles) if role is ParticipantColumn.FEES]
+        self._question_columns = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
+        self._fee_columns = [index for index, role in enumerate(roles) if role is ParticipantColumn.FEES]
         self._counts_places = ParticipantColumn.QUANTITY in roles or ParticipantColumn.COMPANIONS in roles
 
         # The column « Montant Déjeuner » holds the price of the option « Déjeuner ».
-        question_indexes = {split_words(table.headers[index]): index for index in self._questions}
+        question_indexes = {split_words(table.headers[index]): index for index in self._question_columns}
         self._question_by_price_column = {
             index: question_indexes.get(split_words(table.headers[index])[1:], index)
             for index, role in enumerate(roles)
@@ -245,7 +251,7 @@ class _ParticipantTableReader:
     def parse_row(self, row: Row) -> Iterator[ParticipantLine]:
         """Yield the participant of a row, then a companion for each extra ticket."""
         line = self._parse_line(row)
-        if name_key(line.name) in (_UNNAMED, _UNNAMED * 2):
+        if name_key(line.name) in (_UNNAMED, _UNNAMED * 2):  # in one name column, or in both
             line = self._build_companion(line, self._buyers.get(line.reference, line.reference))
         self._buyers.setdefault(line.reference, line.name)
         if not self._has_orders:  # a second answer names the same companions as the first
@@ -261,7 +267,7 @@ class _ParticipantTableReader:
         yield line
 
         for rank in range(1, count):
-            ticket = f"{line.ticket}+{rank}" if line.ticket else ""
+            ticket = f"{line.ticket}{TICKET_RANK_SEPARATOR}{rank}" if line.ticket else ""
             extra_line = replace(line, id=f"{line.id}+{rank}", ticket=ticket, amount=share, extras={}, discount=ZERO)
             yield replace(self._build_companion(extra_line, line.name), options={})
 
@@ -290,7 +296,7 @@ class _ParticipantTableReader:
 
         This is a guess, because exports do not state who bore the fees.
         """
-        fees = [self._parse_amount(row, index) or ZERO for index in self._fees]
+        fees = [self._parse_amount(row, index) or ZERO for index in self._fee_columns]
         # The buyer may have borne no fee, two of them, or one.
         deductions = [ZERO, *(first + second for first, second in combinations(fees, 2)), *fees]
         nets = [paid - deduction for deduction in deductions if deduction < paid]
@@ -332,10 +338,7 @@ class _ParticipantTableReader:
         else:
             order = _ORDER_STATES.get(meaning, TicketOrderState.STANDS)
 
-        if cell(ParticipantColumn.PAID):
-            is_marked_paid = choices.get(ParticipantColumn.PAID) == PAID.key
-        else:
-            is_marked_paid = any(is_paid_status(cell(role)) for role in _ANSWER_COLUMNS)
+        is_marked_paid = self._is_marked_paid(row, choices)
         is_disputed = Participation.DISPUTED in meanings
         is_owed = is_disputed or Participation.UNPAID in meanings
 
@@ -372,20 +375,26 @@ class _ParticipantTableReader:
             came=Participation.CAME in meanings if self._has_attendance else None,
         )
 
+    def _is_marked_paid(self, row: Row, choices: Mapping[ParticipantColumn, str | None]) -> bool:
+        """Return whether the column of payments says so or, if it is empty, the answer or the status."""
+        if self.get_cell(row, ParticipantColumn.PAID):
+            return choices.get(ParticipantColumn.PAID) == PAID.key
+        return any(is_paid_status(self.get_cell(row, role)) for role in _ANSWER_COLUMNS)
+
     def _read_options(self, row: Row) -> dict[str, str]:
         """Return the row's answers to the questions of the form, by question."""
         return {
             self._get_question(index): collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
-            for index in self._questions
+            for index in self._question_columns
             if row.cells[index]
         }
 
     def _read_ticket(self, row: Row) -> str:
-        """Return the ticket number, else the order number followed by a slash."""
+        """Return the ticket number, else the order number followed by ``ORDER_MARK``."""
         if ticket := self.get_cell(row, ParticipantColumn.TICKET):
             return ticket
         order = self.get_cell(row, ParticipantColumn.ORDER)
-        return f"{order}/" if order else ""
+        return order + ORDER_MARK if order else ""
 
     def _read_note(self, row: Row, unusable_email: str, *, is_disputed: bool) -> str:
         """Return the row's note, with an unusable e-mail and a partial or disputed status."""
@@ -446,7 +455,8 @@ class _ParticipantTableReader:
         text = f"{self.get_cell(row, ParticipantColumn.METHOD)} {self.get_cell(row, ParticipantColumn.PAID)}"
         method = next((METHODS_BY_WORD[word] for word in split_words(text) if word in METHODS_BY_WORD), None)
         status = self.get_cell(row, ParticipantColumn.STATUS)
-        is_online = self._has_orders and method in (None, PaymentMethod.CARD) and "hors" not in split_words(status)
+        is_offline = "hors" in split_words(status)  # « Hors ligne »
+        is_online = self._has_orders and method in (None, PaymentMethod.CARD) and not is_offline
         if method is None:
             method = PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN
         return method, is_online
@@ -514,73 +524,7 @@ def _parse_time_of_day(cell: str) -> time:
     return time(hour, int(match["minute"]), int(match["second"] or 0))
 
 
-def _apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
-    """Offset each negative line against its sale, as a full or partial refund."""
-    lines_by_index = dict(enumerate(lines))
-    sale_indexes: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
-    for index, line in lines_by_index.items():
-        if line.order is TicketOrderState.STANDS and line.paid:
-            sale_indexes[line.ticket, name_key(line.name)].append(index)
-
-    net_paid_by_sale: dict[int, Decimal] = {}
-    sale_by_partial_refund: dict[int, int] = {}
-    for index, refund in enumerate(lines):
-        if not (refund.is_given_back and refund.order is TicketOrderState.REFUNDED):
-            continue
-        open_sales = sale_indexes[refund.ticket, name_key(refund.name)]
-        if not open_sales:
-            continue
-
-        del lines_by_index[index]
-        sale_index = open_sales[-1]
-        sale = lines_by_index[sale_index]
-        net_paid_by_sale[sale_index] = net_paid_by_sale.get(sale_index, sale.paid) - refund.amount_with_options
-        if net_paid_by_sale[sale_index] <= ZERO:
-            open_sales.pop()
-            lines_by_index[sale_index] = replace(sale, order=TicketOrderState.REFUNDED)
-        elif sale.ticket:
-            sale_by_partial_refund[index] = sale_index
-        else:  # without a ticket number, only the net amount can be recorded
-            lines_by_index[sale_index] = replace(sale, discount=sale.discount + refund.amount_with_options)
-
-    # A partial refund stays a line, at the end, unless later ones have refunded the rest of its sale.
-    for index, sale_index in sale_by_partial_refund.items():
-        if net_paid_by_sale[sale_index] > ZERO:
-            lines_by_index[index] = replace(lines[index], kept=net_paid_by_sale[sale_index])
-    return list(lines_by_index.values())
-
-
 def _find_closest_titles(title: str, titles: set[str]) -> set[str]:
     """Return the event titles of the file that share the most words with ``title``."""
     shared = {name: len(set(split_words(name)) & set(split_words(title))) for name in titles}
     return {name for name, count in shared.items() if count == max(shared.values())}
-
-
-def _disambiguate_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
-    """Make ticket numbers unique, and mark addresses shared by several people as the buyer's."""
-    names_by_email: defaultdict[str, set[str]] = defaultdict(set)
-    names_by_ticket: defaultdict[str, set[str]] = defaultdict(set)
-    for line in lines:
-        if not line.is_payers_email:
-            names_by_email[line.email.lower()].add(name_key(line.name))
-        names_by_ticket[line.ticket].add(name_key(line.name))
-
-    place_counts: Counter[str] = Counter()
-    unique_lines = []
-    for line in lines:
-        ticket = line.ticket
-        is_numbered = not line.ticket.endswith("/")  # see ``_read_ticket``
-        if ticket and (not is_numbered or len(names_by_ticket[ticket]) > 1):
-            ticket = f"{ticket.removesuffix('/')}/{name_key(line.name)}"
-        if not line.kept:  # a partial refund is not another place
-            place_counts[ticket] += 1
-        if not is_numbered and place_counts[ticket] > 1:  # one order, the same name on two places
-            ticket += f"+{place_counts[ticket] - 1}"
-
-        is_shared = len(names_by_email[line.email.lower()]) > 1 and not _email_contains_name(line)
-        unique_lines.append(replace(line, ticket=ticket, is_payers_email=line.is_payers_email or is_shared))
-    return unique_lines
-
-
-def _email_contains_name(line: ParticipantLine) -> bool:
-    return is_named_in(line.name, line.email.partition("@")[0])

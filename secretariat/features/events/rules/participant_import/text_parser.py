@@ -13,6 +13,7 @@ from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_recognition import is_civility, is_first_name, is_organisation_name, is_person_name
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize, split_words
 from secretariat.features.events.rules.participant_import.columns import has_participant_headers
+from secretariat.features.events.rules.participant_import.directory_index import DirectoryIndex
 from secretariat.features.events.rules.participant_import.participant_line import (
     ParticipantLine,
     TicketOrderState,
@@ -21,7 +22,6 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     is_summary_label,
     parse_email_or_note,
 )
-from secretariat.features.events.rules.participant_import.person_matching import DirectoryIndex
 from secretariat.features.members.rules.name_parsing import email_contains_name
 from secretariat.formats.table_types import ParsedTable, Row
 

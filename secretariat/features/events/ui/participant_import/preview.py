@@ -16,13 +16,13 @@ from secretariat.core.tones import Tone
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
 from secretariat.features.events.rules.participant_import import planned_action_labels
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
+from secretariat.features.events.rules.participant_import.match_types import (
     FIRM_QUESTIONS,
     ParticipantCandidate,
     ParticipantCandidateKind,
     ParticipantMatchReason,
 )
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,

@@ -1,0 +1,41 @@
+"""Define the meanings of the cells that say how many people come."""
+
+from __future__ import annotations
+
+import re
+
+from secretariat.importing.values import ValueChoice, normalize_value
+
+MAX_PLACES = 50
+
+_COUNT = re.compile(
+    r"\+? ?(?P<count>\d{1,2})(?:[.,]0+)? ?(?:pers\.?|(?:personne|place|accompagnant|invit[ée]|adulte)s?)?", re.I
+)
+# The words for each number, from zero up.
+_NUMBER_WORDS = ("zero aucun aucune", "un une one", "deux two", "trois three", "quatre four", "cinq five", "six")
+
+
+def read_count(cell: str) -> int | None:
+    """Return the number in a cell such as « 2 » or « 2 personnes »; None for other text or more than ``MAX_PLACES``."""
+    match = _COUNT.fullmatch(cell)
+    if match is None:
+        return None
+    count = int(match["count"])
+    return count if count <= MAX_PLACES else None
+
+
+def _build_count_choices(*, zero: tuple[str, ...], one: tuple[str, ...]) -> tuple[ValueChoice, ...]:
+    """Build the choices for numbers written as words; ``zero`` and ``one`` are further texts with those meanings."""
+    further_texts = {0: zero, 1: one}
+    return tuple(
+        ValueChoice(str(count), str(count), frozenset((*words.split(), *further_texts.get(count, ()))))
+        for count, words in enumerate(_NUMBER_WORDS)
+    )
+
+
+PLACE_CHOICES = _build_count_choices(zero=(), one=("", "-", "seul", "seule", "seul e"))
+COMPANION_CHOICES = _build_count_choices(zero=("", "-", "non", "no", "seul", "seule", "seul e"), one=("oui", "yes"))
+
+
+def is_number_of_people(cell: str) -> bool:
+    return read_count(cell) is not None or any(normalize_value(cell) in choice.texts for choice in PLACE_CHOICES)

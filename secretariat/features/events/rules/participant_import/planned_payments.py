@@ -1,0 +1,87 @@
+"""Plan the payments and partial refunds that the lines of a participant list bring."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+
+from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportAction,
+    ParticipantImportStep,
+    PlannedRegistration,
+)
+from secretariat.features.events.rules.tickets import (
+    ZERO,
+)
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+
+
+def add_payment(step: ParticipantImportStep, registration: PlannedRegistration) -> ParticipantImportStep:
+    """Return the step with the line's payment that is not recorded yet, counted once per ticket.
+
+    A manual payment with the same amount and method is taken as the same payment if both together would exceed the
+    price.
+    """
+    line = step.line
+    listed_amount = registration.price if line.is_settled else line.paid
+    if line.ticket:
+        money = ZERO if line.ticket in registration.by_ticket else listed_amount
+    else:
+        money = max(ZERO, listed_amount - registration.paid)
+    if not money:
+        return replace(step, registration=registration)
+
+    step = replace(step, sold_for=money)
+    by_ticket = registration.by_ticket
+    if line.ticket:
+        by_ticket = {**by_ticket, line.ticket: money}
+    already_banked = min(money, registration.at_bank) if line.is_online else ZERO
+    after = replace(
+        registration,
+        paid=registration.paid + money - already_banked,
+        at_bank=registration.at_bank - already_banked,
+        by_ticket=by_ticket,
+    )
+
+    if line.ticket and after.paid > registration.price:
+        for payment in registration.by_hand:
+            is_same_method = payment.method == line.method or PaymentMethod.UNKNOWN in (payment.method, line.method)
+            if payment.amount == money and is_same_method:
+                others = tuple(other for other in registration.by_hand if other is not payment)
+                return replace(
+                    step,
+                    registration=replace(after, paid=after.paid - money, by_hand=others),
+                    money=money,
+                    replaced_payment=payment,
+                )
+    return replace(step, registration=after, money=money - already_banked)
+
+
+def plan_partial_refund(
+    step: ParticipantImportStep, registration: PlannedRegistration, refund: Decimal
+) -> ParticipantImportStep:
+    """Return a step that keeps the registration and deducts the refund from its price.
+
+    An overpayment that was to be refunded anyway is not deducted.
+    """
+    ticket = step.line.ticket
+    if registration.state is RegistrationState.CANCELLED:
+        overpaid = registration.paid
+    else:
+        overpaid = max(ZERO, registration.paid - registration.price)
+
+    after = replace(
+        registration,
+        paid=registration.paid - refund,
+        price=registration.price - max(ZERO, refund - overpaid),
+        by_ticket={**registration.by_ticket, ticket: registration.by_ticket[ticket] - refund},
+    )
+
+    return replace(
+        step,
+        action=ParticipantImportAction.UPDATE if refund else ParticipantImportAction.ALREADY,
+        registration=after,
+        before=registration,
+        money=-refund,
+    )
