@@ -36,6 +36,7 @@ _TYPED_MARKER = re.compile(
 )
 _EXTRA_INDENTS = {"o": 0.1, "§": 0.2, "\uf0a7": 0.2}  # by the bullets of Word's second and third levels
 _TAB_SIZE = 4
+_BEFORE_FIRST_ROW = -1
 _MIN_BOLD_WEIGHT = 600
 
 
@@ -76,7 +77,8 @@ def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[Ma
             indent = margin + _EXTRA_INDENTS.get(match.group()[0], 0.0)
             indents = [*(outer for outer in indents if outer < indent), indent]
             depth = min(len(indents) - 1, MAX_LIST_DEPTH)
-            line = MarkdownLine(_remove_prefix(part.runs, match.end()), 0, int(match["number"] or BULLET), depth)
+            runs = _remove_prefix(part.runs, match.end())
+            line = MarkdownLine(runs, number=int(match["number"] or BULLET), depth=depth)
         else:
             indents = []
 
@@ -139,7 +141,7 @@ class _PastedHtmlReader(HTMLParser):
         self._item: tuple[int, int] | None = None  # number and depth of the item that awaits its text
         self._cells: dict[tuple[int, int], _PastedCell] = {}
         self._cell: _PastedCell | None = None
-        self._row = -1
+        self._row = _BEFORE_FIRST_ROW
 
     def finish(self) -> None:
         """End the elements that the fragment left open."""
@@ -274,7 +276,7 @@ class _PastedHtmlReader(HTMLParser):
         elif marker and number is None:
             line = _build_word_item(marker, runs, max(element.word_level, 1) - 1)
         else:
-            line = MarkdownLine(runs, 0, number, min(depth, MAX_LIST_DEPTH))
+            line = MarkdownLine(runs, number=number, depth=min(depth, MAX_LIST_DEPTH))
 
         if self._cell is not None:
             self._cell.lines.append((line, element.indent))
@@ -292,7 +294,7 @@ class _PastedHtmlReader(HTMLParser):
         row_count = self._row + 1
         self._cells = {}
         self._cell = None
-        self._row = -1
+        self._row = _BEFORE_FIRST_ROW
 
         width = max((column + 1 for _row, column in cells), default=0)
         rows = [[cells.get((row, column), _PastedCell()) for column in range(width)] for row in range(row_count)]
@@ -338,10 +340,11 @@ def _build_word_item(marker: str, runs: Runs, depth: int) -> MarkdownLine:
     """Build the item that Word wrote as a paragraph. Markers such as « a) » or « 2.1 » stay in its text."""
     depth = min(depth, MAX_LIST_DEPTH)
     if match := re.fullmatch(r"(?P<number>[1-9]\d{0,5})[.)°/-]?", marker):
-        return MarkdownLine(runs, 0, int(match["number"]), depth)
+        return MarkdownLine(runs, number=int(match["number"]), depth=depth)
     if len(marker) == 1:
-        return MarkdownLine(runs, 0, BULLET, depth)
-    return MarkdownLine(normalize_runs((MarkdownRun(f"{marker} "), *runs)), 0, BULLET if depth else None, depth)
+        return MarkdownLine(runs, number=BULLET, depth=depth)
+    marked_runs = normalize_runs((MarkdownRun(f"{marker} "), *runs))
+    return MarkdownLine(marked_runs, number=BULLET if depth else None, depth=depth)
 
 
 def _asks_right_alignment(css: dict[str, str], attributes: dict[str, str], *, by_default: bool) -> bool:

@@ -10,7 +10,7 @@ import logging
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from secretariat.core.errors import UserError
 from secretariat.core.gc_control import pause_gc
@@ -39,13 +39,22 @@ class ParsedListFile:
     cards: tuple[VCard, ...] = ()
 
 
+class _ListOptions(TypedDict, total=False):
+    """List the options of ``read_table``, and whether contact cards are accepted too."""
+
+    encoding: str | None
+    delimiter: str | None
+    sheet: str | None
+    has_header: bool | None
+    takes_cards: bool
+
+
 def open_list_file(
-    source: Path | bytes, *, file_name: str = "", progress: Progress | None = None, **options: Any
+    source: Path | bytes, *, file_name: str = "", progress: Progress | None = None, **options: Unpack[_ListOptions]
 ) -> ParsedListFile:
     """Read a table or contact cards in any supported format, in the sandbox process.
 
-    ``options`` are those of ``read_table``, or ``takes_cards``. Raises ``UnreadableFileError``, or another error if
-    reading fails or the user cancels.
+    Raises ``UnreadableFileError``, or another error if reading fails or the user cancels.
     """
     from secretariat.formats.table_reader import read_import_file
 

@@ -16,8 +16,9 @@ from secretariat.core.progress import Progress
 from secretariat.formats.csv_reader import read_delimited, stream_delimited
 from secretariat.formats.encoding_detection import decode_text, fix_mojibake
 from secretariat.formats.header_detection import HeaderLayout, find_header_layout, split_header_words
+from secretariat.formats.html_table_reader import read_html_table
 from secretariat.formats.legacy_office_file_validation import is_safe_ole_file
-from secretariat.formats.markup_table_reader import NAMESPACE, read_html_table, read_spreadsheetml
+from secretariat.formats.markup_table_reader import NAMESPACE, read_spreadsheetml
 from secretariat.formats.statements.format_detection import detect_statement_format
 from secretariat.formats.table_types import ZIP_SIGNATURES, ParsedTable, Row, UnreadableFileError, pack_rows
 from secretariat.formats.workbook_reader import (

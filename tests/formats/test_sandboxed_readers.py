@@ -22,6 +22,7 @@ import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
 import secretariat.formats.facturx_xml_writer
+import secretariat.formats.html_table_reader
 import secretariat.formats.markup_table_reader
 import secretariat.formats.pasted_rich_text
 import secretariat.formats.statements.camt
@@ -110,6 +111,7 @@ SANDBOXED_MODULES = {
     secretariat.formats.csv_reader,
     secretariat.formats.worksheet_annotations_reader,
     secretariat.formats.statements.camt,
+    secretariat.formats.html_table_reader,
     secretariat.formats.markup_table_reader,
     secretariat.formats.table_reader,
     secretariat.formats.vcards,

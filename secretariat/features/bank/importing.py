@@ -29,7 +29,7 @@ from secretariat.features.bank.text import PER_FILE_QUESTIONS, build_duplicates_
 from secretariat.features.dues.service.online_orders import OrderRecorder
 from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
 from secretariat.features.ledger.models import Account
-from secretariat.formats.statements.bank_keywords import parse_ticket_number
+from secretariat.formats.statements.order_texts import parse_ticket_number
 from secretariat.formats.statements.statement_types import (
     OnlinePaymentDetails,
     StatementFile,

@@ -22,7 +22,7 @@ from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.rules.kinds import AccountKind
-from secretariat.formats.statements.bank_keywords import parse_ticket_number
+from secretariat.formats.statements.order_texts import parse_ticket_number
 from secretariat.formats.statements.statement_types import (
     RefundedOrderPayment,
     StatementLine,

@@ -1,10 +1,9 @@
-"""List the normalised words that banks use in headers and statuses, in several languages."""
+"""Recognise the headers, statuses and labels of bank statements by their words, in several languages."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
-from decimal import Decimal
 from functools import lru_cache
 
 from secretariat.core.text_normalization import normalize
@@ -65,8 +64,6 @@ ORDER_DESCRIPTION = _set("""
     formule l la last libelle name nom organisme participant payeur prenom produit raison sociale societe tarif
 """)
 """All words of the buyer and product headers. Any other header may be a sensitive form question (diet, health)."""
-TICKET = "billet"
-"""Prefix of a ticket number in a line's text; never translated, because the text is in the fingerprint."""
 EUROS = _set("eur euro euros")
 FOREIGN_CURRENCY = _set("etrangere fee foreign frais local locale orig original origine")
 """Words that mark a currency other than the account's."""
@@ -101,7 +98,6 @@ _DONE = _set("""
     terminee traite traitee valide validee
 """)
 _QUALIFIERS = _set("non not partial partially partiel partiellement pas")
-_CAMPAIGN_TYPE = re.compile(r"\(type : (?P<type>.+?)(?: \+ don(?: (?P<gift>\d+,\d\d))?)?\)$")
 _BALANCE_TEXT = re.compile(
     r"(?:(?:ancien|nouveau|opening|closing) (?:solde|balance)|(?:solde|saldo|balance)(?: (?:initial|final|precedent"
     r"|anterieur|anterior|crediteur|debiteur|au|le|brought|carried|forward|b/f|c/f|en (?:debut|fin) de periode))+"
@@ -170,13 +166,6 @@ def is_offline(state: str) -> bool:
     return "hors ligne" in " ".join(split_header_words(state))
 
 
-def parse_campaign_type(text: str) -> tuple[str, Decimal]:
-    """Return the type of campaign and the extra gift that end the stored text of a HelloAsso payment, if any."""
-    if (match := _CAMPAIGN_TYPE.search(text)) is None:
-        return "", Decimal(0)
-    return match["type"], Decimal((match["gift"] or "0").replace(",", "."))
-
-
 def is_refunded(state: str) -> bool:
     """Return whether a status means that the payment was fully refunded."""
     return is_booked_status(state) is False and normalize(state).startswith(("rembourse", "refunded"))
@@ -195,9 +184,3 @@ def normalize_bank_status(state: str) -> str:
 def is_balance_label(text: str) -> bool:
     """Return whether a text surely labels a balance: « Solde au 30/11/2026 », but not « Solde 2026 »."""
     return bool(MAY_BE_BALANCE.search(text) and _BALANCE_TEXT.fullmatch(normalize(text)))
-
-
-def parse_ticket_number(text: str) -> str:
-    """Return the number of the ticket that ends the text of a website's line, or an empty text."""
-    match = re.search(rf"\b{TICKET} (?P<number>\S+)$", text)
-    return match["number"] if match else ""

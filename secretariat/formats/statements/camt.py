@@ -10,6 +10,7 @@ from xml.etree.ElementTree import Element, ParseError
 from secretariat.core.i18n import N_
 from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
 from secretariat.formats.statements.statement_types import (
+    UNKNOWN_LINE_NUMBER,
     ParsedTransaction,
     SkippedStatementLine,
     StatementEnd,
@@ -129,14 +130,15 @@ def _find_date(element: Element, path: str) -> date | None:
 
 def _parse_entry(entry: Element, currency: str) -> StatementEvent:
     if _find_text(entry, "Sts").upper() not in ("BOOK", ""):
-        return SkippedStatementLine(0)
+        return SkippedStatementLine(UNKNOWN_LINE_NUMBER)
 
     amount = _parse_signed_amount(entry)
     day = _find_date(entry, "BookgDt") or _find_date(entry, "ValDt")
     if amount is None or day is None:
-        return SkippedStatementLine(0, _find_text(entry, "BookgDt" if day is None else "Amt") or "?")
+        cell = _find_text(entry, "BookgDt" if day is None else "Amt")
+        return SkippedStatementLine(UNKNOWN_LINE_NUMBER, cell or "?")
     if currency and _find_currency(entry) not in ("", currency):
-        return SkippedStatementLine(0, is_foreign=True)
+        return SkippedStatementLine(UNKNOWN_LINE_NUMBER, is_foreign=True)
 
     sides = ("Dbtr", "Cdtr") if amount > 0 else ("Cdtr", "Dbtr")
     payers = (_find_party_field(entry, side, "Nm") for side in sides)

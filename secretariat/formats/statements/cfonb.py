@@ -16,6 +16,7 @@ from secretariat.formats.statements.statement_types import (
 )
 
 _WIDTH = 120
+_PIVOT = 60  # the last two-digit year that is read as 20…
 
 # Types of records.
 _OPENING_BALANCE = "01"
@@ -55,7 +56,8 @@ def parse_cfonb(text: str) -> Iterator[StatementEvent]:
     """Parse CFONB text into statement events; an unfinished account has no ``StatementEnd``."""
     line: ParsedTransaction | None = None
     complements: list[tuple[str, str]] = []
-    open_account = currency = ""
+    open_account = ""
+    currency = ""
     for line_number, record in _iter_records(text):
         kind = record[_KIND]
         if kind == _COMPLEMENT:
@@ -147,6 +149,6 @@ def _parse_date(text: str) -> date | None:
         return None
     year = int(text[4:])
     try:
-        return date(year + (1900 if year > 60 else 2000), int(text[2:4]), int(text[:2]))
+        return date(year + (1900 if year > _PIVOT else 2000), int(text[2:4]), int(text[:2]))
     except ValueError:
         return None

@@ -9,6 +9,7 @@ from html import unescape
 
 from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
 from secretariat.formats.statements.statement_types import (
+    UNKNOWN_LINE_NUMBER,
     ParsedTransaction,
     SkippedStatementLine,
     StatementEnd,
@@ -65,7 +66,7 @@ def _parse_transaction(fields: dict[str, str], currency: str, text: str, offset:
             text.count("\n", 0, offset) + 1, posted if day is None else fields.get("TRNAMT", "?")
         )
     if currency and fields.get("CURRENCY", "").upper() not in ("", currency.upper()):
-        return SkippedStatementLine(0, is_foreign=True)
+        return SkippedStatementLine(UNKNOWN_LINE_NUMBER, is_foreign=True)
 
     return ParsedTransaction(
         day,

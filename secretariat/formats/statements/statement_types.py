@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+UNKNOWN_LINE_NUMBER = 0
+"""Line number of a skipped line whose parser gives none."""
 
 
 class StatementStart(NamedTuple):
@@ -178,6 +181,6 @@ class StatementFile:
     blocks: Iterator[tuple[int, list[StatementLine]]] = field(default_factory=lambda: iter(()))
 
 
-def parse_optional_iso_date(text: Any) -> date | None:
+def parse_optional_iso_date(text: str | None) -> date | None:
     """Parse an ISO date received as JSON; None for an empty value."""
     return date.fromisoformat(text) if text else None

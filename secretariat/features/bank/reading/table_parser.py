@@ -16,6 +16,7 @@ from secretariat.formats.statements.cell_parsing import (
     parse_amount_cell,
     parse_date_cell,
 )
+from secretariat.formats.statements.order_texts import TICKET
 from secretariat.formats.statements.statement_types import (
     OnlinePaymentDetails,
     ParsedTransaction,
@@ -154,7 +155,7 @@ def _build_transaction(
         amount = bank_keywords.parse_debit_credit_sign(get_cell(cells, columns.sign)) * abs(amount)
 
     if ticket := get_cell(cells, columns.ticket):
-        text = join_distinct_texts([text, f"{bank_keywords.TICKET} {ticket}"])
+        text = join_distinct_texts([text, f"{TICKET} {ticket}"])
 
     return ParsedTransaction(
         day,

@@ -13,7 +13,7 @@ from secretariat.features.bank.rules.matching_types import BankMovement, Counter
 from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
 from secretariat.features.dues.rules.payment_season import find_named_season
 from secretariat.features.ledger.rules.kinds import CategoryKey
-from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
+from secretariat.formats.statements.order_texts import parse_campaign_type, parse_ticket_number
 
 # The groups are the prefix, the year and the number. A damaged reference also has the numbers that follow it.
 _REFERENCE = re.compile(r"(cot|fac|rem|\b[a-z]{3}(?=-20\d\d-))[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")

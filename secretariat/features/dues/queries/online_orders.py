@@ -16,7 +16,7 @@ from secretariat.features.ledger.models import Account, Payment, Receivable, Spl
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, ReceivableKind
 from secretariat.features.members.models import Erasure
 from secretariat.features.members.rules.members import format_pseudonym
-from secretariat.formats.statements.bank_keywords import parse_ticket_number
+from secretariat.formats.statements.order_texts import parse_ticket_number
 
 
 @dataclass(slots=True)

@@ -12,7 +12,7 @@ from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.bank_models import BankLine, RefusedPayment
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.formats.statements.bank_keywords import parse_campaign_type
+from secretariat.formats.statements.order_texts import parse_campaign_type
 
 
 def apply_refused_instalments(session: Session, on: date, dues: Sequence[DueRow]) -> list[DueRow]:

@@ -32,7 +32,7 @@ from secretariat.features.ledger.mutations import (
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
 )
-from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
+from secretariat.formats.statements.order_texts import parse_campaign_type, parse_ticket_number
 
 _MAX_MONTHS_BETWEEN_INSTALMENTS = 4
 """A term, and a month to import it. No list gives the dates to come, and a card may have expired."""

@@ -15,7 +15,7 @@ from secretariat.features.ledger.queries.allocations import Allocation
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
 )
-from secretariat.formats.statements.bank_keywords import parse_campaign_type
+from secretariat.formats.statements.order_texts import parse_campaign_type
 
 
 def is_imported_payment(order: OnlineOrder, payment: Payment) -> bool:
