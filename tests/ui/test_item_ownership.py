@@ -21,7 +21,7 @@ from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QLabel, QVBoxLayout, QWidget
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules.states import Ballot
-from secretariat.features.meetings.ui.meeting_overview import AgendaList
+from secretariat.features.meetings.ui.agenda_list import AgendaList
 
 application = QApplication([])
 agenda, host = AgendaList(), QWidget()

@@ -18,7 +18,7 @@ from secretariat.features.committees.commands import EndMandate
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules.states import MinutesState
-from secretariat.features.meetings.ui import print_dialogs
+from secretariat.features.meetings.ui import prefecture_pack_dialog
 from secretariat.features.meetings.ui.extract_dialog import ExtractDialog
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
@@ -182,7 +182,7 @@ def test_finished_minutes_offer_the_filing_pack_the_declaration_the_mailing_and_
 ) -> None:
     routes: list[Route] = []
     page.context.go_to = routes.append
-    monkeypatch.setattr(print_dialogs, "ask_folder", lambda *_args: tmp_path)
+    monkeypatch.setattr(prefecture_pack_dialog, "ask_folder", lambda *_args: tmp_path)
     ending_mandate = app.committees.mandates(app.meetings.detail(meeting).body_id)[-1]
     app.committees.end_mandate(EndMandate(mandate_id=ending_mandate.id, ended_on=date(2027, 6, 17)))
     save_complete_minutes(app, meeting)
