@@ -91,7 +91,7 @@ from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import delete_transaction
 from secretariat.features.ledger.service import withdraw_transaction
 from secretariat.features.members.queries.members import count_active_members
-from secretariat.features.reports.service import render_frozen_report
+from secretariat.features.reports.printing import render_frozen_report
 
 if TYPE_CHECKING:
     from secretariat.features.grants.documents import DossierPdfWriter

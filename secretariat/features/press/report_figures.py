@@ -18,9 +18,9 @@ from secretariat.features.press.rows import PressFigures
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.counted_records import load_year_span
 from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure
+from secretariat.features.reports.queries.headlines import compute_current_headlines, load_frozen_headlines
 from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
-from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines
 from secretariat.features.reports.text import format_report_year
 
 _YEARS_BACK = 3  # an older report no longer describes the association

@@ -1,138 +1,37 @@
-"""Edit, freeze and export the annual report, and supply its figures and PDF to other features."""
+"""Provide the service that edits, freezes and exports the annual report."""
 
 from __future__ import annotations
 
-from datetime import datetime
-from io import BytesIO
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
-from sqlalchemy.orm import Session
+from sqlalchemy import select
 
 from secretariat.core.errors import StaleRecordError, UserError
-from secretariat.core.i18n import N_, _, document_language, for_document
+from secretariat.core.i18n import N_, document_language, for_document
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import read_attachment_file, store_attachment
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument
-from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.reports import mutations
 from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
 from secretariat.features.reports.models import ReportChapter, ReportPhoto, ReportText, ReportVersion
+from secretariat.features.reports.printing import build_printed_report, load_report_chapters, store_meeting_report
 from secretariat.features.reports.queries import chapters, report_versions
 from secretariat.features.reports.queries.counted_records import load_participations
-from secretariat.features.reports.queries.event_figures import count_events
-from secretariat.features.reports.queries.member_figures import count_members
 from secretariat.features.reports.queries.report_assemblies import (
     REPORT_MEETING_KINDS,
     find_meeting_report_year,
-    find_report_document,
     load_report_assembly,
-)
-from secretariat.features.reports.queries.report_context import ReportContext
-from secretariat.features.reports.queries.report_periods import (
-    find_association_year,
-    load_elapsed_span,
-    to_association_date,
 )
 from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportDetail
 from secretariat.features.reports.rules import OWN_CHAPTER_PREFIX, PRESIDENT_CHAPTER, ReportCard, is_own_chapter
-from secretariat.features.reports.text import NO_FIGURES, format_report_file_name
+from secretariat.features.reports.text import NO_FIGURES
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.image_sanitizing import reduce_photo
-
-if TYPE_CHECKING:
-    from secretariat.features.reports.documents import AnnualReportDocument
-
-HEADLINES = (
-    "members",
-    "jobs",
-    "jobs_known",
-    "areas",
-    "events",
-    "participations",
-    "people",
-    "came",
-    "joined",
-    "left",
-)
-"""Keys of the figures that other features quote; ``areas`` counts départements or provinces."""
-
-
-def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]:
-    """Compute the headline figures of the current year up to today, by key."""
-    today = to_association_date(session, now)
-    year = find_association_year(session, today)
-    span = load_elapsed_span(session, year, today)
-    year_versions = report_versions.load_report_versions(session, year)
-    counts_managers = year_versions[-1].counts_managers if year_versions else False
-
-    context = ReportContext(session, now, counts_managers=counts_managers)
-    figures = [*count_members(context, span), *count_events(context, span)]
-    values = {figure.key: figure.value for figure in figures}
-    return {key: values.get(key, 0) for key in HEADLINES}
-
-
-def load_frozen_headlines(session: Session, year: int) -> dict[str, int] | None:
-    """Return the known headline figures of the frozen report on the whole season starting in ``year``, or None."""
-    if (version := report_versions.find_official_version(session, year)) is None:
-        return None
-    report = report_versions.load_frozen_report(session, version)
-    return {key: report.value(key) for key in HEADLINES if report.get(key)}
-
-
-@document_language()
-def render_frozen_report(session: Session, year: int) -> tuple[str, bytes] | None:
-    """Return the file name and PDF of the frozen report on the whole season starting in ``year``, or None."""
-    version = report_versions.find_official_version(session, year)
-    if version is None or version.frozen_at is None:
-        return None
-    report = report_versions.load_frozen_report(session, version)
-    return format_report_file_name(report), _render_pdf(_build_document(session, version.frozen_at, report))
-
-
-def _load_chapters(session: Session, now: datetime, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
-    version = report_versions.find_report_version(session, report)
-    return chapters.load_chapters(session, now, version, report.span)
-
-
-def _build_document(session: Session, now: datetime, report: AnnualReport) -> AnnualReportDocument:
-    from secretariat.features.reports.documents import build_report_document
-
-    detail = association.load_association_detail(session)
-    logo = association.load_logo(session)
-    return build_report_document(for_document(report), _load_chapters(session, now, report), detail, logo)
-
-
-def _render_pdf(document: AnnualReportDocument) -> bytes:
-    from secretariat.features.reports.documents import write_report_pdf
-
-    pdf = BytesIO()
-    write_report_pdf(pdf, document)
-    return pdf.getvalue()
-
-
-def _store_meeting_document(unit: WriteUnit, meeting: Meeting, report: AnnualReport) -> None:
-    """Store a report's PDF as the meeting's activity report, adding that document if it is not announced."""
-    session = unit.session
-    pdf = _render_pdf(_build_document(session, unit.now, report))
-
-    document = find_report_document(session, meeting.id)
-    if document is None:
-        query = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
-        position = (session.scalar(query) or 0) + 1
-        document = MeetingDocument(meeting_id=meeting.id, position=position, title=_("Activity report"))
-
-    file_name = format_report_file_name(report)
-    document.digest = store_attachment(session, pdf, file_name=file_name, media_type="application/pdf")
-    document.file_name = file_name
-    document.state = DocumentState.ATTACHED
-    unit.add(document)
 
 
 class ReportsService(BaseService):
@@ -176,7 +75,7 @@ class ReportsService(BaseService):
     def chapters(self, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
         """Return the chapters of a report in order, including those that are empty or left out."""
         with self._store.read() as unit:
-            return _load_chapters(unit.session, self._store.clock.now(), report)
+            return load_report_chapters(unit.session, self._store.clock.now(), report)
 
     def add_chapter(self, year: int, *, after: str = PRESIDENT_CHAPTER) -> str:
         """Add an empty chapter below the chapter ``after`` and return its key. Raises ``ReportFrozenError``."""
@@ -334,9 +233,9 @@ class ReportsService(BaseService):
             version.assembly_on = meeting.held_on
 
             report = report_versions.load_frozen_report(session, version)
-            if not (report.figures or any(row.is_written for row in _load_chapters(session, unit.now, report))):
+            if not (report.figures or any(row.is_written for row in load_report_chapters(session, unit.now, report))):
                 raise UserError(NO_FIGURES, year=report.label)
-            _store_meeting_document(unit, meeting, report)
+            store_meeting_report(unit, meeting, report)
 
     def start_new_version(self, year: int) -> int:
         """Start a draft after a frozen report, copying what was written; return the version number.
@@ -357,7 +256,7 @@ class ReportsService(BaseService):
         from secretariat.features.reports.documents import write_report_pdf
 
         with self._store.read() as unit:
-            document = _build_document(unit.session, self._store.clock.now(), report)
+            document = build_printed_report(unit.session, self._store.clock.now(), report)
         return write_report_pdf(target, document)
 
     @document_language()
@@ -366,7 +265,7 @@ class ReportsService(BaseService):
         from secretariat.features.reports.documents import write_report_docx
 
         with self._store.read() as unit:
-            document = _build_document(unit.session, self._store.clock.now(), report)
+            document = build_printed_report(unit.session, self._store.clock.now(), report)
         write_report_docx(target, document)
 
     @document_language()

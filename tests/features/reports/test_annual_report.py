@@ -30,13 +30,14 @@ from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.press.report_figures import load_press_release_figures
 from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.card_sentences import has_outdated_numbers
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.models import ReportVersion
 from secretariat.features.reports.mutations import ReportFrozenError
+from secretariat.features.reports.printing import render_frozen_report
+from secretariat.features.reports.queries.headlines import compute_current_headlines, load_frozen_headlines
 from secretariat.features.reports.rows import AnnualReport
 from secretariat.features.reports.rules import ReportCard
-from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines, render_frozen_report
-from secretariat.features.reports.text import has_outdated_numbers
 from secretariat.features.tasks.models import Note
 from secretariat.features.tasks.rules.tasks import NoteKind
 from tests.helpers.backdating import on_day

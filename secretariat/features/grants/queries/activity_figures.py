@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.queries.counted_records import load_held_events, load_participations, load_year_span
+from secretariat.features.reports.queries.headlines import load_frozen_headlines
 from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.queries.report_periods import to_association_date
-from secretariat.features.reports.service import load_frozen_headlines
 
 
 def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:

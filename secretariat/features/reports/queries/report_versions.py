@@ -28,6 +28,7 @@ from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.reports.card_sentences import suggest_card_sentence
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.features.reports.queries.counted_records import load_year_span
@@ -53,7 +54,7 @@ from secretariat.features.reports.rules import (
     FigureSourceLine,
     ReportCard,
 )
-from secretariat.features.reports.text import format_report_year, suggest_card_sentence
+from secretariat.features.reports.text import format_report_year
 
 _YEARS_OFFERED = 6
 _MONTHS_REPORTING_ON_LAST_YEAR = 6

@@ -58,7 +58,7 @@ class FigureBarChart(QWidget):
         self.current_index = 0
         self._title = ""
         self._chosen = ""
-        self._hovered = -1
+        self._hovered: int | None = None
         self.setMouseTracking(True)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         theme.current().changed.connect(self.updateGeometry)
@@ -88,9 +88,9 @@ class FigureBarChart(QWidget):
         height = theme.current().px(_ROW_HEIGHT)
         return QRectF(0, index * height, self.width(), height)
 
-    def line_at(self, point: QPointF) -> int:
-        """Return the index of the line under a point, or -1."""
-        return next((index for index in range(len(self.lines)) if self.get_line_rect(index).contains(point)), -1)
+    def line_at(self, point: QPointF) -> int | None:
+        """Return the index of the line under a point, or None."""
+        return next((index for index in range(len(self.lines)) if self.get_line_rect(index).contains(point)), None)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the figures with their highlights, or placeholder bars when there are none."""
@@ -200,7 +200,11 @@ class FigureBarChart(QWidget):
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Select and open the clicked figure."""
-        if event.button() is Qt.MouseButton.LeftButton and (index := self.line_at(event.position())) >= 0:
+        if event.button() is not Qt.MouseButton.LeftButton:
+            return
+
+        index = self.line_at(event.position())
+        if index is not None:
             self._set_current(index)
             self.opened.emit(self.lines[index].key)
 
@@ -211,19 +215,21 @@ class FigureBarChart(QWidget):
         self._hover(self.line_at(event.position()))
 
     def leaveEvent(self, event: QEvent) -> None:
-        self._hover(-1)
+        self._hover(None)
 
-    def _hover(self, index: int) -> None:
+    def _hover(self, index: int | None) -> None:
         if index != self._hovered:
             self._hovered = index
-            self.setCursor(Qt.CursorShape.PointingHandCursor if index >= 0 else Qt.CursorShape.ArrowCursor)
+            self.setCursor(Qt.CursorShape.ArrowCursor if index is None else Qt.CursorShape.PointingHandCursor)
             self.update()
 
     def event(self, event: QEvent) -> bool:
         """Show the hovered figure's description in a tooltip."""
-        if isinstance(event, QHelpEvent) and (index := self.line_at(QPointF(event.pos()))) >= 0:
-            QToolTip.showText(event.globalPos(), self.lines[index].description, self)
-            return True
+        if isinstance(event, QHelpEvent):
+            index = self.line_at(QPointF(event.pos()))
+            if index is not None:
+                QToolTip.showText(event.globalPos(), self.lines[index].description, self)
+                return True
         return super().event(event)
 
 
@@ -267,7 +273,7 @@ class StackedFigureBar(FigureBarChart):
             return QRectF(column * self.width() / 2, _STACK_AREA_HEIGHT + row * height, widths[index], height)
         return QRectF(sum(widths[:index]), _STACK_AREA_HEIGHT, widths[index], height)
 
-    def line_at(self, point: QPointF) -> int:
+    def line_at(self, point: QPointF) -> int | None:
         """Return the index of the bar segment or legend item at the point."""
         if point.y() < _STACK_AREA_HEIGHT:
             # The position in the bar is converted to the figures' unit.

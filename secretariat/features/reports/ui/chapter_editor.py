@@ -7,9 +7,9 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple
 
-from PySide6.QtCore import QSize, Qt, QTimer
-from PySide6.QtGui import QHideEvent, QPixmap
-from PySide6.QtWidgets import QCheckBox, QLabel, QToolButton, QWidget
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtGui import QHideEvent
+from PySide6.QtWidgets import QCheckBox, QToolButton, QWidget
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
@@ -17,8 +17,9 @@ from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.reports.chapter_listing import format_chapter_listing
 from secretariat.features.reports.commands import SaveReportChapter
-from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportPhotoRow
+from secretariat.features.reports.rows import AnnualReport, ReportChapterRow
 from secretariat.features.reports.rules import PRESIDENT_CHAPTER, is_own_chapter
+from secretariat.features.reports.ui.photo_line import ReportPhotoLine
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -41,52 +42,6 @@ from secretariat.ui.widgets.rich_text_edit import RichTextEdit, RichTextToolbar
 from secretariat.ui.widgets.text_list import TextList
 
 _AUTOSAVE_DELAY_MS = 1200
-_THUMBNAIL = QSize(64, 44)
-
-
-class ReportPhotoLine(QWidget):
-    """Show a photo's thumbnail with its editable caption."""
-
-    def __init__(self, context: UiContext, photo: ReportPhotoRow, *, is_editable: bool) -> None:
-        super().__init__()
-        self._context = context
-        self._photo = photo
-
-        pixmap = QPixmap()
-        pixmap.loadFromData(photo.content)
-        thumbnail = QLabel()
-        thumbnail.setPixmap(
-            pixmap.scaled(_THUMBNAIL, Qt.AspectRatioMode.KeepAspectRatio, Qt.TransformationMode.SmoothTransformation)
-        )
-        thumbnail.setFixedSize(_THUMBNAIL)
-
-        self.caption = make_placeholder_edit(_("Photo caption"))
-        self.caption.setText(photo.caption)
-        self.caption.setReadOnly(not is_editable)
-        restrict(Permission.COMMON, self.caption)
-        self.caption.editingFinished.connect(self.save_caption)
-
-        self.remove_button = icon_button("trash", _("Remove the photo"), on=self._remove)
-        self.setLayout(row(thumbnail, (self.caption, 1), self.remove_button))
-        self.remove_button.setVisible(is_editable)
-
-    def show_photo(self, photo: ReportPhotoRow) -> None:
-        """Show the stored caption, unless another one is being typed."""
-        self._photo = photo
-        if not self.caption.isModified() and self.caption.text() != photo.caption:
-            self.caption.setText(photo.caption)
-
-    def save_caption(self) -> None:
-        if self.caption.isModified():
-            self.caption.setModified(False)
-            save = partial(self._context.opened.reports.set_photo_caption, self._photo.id, self.caption.text())
-            act(self._context, lambda _progress: save(), is_quiet=True)
-
-    @needs(Permission.COMMON)
-    def _remove(self) -> None:
-        self.save_caption()
-        delete = partial(self._context.opened.reports.delete_photo, self._photo.id)
-        act(self._context, lambda _progress: delete())
 
 
 class _FieldContents(NamedTuple):
@@ -112,7 +67,7 @@ class ReportChapterEditor(QWidget):
         self._live = LiveQuery(self, context)
         self._chapters: tuple[ReportChapterRow, ...] = ()
         self._key = PRESIDENT_CHAPTER
-        self._wanted_key = ""  # selected as soon as it is listed
+        self._wanted_key: str | None = None  # selected as soon as it is listed
         self._shown: _FieldContents | None = None
         self._submitted: dict[str, tuple[str, str]] = {}  # title and text being saved, by draft name
         self._conflicts: set[str] = set()  # draft names of the chapters that a colleague has changed
@@ -199,8 +154,9 @@ class ReportChapterEditor(QWidget):
         keys = [chapter.key for chapter in chapters]
         is_just_added = self._wanted_key in keys
         if is_just_added:
+            assert self._wanted_key is not None
             self._key = self._wanted_key
-            self._wanted_key = ""
+            self._wanted_key = None
         elif self._key not in keys:
             self._key = keys[0]
 
@@ -225,6 +181,11 @@ class ReportChapterEditor(QWidget):
     def _get_chapter(self) -> ReportChapterRow:
         return next(chapter for chapter in self._chapters if chapter.key == self._key)
 
+    @property
+    def _is_editable(self) -> bool:
+        """Return whether a report is shown and is still a draft."""
+        return self._report is not None and self._report.frozen_on is None
+
     def _get_draft_name(self, key: str) -> str:
         assert self._report is not None
         return f"report:{self._report.year}:chapter:{key}"
@@ -238,7 +199,7 @@ class ReportChapterEditor(QWidget):
     def _show_chapter(self) -> None:
         assert self._report is not None
         chapter = self._get_chapter()
-        is_editable = self._report.frozen_on is None
+        is_editable = self._is_editable
         self._fill_fields(chapter, is_editable=is_editable)
         self._update_controls(chapter, is_editable=is_editable)
         self._show_listing(self._report, chapter)
@@ -309,7 +270,7 @@ class ReportChapterEditor(QWidget):
     # Saving
 
     def _on_edited(self) -> None:
-        if self._report is None or self._report.frozen_on is not None:
+        if not self._is_editable:
             return
 
         chapter = self._get_chapter()
@@ -335,8 +296,9 @@ class ReportChapterEditor(QWidget):
 
     def _save_drafts(self) -> None:
         self._timer.stop()
-        if self._report is None or self._report.frozen_on is not None or self._context.app is None:
+        if not self._is_editable or self._context.app is None:
             return
+        assert self._report is not None
 
         for chapter in self._chapters:
             name = self._get_draft_name(chapter.key)

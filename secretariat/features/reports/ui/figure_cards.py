@@ -17,11 +17,11 @@ from secretariat.core.routes import EventsRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.card_sentences import has_outdated_numbers, suggest_card_sentence
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator, list_indicators
 from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportDetail
 from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FACT_CARDS, FigureUnit, ReportCard
-from secretariat.features.reports.text import has_outdated_numbers, suggest_card_sentence
 from secretariat.features.reports.ui.bar_charts import (
     FigureBarChart,
     FigureChartRow,

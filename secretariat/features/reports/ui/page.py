@@ -18,8 +18,8 @@ from secretariat.core.routes import Route, YearReportRoute
 from secretariat.core.tones import Tone
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.card_sentences import has_outdated_numbers
 from secretariat.features.reports.rows import AnnualReport, ReportAssembly, ReportDetail
-from secretariat.features.reports.text import has_outdated_numbers
 from secretariat.features.reports.ui.chapter_editor import ReportChapterEditor
 from secretariat.features.reports.ui.drill_down import CHANGED, DrillDownPanel
 from secretariat.features.reports.ui.figure_cards import ReportCardGrid
