@@ -7,14 +7,10 @@ from xml.etree.ElementTree import Element, ParseError
 
 from secretariat.core.i18n import N_
 from secretariat.formats.table_types import Row, UnreadableFileError
-from secretariat.formats.workbook_reader import (
-    CELL_LIMIT,
-    build_damaged_workbook_error,
-    build_unknown_worksheet_error,
-    choose_worksheet,
-    format_workbook_value,
-    format_yes_no,
-)
+from secretariat.formats.workbook_errors import build_damaged_workbook_error, build_unknown_worksheet_error
+from secretariat.formats.workbook_reader import CELL_LIMIT
+from secretariat.formats.workbook_values import format_workbook_value, format_yes_no
+from secretariat.formats.worksheet_choice import choose_worksheet
 
 NAMESPACE = "urn:schemas-microsoft-com:office:spreadsheet"
 COLUMN_LIMIT = 16_384

@@ -21,13 +21,12 @@ from secretariat.formats.legacy_office_file_validation import is_safe_ole_file
 from secretariat.formats.markup_table_reader import NAMESPACE, read_spreadsheetml
 from secretariat.formats.statements.format_detection import detect_statement_format
 from secretariat.formats.table_types import ZIP_SIGNATURES, ParsedTable, Row, UnreadableFileError, pack_rows
-from secretariat.formats.workbook_reader import (
+from secretariat.formats.workbook_errors import (
     build_damaged_workbook_error,
     build_locked_workbook_error,
     build_text_document_error,
-    detect_zip_workbook_format,
-    read_workbook,
 )
+from secretariat.formats.workbook_reader import detect_zip_workbook_format, read_workbook
 
 __all__ = ["FILE_LIMIT", "Row", "ParsedTable", "UnreadableFileError", "read_table", "compute_header_signature"]
 

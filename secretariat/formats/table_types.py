@@ -56,8 +56,8 @@ class ParsedTable:
 
     ``headers`` keep their order and duplicates, and are « Colonne 1 »… if the file has none. ``encoding`` (a Python
     codec) and ``delimiter`` are empty for workbooks. ``format`` is ``csv``, ``xlsx``, ``xls``, ``ods``,
-    ``spreadsheetml`` or ``html``. ``preamble_count`` counts the non-empty lines skipped above the headers, and
-    ``title`` is the first. ``warnings`` are already translated.
+    ``spreadsheetml``, ``html`` or ``vcard``. ``preamble_count`` counts the non-empty lines skipped above the headers,
+    and ``title`` is the first. ``warnings`` are already translated.
     """
 
     headers: tuple[str, ...]
@@ -73,7 +73,7 @@ class ParsedTable:
     title: str = ""
     unread_sheets: tuple[str, ...] = ()
     lines_per_sheet: int = 0
-    """Range of line numbers given to each sheet, if the rows come from several."""
+    """Range of line numbers given to each sheet if the rows come from several; 0 otherwise."""
 
     @cached_property
     def first_filled(self) -> dict[int, Row]:

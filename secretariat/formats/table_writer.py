@@ -17,8 +17,10 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.formats.csv_reader import REINTERPRETED_CELL
-from secretariat.formats.workbook_reader import format_yes_no
-from secretariat.formats.workbook_writer import HEAD_ROW_COUNT, SAMPLE_ROW_COUNT, Worksheet, write_ods, write_xlsx
+from secretariat.formats.ods_writer import write_ods
+from secretariat.formats.workbook_values import format_yes_no
+from secretariat.formats.workbook_writer import HEAD_ROW_COUNT, SAMPLE_ROW_COUNT, Worksheet, write_xlsx
+from secretariat.formats.worksheet_limits import Value
 
 __all__ = [
     "EXTENSIONS",
@@ -33,7 +35,6 @@ __all__ = [
 
 EXTENSIONS = (".csv", ".xlsx", ".ods")
 
-Value = str | int | Decimal | date | bool | None
 
 _DANGEROUS = re.compile(r"'*[=+\-@\t\r]")
 # A number or a telephone number cannot be a formula: « -12,50 » and « +33 5 45 00 00 00 » stay what they are.

@@ -8,20 +8,28 @@ import zipfile
 import zlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import date, datetime, time, timedelta
-from decimal import Decimal
 from itertools import islice
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
-from secretariat.core.i18n import N_, _, document_language, ngettext
-from secretariat.core.text_normalization import normalize
-from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, HeaderLayout, find_header_layout
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, find_header_layout
 from secretariat.formats.table_types import Row, UnreadableFileError
+from secretariat.formats.workbook_errors import (
+    build_damaged_workbook_error,
+    build_locked_workbook_error,
+    build_text_document_error,
+    build_unknown_worksheet_error,
+)
+from secretariat.formats.workbook_values import format_workbook_value
 from secretariat.formats.worksheet_annotations_reader import (
     WorksheetMetadata,
     parse_column_index,
     read_worksheet_metadata,
 )
+from secretariat.formats.worksheet_choice import choose_worksheet
+
+if TYPE_CHECKING:
+    from python_calamine import CalamineSheet, CalamineWorkbook
 
 UNPACKED_LIMIT = 800_000_000
 """Maximum uncompressed size of a workbook, in bytes."""
@@ -29,10 +37,6 @@ UNPACKED_LIMIT = 800_000_000
 CELL_LIMIT = 60_000_000
 """Maximum size of the used range: one stray distant cell costs memory for all cells before it."""
 
-_YEAR = re.compile(r"\b20\d\d\b")
-_MAIN_SHEET = re.compile(r"adherent|membre|member|inscrit|participant|licencie")
-_SIDE_SHEET = re.compile(r"\b(?:ancien|archive|radie|sorti|demission|former|old\b|bureau|conseil|ca\b|board|prospect)")
-_NAME_HEADER = re.compile(r"\b(?:nom|prenom|name|entreprise|societe|organisation|raison sociale)\b")
 _MAX_LISTED_LINES = 8
 _MAX_MERGED_LINES = 1_000
 _SAMPLE_ROWS = MAX_PREAMBLE_ROWS + 10  # read to choose among several sheets
@@ -108,13 +112,17 @@ def read_workbook(data: bytes, worksheet: str | None = None, warnings: list[str]
     except (CalamineError, OSError, ValueError):
         raise build_damaged_workbook_error() from None
     except BaseException as error:
-        # A broken file makes the Rust reader panic; its exception is no Exception and has no public name.
-        if type(error).__name__ == "PanicException":
+        if _is_panic(error):
             raise build_damaged_workbook_error() from None
         raise
 
 
-def _choose_worksheet(workbook: Any, names: list[str]) -> str:
+def _is_panic(error: BaseException) -> bool:
+    """Return whether a broken file made the Rust reader panic. Its error is no ``Exception`` and has no public name."""
+    return type(error).__name__ == "PanicException"
+
+
+def _choose_worksheet(workbook: CalamineWorkbook, names: list[str]) -> str:
     sheets = {}
     if len(names) > 1:
         for name in names:
@@ -124,36 +132,7 @@ def _choose_worksheet(workbook: Any, names: list[str]) -> str:
     return choose_worksheet(sheets) or next(iter(names), "")
 
 
-def choose_worksheet(sheets: Mapping[str, tuple[Sequence[Row], int]]) -> str:
-    """Return the name of the sheet that looks most like the current list, given (first rows, row count) by name.
-
-    A sheet with few header words is a read-me. Of the others, the name decides, then the length of a list of names.
-    """
-    layouts = {name: find_header_layout(rows) for name, (rows, _count) in sheets.items() if rows}
-    most = max((layout.known_count for layout in layouts.values()), default=0)
-    likely = [
-        name for name, layout in layouts.items() if layout.known_count * 2 >= most or _is_main_sheet(name, layout)
-    ]
-    likely = [name for name in likely if not _SIDE_SHEET.search(normalize(name))] or likely
-
-    main = [name for name in likely if _is_main_sheet(name, layouts[name])]
-    candidates = main or likely
-    if candidates and all(map(_YEAR.search, candidates)):
-        return max(candidates, key=_YEAR.findall)  # a sheet for each year: the latest
-
-    def count_names(name: str) -> int:
-        rows, count = sheets[name]
-        index = layouts[name].header_index
-        return count if index is not None and _NAME_HEADER.search(normalize(" ".join(rows[index].cells))) else 0
-
-    return main[0] if main else max(likely, key=count_names, default="")
-
-
-def _is_main_sheet(name: str, layout: HeaderLayout) -> bool:
-    return layout.known_count > 1 and bool(_MAIN_SHEET.search(normalize(name)))
-
-
-def _read_visible_rows(workbook: Any, name: str, data: bytes, warnings: list[str] | None) -> list[Row]:
+def _read_visible_rows(workbook: CalamineWorkbook, name: str, data: bytes, warnings: list[str] | None) -> list[Row]:
     """Return a worksheet's visible rows, repeating vertically merged cells on each row."""
     worksheet = workbook.get_sheet_by_name(name)
     rows = _build_rows(worksheet.iter_rows())
@@ -166,7 +145,7 @@ def _read_visible_rows(workbook: Any, name: str, data: bytes, warnings: list[str
     return visible
 
 
-def _correct_cells(rows: list[Row], worksheet: Any, marks: WorksheetMetadata) -> list[Row]:
+def _correct_cells(rows: list[Row], worksheet: CalamineSheet, marks: WorksheetMetadata) -> list[Row]:
     """Empty the formulas that have no value, and copy each vertically merged cell to the rows that it covers."""
     _top, left = worksheet.start or (0, 0)
     columns = range(left, left + worksheet.width)  # merged ranges may lie outside these columns
@@ -223,84 +202,17 @@ def _find_highlighted_lines(rows: list[Row], highlights: Mapping[int, frozenset[
     return [line for line in lines if rare.intersection(highlights.get(line, ()))]
 
 
-def _is_filled(workbook: Any, name: str) -> bool:
+def _is_filled(workbook: CalamineWorkbook, name: str) -> bool:
     """Return whether a worksheet has content; True if it is too broken to check."""
     try:
         return bool(workbook.get_sheet_by_name(name).height)
     except BaseException as error:
-        if isinstance(error, Exception) or type(error).__name__ == "PanicException":
+        if isinstance(error, Exception) or _is_panic(error):
             return True
         raise
 
 
-def build_unknown_worksheet_error(worksheet: str, names: Iterable[str]) -> UnreadableFileError:
-    """Build the error for a worksheet name that the workbook does not have."""
-    return UnreadableFileError(
-        N_("There is no sheet “{sheet}” in this workbook: choose among {names}."),
-        sheet=worksheet,
-        names=", ".join(names),
-    )
-
-
-def build_locked_workbook_error() -> UnreadableFileError:
-    """Build the error for a password-protected workbook."""
-    return UnreadableFileError(
-        N_("This workbook is protected by a password: open it, remove the password, save it, then import it again.")
-    )
-
-
-def build_text_document_error() -> UnreadableFileError:
-    """Build the error for a text document given where a table is expected."""
-    return UnreadableFileError(
-        N_("This is a text document, not a table: copy its table into a spreadsheet and save that.")
-    )
-
-
-def build_damaged_workbook_error() -> UnreadableFileError:
-    return UnreadableFileError(
-        N_("This workbook is damaged or incomplete: open it in your spreadsheet program and save it again.")
-    )
-
-
-def format_workbook_value(value: Any) -> str:
-    """Format a cell's value as trimmed text: 3.0 as « 3 », 1.5 as « 1,5 », ISO dates, booleans as words."""
-    if isinstance(value, str):
-        return (value.replace("\r\n", "\n").replace("\r", "\n") if "\r" in value else value).strip()
-    if isinstance(value, bool):
-        return format_yes_no(value)
-    if isinstance(value, float):
-        return _format_number(value)
-    if isinstance(value, datetime):
-        if value.hour or value.minute or value.second:
-            return value.isoformat(" ", "minutes" if not value.second else "seconds")
-        return value.date().isoformat()
-    if isinstance(value, date):
-        return value.isoformat()
-    if isinstance(value, time):
-        return value.isoformat("minutes" if not value.second else "seconds")
-    if isinstance(value, timedelta):
-        minutes = round(value.total_seconds() / 60)
-        return f"{minutes // 60:02}:{minutes % 60:02}"
-    return "" if value is None else str(value).strip()
-
-
-@document_language()
-def format_yes_no(value: bool) -> str:
-    """Return « Oui » or « Non », as a cell is exported or stored."""
-    return _("Yes") if value else _("No")
-
-
-def _format_number(value: float) -> str:
-    if value.is_integer() and abs(value) < 1e15:
-        return str(int(value))
-    # Fifteen digits are what a spreadsheet keeps: 0.1 + 0.2 is 0,3 on its screen.
-    text = format(Decimal(f"{value:.15g}"), "f")
-    if "." in text:
-        text = text.rstrip("0").rstrip(".")
-    return text.replace(".", ",")
-
-
-def _build_rows(values: Iterable[list[Any]]) -> list[Row]:
+def _build_rows(values: Iterable[Sequence[object]]) -> list[Row]:
     rows: list[Row] = []
     for line, cells in enumerate(values, start=1):
         texts = tuple([format_workbook_value(cell) if cell != "" else "" for cell in cells])

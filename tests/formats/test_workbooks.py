@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.formats import workbook_reader
 from secretariat.formats.table_reader import UnreadableFileError, read_table
+from secretariat.formats.workbook_values import format_workbook_value
 from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS, archive, xlsx
 
 pytestmark = pytest.mark.quick
@@ -286,4 +287,4 @@ def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
     ],
 )
 def test_cell_value_is_formatted_as_a_person_would_type_it(value: object, text: str) -> None:
-    assert workbook_reader.format_workbook_value(value) == text
+    assert format_workbook_value(value) == text

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from secretariat.formats.table_types import Row
-from secretariat.formats.workbook_reader import choose_worksheet
+from secretariat.formats.worksheet_choice import choose_worksheet
 
 pytestmark = pytest.mark.quick
 

@@ -223,9 +223,9 @@ def test_characters_that_no_workbook_holds_are_not_written(tmp_path: Path) -> No
 
 
 def test_a_list_longer_than_a_sheet_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    from secretariat.formats import workbook_writer
+    from secretariat.formats import worksheet_limits
 
-    monkeypatch.setattr(workbook_writer, "ROW_LIMIT", 3)
+    monkeypatch.setattr(worksheet_limits, "ROW_LIMIT", 3)
     for extension in (".xlsx", ".ods"):
         with pytest.raises(UserError, match="CSV"):
             write_table(tmp_path / f"liste{extension}", ["Nom"], [["A"]] * 4)

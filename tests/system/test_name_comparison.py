@@ -32,8 +32,8 @@ import secretariat.features.members.service.custom_fields
 import secretariat.features.members.service.saved_lists
 import secretariat.features.members_tab.cli
 import secretariat.features.newsletter.service
-import secretariat.formats.workbook_reader
-import secretariat.formats.workbook_writer
+import secretariat.formats.worksheet_choice
+import secretariat.formats.worksheet_limits
 from secretariat.core.text_normalization import (
     NamesakeGroups,
     collapse_spaces,
@@ -74,8 +74,8 @@ ALLOWED = {
     secretariat.features.dues.cli.scales: 1,
     secretariat.features.dues.cli.never_reduced: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,
-    secretariat.formats.workbook_reader: 1,  # the name of a sheet
-    secretariat.formats.workbook_writer: 1,
+    secretariat.formats.worksheet_choice: 1,  # the name of a sheet
+    secretariat.formats.worksheet_limits: 1,
     secretariat.features.association.export_archive: 1,  # the name of a file
     secretariat.features.members.mutations.edit_member: 1,
     secretariat.features.members.mutations.bulk_insert: 2,
