@@ -26,7 +26,7 @@ from secretariat.features.members.models import Party
 def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> PaymentDraft:
     """Propose receivables of one debtor with the rest of their invoice or grant, and offer the debtor's other debts.
 
-    The party id is 0 for a debtor who is not in the directory. Raises ``UserError`` if nothing is left to pay.
+    Raises ``UserError`` if nothing is left to pay.
     """
     invoices = select_invoiced(Invoice.id, Invoice.party_id).where(InvoiceItem.receivable_id.in_(receivable_ids))
     customer_ids: dict[int, int | None] = dict(session.execute(invoices).all())
@@ -44,7 +44,12 @@ def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> 
     party_id = next(iter(customer_ids.values()), rows[0].party_id)
     name = session.scalar(select(Party.name).where(Party.id == party_id)) or rows[0].name
 
-    dues = load_open_charges(session, [party_id], with_covered=True).get(party_id or 0, ())
+    dues: tuple[Charge, ...] = ()
+    credit = ZERO
+    if party_id is not None:
+        dues = load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
+        credit = sum((part.amount for part in load_credits(session, [party_id]).get(party_id, ())), ZERO)
+
     others = load_other_charges(session, get_payer_key(party_id, name), ids)
     held = load_held_amounts(session, Split.receivable_id.in_([charge.id for charge in (*dues, *others)]))
     seasons = dict(session.execute(select(Campaign.year, Campaign.label)).all())
@@ -64,12 +69,12 @@ def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> 
     open_dues = tuple(offer(due, seasons.get(due.year) or due.year_label) for due in dues)
     open_others = tuple(offer(debt, debt.label) for debt in others)
     return PaymentDraft(
-        party_id=party_id or 0,
+        party_id=party_id,
         number="",
         name=name,
         dues=open_dues,
         others=open_others,
-        credit=sum((credit.amount for credit in load_credits(session, [party_id or 0]).get(party_id or 0, ())), ZERO),
+        credit=credit,
         owed=sum((due.balance for due in dues), ZERO),
         expected=sum((due.expected for due in (*open_dues, *open_others) if due.is_proposed), ZERO),
         currency=load_currency(session).code,

@@ -133,7 +133,7 @@ class PaymentDraft:
     leaves out, like the dues that paying would create.
     """
 
-    party_id: int
+    party_id: int | None  # None for a debtor who is not in the directory
     number: str
     name: str
     dues: tuple[OpenDue, ...]

@@ -98,8 +98,7 @@ def open_payment_form(
         payer = None
         if draft is not None:
             text = join_details(draft.name, draft.number)
-            payer_id = draft.party_id or None  # a debtor without a record has the id 0 in a draft
-            payer = PayerChoice(party_id=payer_id, name=draft.name, display_text=text, debt_ids=debt_ids)
+            payer = PayerChoice(party_id=draft.party_id, name=draft.name, display_text=text, debt_ids=debt_ids)
 
         entry = PaymentEntry(
             method=method or destinations.find_method(account_id) or usual_method,
