@@ -11,11 +11,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
-from secretariat.features.meetings.minutes.rules.attendance_text import (
-    format_movement_sentence,
-    format_quorum_numbers,
-    format_quorum_rule_sentence,
-)
 from secretariat.features.meetings.minutes.rules.completeness_checks import find_missing_content
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
@@ -29,7 +24,9 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     RoundFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
+from secretariat.features.meetings.minutes.rules.movement_text import format_movement_sentence
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal, spell_number
+from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
 from secretariat.features.meetings.minutes.rules.vote_text import (
     build_election_blocks,
     build_resolution_blocks,

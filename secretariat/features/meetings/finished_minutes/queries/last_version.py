@@ -12,7 +12,7 @@ from secretariat.db.change_journal import load_journal_history
 from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
 from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.finished_minutes.rules import SealKind, matches_sealed_facts
-from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
+from secretariat.features.meetings.minutes.rules.signing_line import remove_signing_line
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 
 DRAFT_COLUMNS = (MeetingMinutes.body.key, MeetingMinutes.chaired_by.key, MeetingMinutes.secretary.key)

@@ -12,7 +12,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.meetings.finished_minutes.rows import (
     PostMeetingTasks,
 )
-from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
+from secretariat.features.meetings.minutes.rules.paragraphs import format_markdown_heading
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rows import MinutesDraft
 

@@ -13,7 +13,7 @@ from secretariat.features.meetings.finished_minutes.rows import FinishedVersion
 from secretariat.features.meetings.minute_book.queries.quoted_text import load_quoted_text
 from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
-from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
+from secretariat.features.meetings.minutes.rules.signing_line import format_signing_line
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes

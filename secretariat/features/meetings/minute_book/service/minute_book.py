@@ -53,9 +53,8 @@ from secretariat.features.meetings.minute_book.versions import add_version, seal
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
 from secretariat.features.meetings.minutes.queries.checks import load_checks_for_facts
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
-from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
-from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
+from secretariat.features.meetings.minutes.rules.signing_line import add_signing_line, format_signing_line
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started

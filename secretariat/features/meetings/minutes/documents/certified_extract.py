@@ -11,8 +11,8 @@ from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.minutes.documents.vote_statement import build_votes_csv
-from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
+from secretariat.features.meetings.minutes.rules.paragraphs import format_markdown_heading
+from secretariat.features.meetings.minutes.rules.signing_line import remove_signing_line
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
 

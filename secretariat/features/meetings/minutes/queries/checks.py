@@ -58,7 +58,7 @@ def load_checks_for_facts(
 def _find_member_id(session: Session, person_id: int | None) -> int:
     """Find the member whose record shows a person: the person, else the person's organisation."""
     if person_id is None:
-        return 0  # A candidate known only by name has no record.
+        return completeness_checks.NO_SUBJECT_ID  # A candidate known only by name has no record.
     own_membership = select(Membership.party_id).where(Membership.party_id == person_id)
     organisations = select(Contact.organisation_id).where(Contact.person_id == person_id)
     organisations = organisations.order_by(Contact.until.is_not(None), Contact.id)

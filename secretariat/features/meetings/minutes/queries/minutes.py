@@ -23,6 +23,7 @@ from secretariat.features.meetings.minutes.queries.participant_names import (
 )
 from secretariat.features.meetings.minutes.queries.vote_facts import VoteFactsLoader
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    OFF_AGENDA_NUMBER,
     AnnexFact,
     AwaitedFact,
     DecisionFact,
@@ -250,8 +251,10 @@ def _build_off_agenda_item(votes: VoteFactsLoader) -> ItemFact | None:
     if not resolutions and not elections:
         return None
     if not resolutions and len(elections) == 1 and elections[0].statement:
-        return ItemFact(number=0, title=elections[0].title, elections=elections)
-    return ItemFact(number=0, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections)
+        return ItemFact(number=OFF_AGENDA_NUMBER, title=elections[0].title, elections=elections)
+    return ItemFact(
+        number=OFF_AGENDA_NUMBER, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections
+    )
 
 
 def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:

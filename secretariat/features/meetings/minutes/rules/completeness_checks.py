@@ -64,6 +64,14 @@ _ADVISED = (
 )
 _MAX_QUOTE_IN_REASON = 50
 _MAX_QUOTE_IN_HINT = 400
+_CONTRADICTIONS = {
+    MinutesEntryKind.OPENING: N_("a text that matches the date and time of the meeting"),
+    MinutesEntryKind.CONVOCATION: N_("a text that matches the dates of the convocation"),
+    MinutesEntryKind.ATTENDANCE: N_("a text that matches the attendance"),
+}
+
+NO_SUBJECT_ID = 0
+"""The ``subject_id`` of a check that concerns no record."""
 
 
 class MinutesFixTarget(enum.Enum):
@@ -102,7 +110,7 @@ class MinutesCheck:
     is_required: bool = True
     is_omission: bool = True  # False for a recorded fact that only needs checking
     hint: str = ""
-    subject_id: int = 0
+    subject_id: int = NO_SUBJECT_ID
     person_id: int | None = None
     suggestion: str | date | None = None
 
@@ -179,7 +187,7 @@ def compute_minutes_checks(
     free_text = "" if is_linked else text
     for item in _get_discussed_items(facts):
         results += _iter_item_checks(item, facts, context, free_text, is_linked=is_linked)
-    if context is not None and is_linked and facts.opened_at is None:
+    if context is not None and is_linked and facts.is_typed_up:
         results += _iter_empty_item_checks(body, entries)
     results.append(_build_closing_check(facts))
 
@@ -229,7 +237,8 @@ def _iter_empty_item_checks(body: str, entries: Sequence[MinutesEntry]) -> Itera
         item = entry.fact
         if not isinstance(item, ItemFact) or guess_subject(item.title) is AgendaSubject.QUESTIONS:
             continue
-        if len(entry.blocks) == 1 and [format_fact_reference(entry.key)] in sections:
+        is_heading_alone = len(entry.blocks) == 1 and [format_fact_reference(entry.key)] in sections
+        if is_heading_alone:
             yield MinutesCheck(
                 reason=(N_("the text of the item “{title}”"), {"title": item.title}),
                 is_met=False,
@@ -321,15 +330,14 @@ def _iter_totals_checks(totals: AttendanceTotals, required: TotalsRequirements) 
 def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
     """Check the quorum, if there is one, and what contradicts the attendance."""
     key = MinutesEntryKind.ATTENDANCE.value
-    is_typed_up = facts.opened_at is None
-    goal = MinutesFixTarget.ATTENDANCE if is_typed_up else MinutesFixTarget.OPENING
+    goal = MinutesFixTarget.ATTENDANCE if facts.is_typed_up else MinutesFixTarget.OPENING
     check = partial(MinutesCheck, is_met=False, goal=goal, key=key, hint=_("in the attendance list"))
 
     quorum = facts.quorum
     if quorum is not None and quorum.threshold is not None:
-        if is_typed_up and quorum.video_counts is not None and quorum.video_decision is None:
+        if facts.is_typed_up and quorum.video_counts is not None and quorum.video_decision is None:
             yield check(reason=(N_("the chair’s decision on the members on video"), {}), is_required=quorum.is_in_doubt)
-        elif quorum.is_reached and is_typed_up and facts.has_failed:
+        elif quorum.is_reached and facts.is_typed_up and facts.has_failed:
             yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}), is_required=False)
         elif quorum.is_reached:
             yield check(reason=(N_("the quorum at the opening"), {}), is_met=True)
@@ -350,7 +358,7 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             hint=_("This person chairs the meeting or takes its minutes, but is counted as absent."),
         )
 
-    if not is_typed_up:
+    if not facts.is_typed_up:
         return
     for vote in facts.resolutions:
         if vote.tally is None or vote.has_excess_votes:  # The vote has its own check.
@@ -360,13 +368,6 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
                 reason=(N_("the voters of resolution {number}"), {"number": vote.number}),
                 hint=_("There are more votes than voters. Correct the figures."),
             )
-
-
-_CONTRADICTIONS = {
-    MinutesEntryKind.OPENING: N_("a text that matches the date and time of the meeting"),
-    MinutesEntryKind.CONVOCATION: N_("a text that matches the dates of the convocation"),
-    MinutesEntryKind.ATTENDANCE: N_("a text that matches the attendance"),
-}
 
 
 def _iter_rewording_checks(entries: Sequence[MinutesEntry]) -> Iterator[MinutesCheck]:
@@ -433,7 +434,7 @@ def _build_outdated_roll_check() -> MinutesCheck:
 
 
 def _format_item_hint(item: ItemFact, *more: str) -> str:
-    return " · ".join((_("item {number}", number=item.number) if item.number else item.title, *more))
+    return " · ".join((_("item {number}", number=item.number) if item.is_on_agenda else item.title, *more))
 
 
 def _build_missing_result_check(title: str, item: ItemFact, key: str, *, is_election: bool) -> MinutesCheck:
@@ -464,7 +465,7 @@ def _iter_resolution_checks(
         hint=_format_item_hint(item),
         subject_id=fact.id,
         # In a meeting run live, a pending resolution is reported as not voted; otherwise its fate is unknown.
-        is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
+        is_required=fact.state is ResolutionState.OPEN or facts.is_typed_up,
     )
 
     if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
@@ -581,7 +582,7 @@ def _iter_election_checks(
 
     if not fact.rounds and not fact.is_typed_up:
         # Its votes may still be imported.
-        if context is not None and fact.candidates and facts.opened_at is not None:
+        if context is not None and fact.candidates and not facts.is_typed_up:
             goal = MinutesFixTarget.SITTING if facts.closed_at is None else MinutesFixTarget.RESULT
             yield replace(result_check, goal=goal, subject_id=fact.id, is_required=False)
         return
@@ -669,7 +670,7 @@ def _build_undeclared_check(
         goal=MinutesFixTarget.PERSON,
     )
     if not winners:
-        return replace(check, subject_id=0, hint=_format_item_hint(item))
+        return replace(check, subject_id=NO_SUBJECT_ID, hint=_format_item_hint(item))
 
     first, *others = winners
     names = _("{name} and {count} more", name=first.name, count=len(others)) if others else first.name
@@ -704,9 +705,9 @@ def _has_typed_resolution_text(fact: ResolutionFact, facts: MeetingFacts, text: 
     """Return whether text was typed between a resolution's heading and the account of its vote."""
     key = build_entry_key(MinutesEntryKind.VOTE, fact.id)
     blocks = next(entry.blocks for entry in build_minutes_entries(facts) if entry.key == key)
-    heading, after = map(_normalize_for_search, blocks[:2])
+    heading, account = map(_normalize_for_search, blocks[:2])
     _before, separator, rest = text.partition(heading)
-    return bool(separator) and not rest.lstrip().startswith(after)
+    return bool(separator) and not rest.lstrip().startswith(account)
 
 
 def _mentions_result(fact: ResolutionFact, text: str) -> bool:

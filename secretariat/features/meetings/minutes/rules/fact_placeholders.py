@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
-from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition, split_annexes
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition
 
 _REFERENCE = re.compile(rf"^\{{\{{(?P<key>(?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
 _REWORDING = re.compile(r"\n\{\{(?P<digest>[0-9a-f]{8})\}\}(?P<quoted>(?:\n>.*)*)")
@@ -199,8 +199,9 @@ def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
             reworded[key] = part
             typed_after.setdefault(rank, []).append(part)
         elif rewording := _parse_rewording(part):
-            first_rewording = reworded.setdefault(key, part)
-            if part != first_rewording:
+            if key not in reworded:
+                reworded[key] = part
+            elif part != reworded[key]:
                 typed_after.setdefault(rank, []).extend(rewording.paragraphs)
 
     output = typed_after.get(_BEFORE_FIRST_ENTRY, [])
@@ -297,20 +298,6 @@ def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
         entry = entries_by_key.get(parse_fact_reference(part))
         output += entry.printed_paragraphs if entry else [part]
     return join_paragraphs(output)
-
-
-def add_signing_line(text: str, line: str) -> str:
-    """Put « Fait à…, le… » at the end of printed minutes, before their annexes, unless the user typed one."""
-    main, annexes = split_annexes(text)
-    if re.search(r"^[*_]*(Fait (à|le)|Done (in|on)) ", main, re.MULTILINE):
-        return text
-    return f"{main.rstrip()}\n\n{line}\n{annexes}"
-
-
-def remove_signing_line(text: str) -> str:
-    """Remove the « Fait à…, le… » that ends finished minutes, so that their next version bears its own date."""
-    main, annexes = split_annexes(text)
-    return re.sub(r"\n(Fait (à|le)|Done (in|on)) .*\n*\Z", "", main) + annexes
 
 
 def restore_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:

@@ -19,6 +19,9 @@ from secretariat.features.members.rules.members import Channel
 MULTILINE = {"multiline": True}
 """Marks a text that keeps its lists, and so is escaped line by line where it is used."""
 
+OFF_AGENDA_NUMBER = 0
+"""The number of the item that groups the votes held outside the agenda. Agenda items count from 1."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuorumFact:
@@ -350,6 +353,11 @@ class ItemFact:
     elections: tuple[ElectionFact, ...] = ()
     awaited: AwaitedFact | None = None
 
+    @property
+    def is_on_agenda(self) -> bool:
+        """Return False for the item that groups the votes held outside the agenda."""
+        return self.number != OFF_AGENDA_NUMBER
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionFact:
@@ -413,6 +421,15 @@ class MeetingFacts:
     time_zone: str = "Europe/Paris"
     online: tuple[str, ...] = ()
     """One description per imported vote file."""
+
+    @property
+    def is_typed_up(self) -> bool:
+        """Return whether the meeting was never opened as a live meeting, so that its record is typed afterwards."""
+        return self.opened_at is None
+
+    @property
+    def is_second_convocation(self) -> bool:
+        return self.rank == 2
 
     @property
     def all_items(self) -> tuple[ItemFact, ...]:

@@ -13,16 +13,7 @@ from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_time
 from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.minutes.rules.attendance_text import (
-    build_agenda_blocks,
-    build_attendance_blocks,
-    build_closing_blocks,
-    build_convocation_blocks,
-    build_opening_blocks,
-    format_markdown_heading,
-    format_movement_sentence,
-    format_suspension,
-)
+from secretariat.features.meetings.minutes.rules.attendance_text import build_attendance_blocks
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     PrintedField,
@@ -44,6 +35,14 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
+from secretariat.features.meetings.minutes.rules.movement_text import format_movement_sentence, format_suspension
+from secretariat.features.meetings.minutes.rules.opening_text import (
+    build_agenda_blocks,
+    build_closing_blocks,
+    build_convocation_blocks,
+    build_opening_blocks,
+)
+from secretariat.features.meetings.minutes.rules.paragraphs import format_markdown_heading
 from secretariat.features.meetings.minutes.rules.vote_text import (
     VoteContext,
     build_election_blocks,

@@ -11,15 +11,6 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_list
 from secretariat.core.text_normalization import capitalise_first, is_same_name
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.meetings.minutes.rules.attendance_text import (
-    add_reason,
-    format_movement_sentences,
-    format_quorum_numbers,
-    format_quorum_rule_sentence,
-    format_quorum_update,
-    format_vote_without_quorum,
-    join_sentences,
-)
 from secretariat.features.meetings.minutes.rules.markdown_escaping import (
     escape_markdown_lines,
     escape_markdown_paragraphs,
@@ -33,13 +24,20 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
+from secretariat.features.meetings.minutes.rules.movement_text import format_movement_sentences
 from secretariat.features.meetings.minutes.rules.number_spelling import (
     format_resolution_ordinal,
     spell_fraction_with_article,
     spell_number,
     spell_ordinal,
 )
-from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
+from secretariat.features.meetings.minutes.rules.paragraphs import add_reason, join_sentences, split_paragraphs
+from secretariat.features.meetings.minutes.rules.quorum_text import (
+    format_quorum_numbers,
+    format_quorum_rule_sentence,
+    format_quorum_update,
+    format_vote_without_quorum,
+)
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
