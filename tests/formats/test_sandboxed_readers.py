@@ -16,7 +16,7 @@ import secretariat.features.association.ui.image_field
 import secretariat.features.closing.documents.accountant_archive
 import secretariat.features.grants.dossier_files
 import secretariat.features.mail.message_spool
-import secretariat.features.reports.ui.chapter_editor
+import secretariat.features.reports.ui.photo_line
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
@@ -125,7 +125,7 @@ SANDBOXED_MODULES = {
 EXEMPT_MODULES = {
     secretariat.features.association.export_archive: "writes an archive, and reads none",
     secretariat.features.association.export_service: "writes an archive, and reads none",
-    secretariat.features.reports.ui.chapter_editor: "pictures drawn anew when they were chosen",
+    secretariat.features.reports.ui.photo_line: "pictures drawn anew when they were chosen",
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
     secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
     secretariat.features.mail.message_spool: "values written here a moment ago, in a file without a name",

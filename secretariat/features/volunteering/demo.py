@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from random import Random
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.field_copying import copy_fields
@@ -24,26 +25,40 @@ from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 _SEED = 53
-# By kind of event: (task, number of volunteers, minutes each).
+
+
+class _EventTask(NamedTuple):
+    task: str
+    volunteer_count: int
+    minutes_each: int
+
+
+class _MonthlyDuty(NamedTuple):
+    board_seat: int
+    committee_kind: CommitteeKind
+    task: str
+    day_of_month: NthWeekday
+    approximate_minutes: int
+
+
 _EVENT_TASKS = {
-    EventKind.BREAKFAST: ("Témoignage à un petit déjeuner", 1, 180),
-    EventKind.WORKSHOP: ("Animation d’un atelier", 2, 300),
-    EventKind.CONFERENCE: ("Accueil d’une conférence", 3, 180),
-    EventKind.WEBINAR: ("Animation d’un webinaire", 1, 240),
-    EventKind.VISIT: ("Organisation d’une visite", 1, 240),
-    EventKind.FAIR: ("Tenue du stand au salon", 10, 480),
+    EventKind.BREAKFAST: _EventTask("Témoignage à un petit déjeuner", 1, 180),
+    EventKind.WORKSHOP: _EventTask("Animation d’un atelier", 2, 300),
+    EventKind.CONFERENCE: _EventTask("Accueil d’une conférence", 3, 180),
+    EventKind.WEBINAR: _EventTask("Animation d’un webinaire", 1, 240),
+    EventKind.VISIT: _EventTask("Organisation d’une visite", 1, 240),
+    EventKind.FAIR: _EventTask("Tenue du stand au salon", 10, 480),
 }
-# Monthly duties: (board seat, committee, task, day of the month, approximate minutes).
 _DUTIES = (
-    (0, CommitteeKind.BUREAU, "Rendez-vous avec les financeurs", NthWeekday(1, 0), 420),
-    (0, CommitteeKind.BUREAU, "Point avec l’équipe", NthWeekday(3, 4), 180),
-    (1, CommitteeKind.BUREAU, "Visites aux nouveaux adhérents", NthWeekday(2, 2), 420),
-    (2, CommitteeKind.COMMISSION, "Relecture des dossiers de label", NthWeekday(2, 4), 240),
-    (3, CommitteeKind.BOARD, "Interventions dans les écoles", NthWeekday(3, 3), 240),
-    (4, CommitteeKind.BOARD, "Parrainage de jeunes entreprises", NthWeekday(1, 4), 300),
-    (5, CommitteeKind.BUREAU, "Suivi des comptes", NthWeekday(4, 0), 360),
-    (6, CommitteeKind.BUREAU, "Courrier et comptes rendus", NthWeekday(4, 2), 180),
-    (11, CommitteeKind.CLUB, "Préparation du club", NthWeekday(1, 0), 180),
+    _MonthlyDuty(0, CommitteeKind.BUREAU, "Rendez-vous avec les financeurs", NthWeekday(1, 0), 420),
+    _MonthlyDuty(0, CommitteeKind.BUREAU, "Point avec l’équipe", NthWeekday(3, 4), 180),
+    _MonthlyDuty(1, CommitteeKind.BUREAU, "Visites aux nouveaux adhérents", NthWeekday(2, 2), 420),
+    _MonthlyDuty(2, CommitteeKind.COMMISSION, "Relecture des dossiers de label", NthWeekday(2, 4), 240),
+    _MonthlyDuty(3, CommitteeKind.BOARD, "Interventions dans les écoles", NthWeekday(3, 3), 240),
+    _MonthlyDuty(4, CommitteeKind.BOARD, "Parrainage de jeunes entreprises", NthWeekday(1, 4), 300),
+    _MonthlyDuty(5, CommitteeKind.BUREAU, "Suivi des comptes", NthWeekday(4, 0), 360),
+    _MonthlyDuty(6, CommitteeKind.BUREAU, "Courrier et comptes rendus", NthWeekday(4, 2), 180),
+    _MonthlyDuty(11, CommitteeKind.CLUB, "Préparation du club", NthWeekday(1, 0), 180),
 )
 
 
@@ -67,8 +82,11 @@ def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iter
         if row.state is State.ACTIVE
     }
     for event_id, event in events.items():
+        if event.details.kind not in _EVENT_TASKS:
+            continue
+
         day = event.details.starts_on
-        task, count, minutes = _EVENT_TASKS.get(event.details.kind, ("", 0, 0))
+        task, count, minutes = _EVENT_TASKS[event.details.kind]
         attendees = [
             registration
             for registration in event.registrations

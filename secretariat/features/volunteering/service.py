@@ -14,15 +14,12 @@ from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import (
-    load_currency,
-    load_financial_years,
-    load_stationery,
-)
+from secretariat.features.association.queries import load_currency, load_financial_years, load_stationery
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.meetings.queries.live_meeting import load_meeting_durations
 from secretariat.features.members.models import Party
 from secretariat.features.volunteering import documents, queries
+from secretariat.features.volunteering.annex import build_volunteering_annex
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
 from secretariat.features.volunteering.rows import VolunteerOccasion
@@ -139,9 +136,7 @@ class VolunteeringService(BaseService):
 
         if not year_hours.entries:
             raise NoHoursError(period.label)
-        return write_summary(
-            target, documents.build_volunteering_annex(year_hours, period.label, periods, letter_stationery)
-        )
+        return write_summary(target, build_volunteering_annex(year_hours, period.label, periods, letter_stationery))
 
     def occasions(self, year: int) -> tuple[VolunteerOccasion, ...]:
         """Return the meetings and events of the season that starts in ``year`` whose hours are not recorded yet."""

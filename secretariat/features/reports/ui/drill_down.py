@@ -52,7 +52,6 @@ _LINK_TARGETS: dict[str, tuple[str, Callable[[int], Route]]] = {
     SourceLineKind.MAILING: (N_("See the mailing"), MailingRoute),
     SourceLineKind.ACTION: (N_("See the tasks"), lambda _id: AllTasksRoute()),
 }
-_EMPTY_PAGE_INDEX = 0
 
 
 class _NumberColumn(NamedTuple):
@@ -149,17 +148,18 @@ class DrillDownPanel(Panel):
         self.title = ElidedLabel("", "title")
         self.subtitle = label("", wrap=True)
         self.definition = label("", "small", wrap=True)
-        self.today = label("", "medium", tone="warn", wrap=True)
+        self.recount_label = label("", "medium", tone="warn", wrap=True)
         close = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
 
         self._stack = QStackedWidget()
         self.empty = EmptyState("list", "", has_help=False)
-        self._stack.addWidget(make_centred_panel(self.empty))
+        self._empty_page = make_centred_panel(self.empty)
+        self._stack.addWidget(self._empty_page)
         self.open_button = button("", icon="right", on=self._open_selected_row)
-        self.export = button(_("Export"), icon="download", on=self._export)
+        self.export_button = button(_("Export"), icon="download", on=self._export)
 
         self._text_layout = column(
-            self.title, self.subtitle, self.today, self.definition, spacing=3, margins=(16, 0, 16, 8)
+            self.title, self.subtitle, self.recount_label, self.definition, spacing=3, margins=(16, 0, 16, 8)
         )
         self.add(
             row(self._overline, None, close, margins=(16, 4, 8, 0)),
@@ -167,11 +167,14 @@ class DrillDownPanel(Panel):
             divider_line(),
             (self._stack, 1),
             divider_line(),
-            row(self.open_button, self.export, None, margins=(16, 8, 16, 8)),
+            row(self.open_button, self.export_button, None, margins=(16, 8, 16, 8)),
         )
 
     def show_key(self, detail: ReportDetail, key: str) -> bool:
-        """Show the rows for a figure, card or ``CHANGED`` key; return False if the report has none."""
+        """Show the rows that a key stands for; return False if the report has none.
+
+        The key is a figure's, ``CHANGED``, or ``ALL_FIGURES_PREFIX`` followed by a card.
+        """
         report = detail.report
         self.empty.set_texts(_("No data for this figure"), "")
         if key == CHANGED:
@@ -188,10 +191,10 @@ class DrillDownPanel(Panel):
         figure = report.get(key)
         if figure is None:
             # A figure that appeared after the report was frozen is shown as zero.
-            current = detail.today.get(key)
-            if current is None:
+            recounted = detail.today.get(key)
+            if recounted is None:
                 return False
-            figure = replace(current, value=0, before=None)
+            figure = replace(recounted, value=0, before=None)
         self._show_figure(detail, figure)
         return True
 
@@ -246,8 +249,8 @@ class DrillDownPanel(Panel):
     def _show_changed(self, detail: ReportDetail) -> None:
         report = detail.report
         frozen = {figure.key: figure for figure in report.figures}
-        current = {figure.key: figure for figure in detail.today.figures}
-        rows = [_build_changed_row(report, frozen.get(key), current.get(key)) for key in detail.changed]
+        recounted = {figure.key: figure for figure in detail.today.figures}
+        rows = [_build_changed_row(report, frozen.get(key), recounted.get(key)) for key in detail.changed]
 
         self._set_header(
             _("Changes since the report was frozen"),
@@ -263,7 +266,7 @@ class DrillDownPanel(Panel):
     def _set_header(self, overline: str, title: str, subtitle: str, definition: str = "", today: str = "") -> None:
         self._overline.setText(overline)
         self.title.setText(title)
-        for text_label, text in ((self.subtitle, subtitle), (self.definition, definition), (self.today, today)):
+        for text_label, text in ((self.subtitle, subtitle), (self.definition, definition), (self.recount_label, today)):
             text_label.setText(text)
             text_label.setVisible(bool(text))
             text_label.setMinimumHeight(0)  # otherwise the label is never measured smaller than before
@@ -272,10 +275,10 @@ class DrillDownPanel(Panel):
     def _show_rows(self, columns: _ColumnLayout, name: str, rows: list[DrillDownRow]) -> None:
         had_focus = self.table is not None and self.table.hasFocus()
         self.open_button.setVisible(any(item.lead or item.key for item in rows))
-        self.export.setEnabled(bool(rows))
+        self.export_button.setEnabled(bool(rows))
         if not rows:
             self.table = None
-            self._stack.setCurrentIndex(_EMPTY_PAGE_INDEX)
+            self._stack.setCurrentWidget(self._empty_page)
             return
 
         table = self._get_or_create_table(columns)
@@ -290,7 +293,7 @@ class DrillDownPanel(Panel):
         self._stack.setCurrentWidget(table)
         self.setTabOrder(self.open_button, table)
         self.setTabOrder(table, self.open_button)
-        self.setTabOrder(self.open_button, self.export)
+        self.setTabOrder(self.open_button, self.export_button)
 
         if lead := next((item.lead for item in rows if item.lead), None):
             link_text, _build_route = self._links[lead]
@@ -333,8 +336,8 @@ def _format_recount_notice(detail: ReportDetail, key: str) -> str:
     """Give the current value of a figure that changed since the report was frozen; empty if it did not."""
     if key not in detail.changed:
         return ""
-    current = detail.today.get(key)
-    value = reports_text.format_figure_value(detail.report, current) if current else NOTHING
+    recounted = detail.today.get(key)
+    value = reports_text.format_figure_value(detail.report, recounted) if recounted else NOTHING
     return _("The current figure is {figure}. The list shows the current data.", figure=value)
 
 
@@ -360,15 +363,15 @@ def _measure_column(texts: Sequence[str], *, minimum: int) -> int:
 
 
 def _build_changed_row(
-    report: AnnualReport, frozen: IndicatorFigure | None, current: IndicatorFigure | None
+    report: AnnualReport, frozen: IndicatorFigure | None, recounted: IndicatorFigure | None
 ) -> DrillDownRow:
     """Build the row that compares a frozen figure with its current value; one of the two may be missing."""
-    figure = frozen or current
+    figure = frozen or recounted
     assert figure is not None
     indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
 
     frozen_text, frozen_value = _build_text_and_number(report, frozen)
-    current_text, current_value = _build_text_and_number(report, current)
+    current_text, current_value = _build_text_and_number(report, recounted)
     return DrillDownRow(
         id=figure.key,
         key=figure.key,

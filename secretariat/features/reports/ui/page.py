@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cached_property, partial
-from typing import Any
 
 from PySide6.QtCore import QEvent, Qt, QTimer
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
 
 from secretariat.application import Application
@@ -15,14 +15,14 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, YearReportRoute
-from secretariat.core.tones import Tone
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.card_sentences import has_outdated_numbers
-from secretariat.features.reports.rows import AnnualReport, ReportAssembly, ReportDetail
+from secretariat.features.reports.rows import AnnualReport, ReportDetail
 from secretariat.features.reports.ui.chapter_editor import ReportChapterEditor
 from secretariat.features.reports.ui.drill_down import CHANGED, DrillDownPanel
 from secretariat.features.reports.ui.figure_cards import ReportCardGrid
+from secretariat.features.reports.ui.header import FIGURES_VIEW, TEXT_VIEW, ReportHeader, find_assembly_to_attach
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.double_click_guard import call_unless_busy
@@ -32,116 +32,8 @@ from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import (
-    Pill,
-    button,
-    column,
-    divider_line,
-    icon_button,
-    row,
-    with_accessible_name,
-    wrap_layout,
-)
-from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.page_header import PageHeader
-
-TEXT_VIEW = "text"
-FIGURES_VIEW = "figures"
-
-
-def find_assembly_to_attach(detail: ReportDetail) -> ReportAssembly | None:
-    """Return the assembly that the displayed version can still be attached to, or None."""
-    report = detail.report
-    assembly = detail.assembly
-    if assembly is None or not detail.is_latest or report.approved_on is not None:
-        return None
-    return None if assembly.is_joined and report.meeting_id == assembly.id else assembly
-
-
-class ReportHeader(PageHeader):
-    """Fill the page header for a report. The page connects the buttons, and lays ``view_bar`` out below."""
-
-    def __init__(self, export: Callable[[], object]) -> None:
-        super().__init__(_("Activity report"), export=export)
-        self.pill = Pill()
-        self.years = icon_button("down", _("Other years and versions"), compact=True)
-        self.changed = button("", "link", icon="alert", compact=True)
-        self.compared = with_accessible_name(ComboField(), _("Comparison year"))
-        self.compared.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
-
-        self.pdf = button("PDF", icon="file")
-        self.pdf.setToolTip(_("Print the activity report or save it as a PDF"))
-        self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
-        self.more = icon_button("more", _("Other actions"), kind="secondary")
-        self.attach_button = button(
-            "",
-            "primary",
-            icon="link",
-            tip=_("Attaches the PDF to the assembly and freezes the report"),
-            needs=Permission.COMMON,
-        )
-
-        self.add_filters(self.years, self.pill)
-        self.add_actions(self.more, self.pdf)
-        self.add_main_action(self.attach_button)
-
-        hint = ElidedLabel(_("Click a figure to see its details."), "small")
-        self.figure_tools = wrap_layout(row((hint, 1), self.changed, self.compared))
-        views = row(self.views, (self.figure_tools, 1000), None, spacing=12, margins=(16, 4, 16, 4))
-        self.view_bar = Panel("surface", margins=(0,), spacing=0)
-        self.view_bar.add(views, divider_line())
-
-        for widget in (self.changed, self.compared, self.attach_button, self.figure_tools):
-            widget.hide()
-
-    def show_detail(self, detail: ReportDetail) -> None:
-        """Update the title, status, comparison years and buttons for the report."""
-        report = detail.report
-        title = _("Activity report {year}", year=report.label)
-        self.title.setText(f"{title} · v{report.number}" if len(detail.versions) > 1 else title)
-        self.pill.set_state(*_get_status_pill(report))
-        self.set_subtitle(_format_subtitle(report))
-
-        self.changed.setText(
-            _("{changed} · See", changed=reports_text.format_changed_figure_count(len(detail.changed)))
-        )
-        self.changed.setVisible(bool(detail.changed))
-
-        earlier = [(year, _("compared with {year}", year=name)) for year, name in detail.years if year < report.year]
-        self.compared.set_options(earlier)
-        self.compared.set_value(report.compared_year)
-        self.compared.setVisible(report.frozen_on is None and bool(earlier))
-
-        assembly = find_assembly_to_attach(detail)
-        attach_text = ""
-        if assembly:
-            day = locale_formatting.format_short_day_month(assembly.held_on)
-            attach_text = _("Attach to the AGM of {day}", day=day)
-        self.attach_button.setText(attach_text)
-        self.attach_button.setVisible(assembly is not None)
-
-
-def _get_status_pill(report: AnnualReport) -> tuple[str, Tone, str]:
-    """Return the text, tone and sign of the pill that shows a report's state."""
-    if report.approved_on is not None:
-        return _("Approved on {day}", day=locale_formatting.format_short_day_month(report.approved_on)), "ok", "done"
-    if report.frozen_on is not None:
-        return _("Frozen on {day}", day=locale_formatting.format_short_day_month(report.frozen_on)), "ok", "done"
-    return _("Draft"), "info", "wait"
-
-
-def _format_subtitle(report: AnnualReport) -> str:
-    parts = [reports_text.format_report_period(report)]
-    if report.has_comparison and not report.is_whole:
-        parts.append(_("compared with the same period of {year}", year=report.compared_label))
-    if report.assembly_on and report.meeting_id and report.approved_on is None:
-        parts.append(
-            _("attached to the AGM of {day}", day=locale_formatting.format_short_day_month(report.assembly_on))
-        )
-    return locale_formatting.join_details(*parts)
+from secretariat.ui.widgets.basic_controls import column, divider_line, row, wrap_layout
+from secretariat.ui.widgets.layout_containers import ScrollColumn
 
 
 class ReportPage(Page):
@@ -153,7 +45,7 @@ class ReportPage(Page):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.context = context
         self.detail: ReportDetail | None = None
-        self.key = ""  # key of the figure shown in the drill-down panel
+        self.key = ""  # of the figure shown in the drill-down panel; empty while that is closed
         self._opener: QWidget | None = None
         self._live = LiveQuery(self, context)
 
@@ -178,14 +70,14 @@ class ReportPage(Page):
     def _connect_header(self) -> None:
         head = self.head
         for pressed, call in (
-            (head.changed, lambda: self.open_drill_down(CHANGED)),
-            (head.years, lambda: self._open_menu(head.years, self.build_years_menu)),
-            (head.more, lambda: self._open_menu(head.more, self.build_more_menu)),
-            (head.pdf, self.show_pdf),
+            (head.changed_button, lambda: self.open_drill_down(CHANGED)),
+            (head.years_button, lambda: self._open_menu(head.years_button, self.build_years_menu)),
+            (head.more_button, lambda: self._open_menu(head.more_button, self.build_more_menu)),
+            (head.pdf_button, self.show_pdf),
             (head.attach_button, self.attach_to_assembly),
         ):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: call_unless_busy(pressed, call))
-        head.compared.activated.connect(self._on_compared_year_chosen)
+        head.compared_combo.activated.connect(self._on_compared_year_chosen)
         head.views.chosen.connect(self._on_view_chosen)
 
     @cached_property
@@ -196,6 +88,14 @@ class ReportPage(Page):
         panel.closed.connect(self.close_panel)
         panel.key_requested.connect(self.open_drill_down)
         return panel
+
+    @property
+    def _is_panel_open(self) -> bool:
+        return bool(self.key)
+
+    @property
+    def _shows_figures(self) -> bool:
+        return self.editor.isHidden()
 
     # Page interface called by the window
 
@@ -209,7 +109,7 @@ class ReportPage(Page):
     def activate(self) -> None:
         """Give the focus back to the page's last focused widget, or to the start of the view."""
         if not self.isAncestorOf(QApplication.focusWidget() or self.window()):
-            first = self.cards.tiles["members"] if self.editor.isHidden() else self.editor.chapter_list
+            first = self.cards.tiles["members"] if self._shows_figures else self.editor.chapter_list
             (self.focusWidget() or first).setFocus()
 
     @needs(Permission.COMMON)
@@ -219,7 +119,7 @@ class ReportPage(Page):
 
     def edit_record(self) -> None:
         """Handle F2 by editing the current chapter, or the sentence of the focused card."""
-        if not self.editor.isHidden():
+        if not self._shows_figures:
             self.editor.text.setFocus()
         elif (card := self.cards.find_containing_card(self.focusWidget())) is not None:
             card.sentence.start_editing()
@@ -228,21 +128,21 @@ class ReportPage(Page):
         self.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
-        areas: list[QWidget] = [self.head, self.head.view_bar, self.cards if self.editor.isHidden() else self.editor]
-        if self.key:
+        areas: list[QWidget] = [self.head, self.head.view_bar, self.cards if self._shows_figures else self.editor]
+        if self._is_panel_open:
             areas.append(self.panel)
         return areas
 
     def export_rows(self) -> None:
         """Export the rows of the drill-down panel if it is open, or else the whole report."""
-        if self.key:
+        if self._is_panel_open:
             super().export_rows()
         else:
             self.write_workbook()
 
     def print_rows(self) -> None:
         """Print the rows of the drill-down panel if it is open, or else the whole report."""
-        if self.key:
+        if self._is_panel_open:
             super().print_rows()
         else:
             self.show_pdf()
@@ -283,7 +183,7 @@ class ReportPage(Page):
         self.head.show_detail(detail)
         self.cards.show_detail(detail)
         self.editor.show_report(detail.report)
-        if self.key and not self.panel.show_key(detail, self.key):
+        if self._is_panel_open and not self.panel.show_key(detail, self.key):
             self.close_panel()
 
     def _on_view_chosen(self, view: str) -> None:
@@ -294,11 +194,11 @@ class ReportPage(Page):
 
     def _on_compared_year_chosen(self) -> None:
         if self.detail is not None:
-            self.show_year(self.detail.report.year, compared=self.head.compared.value())
+            self.show_year(self.detail.report.year, compared=self.head.compared_combo.value())
 
     def _on_figure_reached(self, key: str) -> None:
         """Make an open drill-down panel follow the arrow keys."""
-        if self.key:
+        if self._is_panel_open:
             self.open_drill_down(key)
 
     def open_drill_down(self, key: str) -> None:
@@ -315,14 +215,14 @@ class ReportPage(Page):
 
     def close_panel(self) -> None:
         """Close the drill-down panel and return the focus to the figure."""
-        if self.key:
+        if self._is_panel_open:
             if self.panel.isAncestorOf(QApplication.focusWidget() or self) and self._opener is not None:
                 self._opener.setFocus()
             self._set_key("")
             self.cards.set_chosen("")
 
     def _set_key(self, key: str) -> None:
-        is_toggled = bool(key) != bool(self.key)
+        is_toggled = bool(key) != self._is_panel_open
         self.key = key
         self.panel.setVisible(bool(key))
         self._edge.setVisible(bool(key))
@@ -523,7 +423,7 @@ class ReportPage(Page):
         self._with_reloaded_report(save)
 
 
-def _add_checkable_action(menu: PlainMenu, text: str, is_on: bool, call: Callable[[], object]) -> Any:
+def _add_checkable_action(menu: PlainMenu, text: str, is_on: bool, call: Callable[[], object]) -> QAction:
     action = menu.addAction(text, call, needs=Permission.COMMON)
     action.setCheckable(True)
     action.setChecked(is_on)

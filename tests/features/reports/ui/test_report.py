@@ -162,11 +162,11 @@ def test_an_attached_report_is_frozen_shows_later_changes_and_gets_a_new_version
     user.wait()
     assert page.cards.tiles["events"].figure.whole_text() == events
 
-    user.click(head.changed)
+    user.click(head.changed_button)
     demo_window.resize(911, 512)
     walk(demo_window)
     user.click(page.cards.tiles["events"])
-    assert f"{int(events) - 1}." in page.panel.today.text()
+    assert f"{int(events) - 1}." in page.panel.recount_label.text()
 
     choose(page.build_more_menu(page.detail), "Créer une nouvelle version")
     user.wait()
