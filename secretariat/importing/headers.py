@@ -41,6 +41,11 @@ class Evidence(enum.IntEnum):
     PARTIAL = 4  # some words are unknown
     CELLS = 5
 
+    @property
+    def is_sure(self) -> bool:
+        """Return whether a match with this evidence needs no check by the user."""
+        return self < Evidence.VAGUE
+
 
 class HeaderReading(NamedTuple):
     """Hold a field that a header can mean, the position of that header in the field's list, and the other words."""
@@ -50,6 +55,11 @@ class HeaderReading(NamedTuple):
     position: int = 0
     qualifier: frozenset[str] = frozenset()
     is_abbreviated: bool = False
+
+    @property
+    def is_explained(self) -> bool:
+        """Return whether the header's other words, if any, only say whom the column is about."""
+        return self.qualifier <= SUBJECT_BY_WORD.keys()
 
 
 def normalize_header(header: str) -> str:

@@ -59,7 +59,7 @@ def match_columns(
         ColumnMatch(
             key=keys.get(column, ""),
             subject=column.subject,
-            is_sure=column not in keys or (column.evidence < Evidence.VAGUE and not column.is_doubtful),
+            is_sure=column not in keys or (column.evidence.is_sure and not column.is_doubtful),
             topic=column.key,
             is_technical=column.is_technical,
         )
@@ -128,7 +128,7 @@ def _is_explicit(reading: HeaderReading, column: ImportColumn) -> bool:
         return False
     if reading.field.is_deciding and reading.field.shape and not any(map(reading.field.shape, column.cells)):
         return False
-    is_understood = reading.evidence is not Evidence.VAGUE and reading.qualifier <= SUBJECT_BY_WORD.keys()
+    is_understood = reading.evidence is not Evidence.VAGUE and reading.is_explained
     return reading.evidence is Evidence.EXACT or (is_understood and reading.field.shape in (is_email, is_phone))
 
 
@@ -146,7 +146,7 @@ def _match_prefixes(columns: Sequence[ImportColumn], fields: Sequence[ImportFiel
 
 def _is_unproven(reading: HeaderReading, column: ImportColumn) -> bool:
     """Return whether a header has unknown words, and nothing in the cells supports the field that it suggests."""
-    is_partial = reading.evidence is Evidence.PARTIAL and not reading.qualifier <= SUBJECT_BY_WORD.keys()
+    is_partial = reading.evidence is Evidence.PARTIAL and not reading.is_explained
     return is_partial and reading.field.shape is None and not column.proves(reading.field)
 
 
@@ -176,8 +176,8 @@ def _list_readings(
         and column.words.isdisjoint(field.excluded_words)
     ]
 
-    explained = [reading for reading in readings if reading.qualifier <= SUBJECT_BY_WORD.keys()]
-    return explained + asked + [reading for reading in readings if not reading.qualifier <= SUBJECT_BY_WORD.keys()]
+    explained = [reading for reading in readings if reading.is_explained]
+    return explained + asked + [reading for reading in readings if not reading.is_explained]
 
 
 def _has_keyword(column: ImportColumn, keyword: str) -> bool:
@@ -230,8 +230,7 @@ def _choose_columns(columns: Sequence[ImportColumn], fields: Mapping[str, Import
         best = min(candidates, key=_rank_column)
         for column in candidates:
             is_alike = column.qualifier == best.qualifier and column.evidence == best.evidence != Evidence.CELLS
-            is_sure = column.evidence < Evidence.VAGUE
-            if column is best or (fields[key].is_repeatable and (is_sure or is_alike)):
+            if column is best or (fields[key].is_repeatable and (column.evidence.is_sure or is_alike)):
                 keys[column] = key
     return keys
 

@@ -22,6 +22,7 @@ from secretariat.importing.header_words import (
     RATE_WORDS,
     SUBJECT_BY_WORD,
 )
+from secretariat.importing.headerless_lists import guess_without_headers, list_free_texts
 from secretariat.importing.headers import Evidence, normalize_header
 
 _PERSON_NAMES = ("last_name", "full_name", "listed_name")
@@ -37,19 +38,9 @@ _CONTACT_WORDS = frozenset(word for word, subject in SUBJECT_BY_WORD.items() if 
 _ORDER_HEADERS = frozenset(("referencecommande", "montantadhesion"))
 _ORDER_KEYS = {"statut": "order_status", "date": "ordered_on", "numero": ""}
 _CONTACT_KEYS = (*_PERSON_NAMES, *_PHONES, "civility", "first_name", "function", "email", "born_on", "profession")
-_HEADERLESS_TESTS = {
-    "born_on": cells.build_cell_test(r"\d\d?/\d\d?/19\d\d|19\d\d-\d\d-\d\d"),
-    "joined_on": cells.is_date,
-    "siret": cells.build_cell_test(r"(?:\d ?){14}"),
-    "siren": cells.build_cell_test(r"[1-9](?: ?\d){8}"),
-    "website": cells.build_cell_test(r"(?:https?://|www\.)\S+"),
-    "postcode": cells.is_postcode,
-    "street": cells.is_street,
-}
 _MIN_CONSTANT_LINES = 6  # fewer lines with one address may be a family
 _MAX_SHARED_NUMBERS = 1 / 20  # a long list may have a few typing errors
 _MAX_USUAL_CONTACTS = 3  # a firm seldom has more contacts in a list
-_MIN_HEADERLESS_SHARE = 4 / 5  # of the cells that must fit a field when no header names it
 _MIN_CONSTANT_NAME_LINES = 11  # one organisation on this many lines is not taken as the member
 
 
@@ -65,7 +56,7 @@ class MemberListRules:
     def apply(self) -> None:
         """Apply every rule; each relies on those before it."""
         if not any(column.header for column in self._columns):
-            self._guess_without_headers()
+            guess_without_headers(self._columns)
 
         self._read_ambiguous_headers()
         self._read_parent_header()
@@ -98,63 +89,6 @@ class MemberListRules:
     def _find_with_qualifier(self, key: str, qualifier: frozenset[str]) -> list[ImportColumn]:
         """Return the columns of a field that are about the person whom ``qualifier`` designates."""
         return [column for column in self._columns if column.key == key and column.qualifier == qualifier]
-
-    def _list_free_texts(self) -> list[ImportColumn]:
-        free = [column for column in self._columns if not column.key and not column.is_technical]
-        return [column for column in free if column.subject is Subject.SELF and are_mostly(cells.is_text, column.cells)]
-
-    def _guess_without_headers(self) -> None:
-        """Guess what cells do not prove alone: the address, the dates, and the name in the most varied text."""
-        for key, test in _HEADERLESS_TESTS.items():
-            free = (column for column in self._columns if not column.key)
-            fitting = next(
-                (column for column in free if compute_share(test, column.cells) >= _MIN_HEADERLESS_SHARE), None
-            )
-            if fitting and not self._find(key):
-                fitting.key = key
-
-        phones = self._find("phone")
-        if len(phones) > 1:
-            phones[1].key = "mobile"
-
-        # The town follows the postcode and the street precedes it. The first text is left for the name.
-        texts = self._list_free_texts()
-        for column in self._find("postcode"):
-            for offset, key in ((1, "city"), (-1, "street")):
-                for other in texts[1:]:
-                    if other.index == column.index + offset and not self._find(key):
-                        other.key = key
-
-        if texts := self._list_free_texts():
-            self._guess_names_without_headers(texts)
-        for column in self._list_free_texts():
-            if compute_share(cells.is_town, column.cells) >= _MIN_HEADERLESS_SHARE:
-                column.key = "city"
-
-        numbers = [column for column in self._columns if not column.key and are_mostly(str.isdecimal, column.cells)]
-        if len(numbers) == 1 and 1 < len(numbers[0].cells) == len(set(numbers[0].cells)):
-            numbers[0].key = "number"
-
-    def _guess_names_without_headers(self, texts: Sequence[ImportColumn]) -> None:
-        name = max(texts, key=lambda column: len(set(column.cells)))
-        beside_first_name = [column for column in texts if "first_name" in list_neighbour_keys(self._columns, column)]
-        following = next((column for column in texts if column.index == name.index + 1), None)
-        third = next((column for column in texts if column.index == name.index + 2), None)
-
-        if beside_first_name:
-            beside_first_name[0].key = "last_name"
-            if name.index < beside_first_name[0].index:  # a firm, followed by its representative
-                name.key = "name"
-        elif following and third and _holds_first_names(third) and not _holds_first_names(following):
-            # one line proves nothing alone
-            name.key = "name"
-            following.key = "last_name"
-            third.key = "first_name"
-        elif following and cells.are_name_halves(name.cells, following.cells):
-            name.key = "last_name"
-            following.key = "first_name"
-        else:
-            name.key = "full_name" if are_people(name.cells, are_expected=True) else "name"
 
     def _read_ambiguous_headers(self) -> None:
         """Read the headers whose meaning depends on the other columns: « N° », « Statut », « Date de création »."""
@@ -315,7 +249,7 @@ class MemberListRules:
 
     def _ensure_name(self) -> None:
         """Find the members' names in an unknown column, if no header announces them."""
-        texts = [column for column in self._list_free_texts() if are_distinct(column.cells)]
+        texts = [column for column in list_free_texts(self._columns) if are_distinct(column.cells)]
         if not self._find("name"):
             for column in texts:  # « Club », before « Ville (club) »
                 if column.qualifier and sum(column.words < part.words for part in self._find(*ADDRESS_KEYS)) > 2:
@@ -381,7 +315,7 @@ class MemberListRules:
         """Drop a guessed member number that is a contact's, or that different members share as with shirt numbers."""
         names = self._find("name") or self._find(*_PERSON_NAMES, "first_name")
         for column in self._find("number"):
-            if column.evidence < Evidence.VAGUE:
+            if column.evidence.is_sure:
                 continue
 
             if self._find("name") and self._find(*_PERSON_NAMES) and column.words & _PERSON_WORDS:
@@ -401,7 +335,7 @@ class MemberListRules:
 
     def _choose_joining_column(self) -> None:
         """Keep the earliest of several columns of joining dates: the others date a season's enrolment."""
-        columns = [column for column in self._find("joined_on") if column.evidence < Evidence.VAGUE]
+        columns = [column for column in self._find("joined_on") if column.evidence.is_sure]
         if len(columns) < 2:
             return
 
@@ -512,12 +446,16 @@ class MemberListRules:
             column.key = ""
 
         best = max(scores, key=lambda column: scores[column], default=None)
-        min_score = 0 if self._has_only_persons else 1
+        min_score = 0 if self._has_only_persons else 1  # with organisations, the header alone is not enough
         if best and scores[best] > min_score:
             best.assign("category")
 
     def _score_rates(self, column: ImportColumn) -> float:
-        """Return how likely a column holds the rates: above 1 if its cells name them, 0 if it does not."""
+        """Return how likely a column holds the rates.
+
+        It is above 2 if both its header and its cells say so, above 1 for its cells alone, 1/2 for its header alone,
+        and 0 otherwise.
+        """
         if column.words & PAYMENT_WORDS:
             return 0
         share = compute_share(self._is_rate, column.cells) if self._is_rate else 0
@@ -543,7 +481,3 @@ class MemberListRules:
                     is_other_person = subject is Subject.CONTACT and is_named and keys is not ADDRESS_KEYS
                     if column.subject is subject and column.key in keys and not is_other_person:
                         column.assign(column.key, Evidence.VAGUE)
-
-
-def _holds_first_names(column: ImportColumn) -> bool:
-    return are_mostly(cells.is_first_name_cell, column.cells)

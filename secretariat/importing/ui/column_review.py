@@ -1,4 +1,4 @@
-"""Show each column of an imported table with its field, and ask about the values that are not understood."""
+"""Show each column of an imported table with the field that it fills."""
 
 from __future__ import annotations
 
@@ -6,35 +6,29 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, Qt, Signal
-from PySide6.QtGui import QResizeEvent, QWheelEvent
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.formats.table_types import format_column_title
 from secretariat.importing.fields import ColumnMatch, ImportField
+from secretariat.importing.ui.choosers import CHOOSER_WIDTH, ImportChooser, ImportRowList
+from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.importing.values import ValueAnswers, ValueQuestion
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (
-    clear_layout,
     column,
     divider_line,
     fill_layout,
     label,
     row,
-    set_shown,
-    show_added_widgets,
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.text_list import TextListModel
 
 _SAMPLE_COUNT = 4
-_CHOOSER_WIDTH = 310
 _MARK_WIDTH = 76
-_ROW_HEIGHT = 42
-_VISIBLE_QUESTIONS = 3
 
 
 class FieldChoice(NamedTuple):
@@ -60,25 +54,6 @@ class _ChoiceModel(TextListModel):
         return super().data(index, role)
 
 
-class ImportChooser(ComboField):
-    """Choose a field or a meaning. The wheel scrolls the page, so that it never changes a choice by accident."""
-
-    def __init__(self, name: str) -> None:
-        super().__init__()
-        self.setAccessibleName(name)
-        self.setFixedWidth(theme.current().px(_CHOOSER_WIDTH))
-        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-
-    def key(self) -> str:
-        return self.currentData() or ""
-
-    def choose(self, key: str) -> None:
-        self.setCurrentIndex(max(self.findData(key), 0))
-
-    def wheelEvent(self, event: QWheelEvent) -> None:
-        event.ignore()
-
-
 class _SampleCells(ElidedLabel):
     """Show as many different cells of a column as fit whole, and at least one."""
 
@@ -91,74 +66,6 @@ class _SampleCells(ElidedLabel):
         fitting = [text for text in texts if self.fontMetrics().horizontalAdvance(text) < self.width()]
         self.setText(fitting[-1] if fitting else texts[0])
         super().resizeEvent(event)
-
-
-class _RowList(ScrollColumn):
-    def __init__(self) -> None:
-        rows = column(spacing=0)
-        super().__init__(wrap_layout(column(rows, None, spacing=0)))
-        self._rows = rows
-        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-
-    def show_rows(self, rows: Sequence[QWidget]) -> None:
-        clear_layout(self._rows)
-        for widget in rows:
-            widget.setFixedHeight(theme.current().px(_ROW_HEIGHT))
-            self._rows.addWidget(widget)
-        show_added_widgets(self._rows)
-
-
-class ValueQuestionList(Panel):
-    """Ask once what each unknown value means. Nothing is preselected; without questions the panel is hidden."""
-
-    answers_changed = Signal()
-
-    def __init__(self, *, scrolls: bool = True) -> None:
-        super().__init__("soft", margins=(14, 8, 14, 8), spacing=4)
-        self._scrolls = scrolls
-        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
-        self.choosers: dict[tuple[int, str], ImportChooser] = {}
-        self._questions: tuple[ValueQuestion, ...] = ()
-        self._list = _RowList()
-        self.add(label(_("What do these values mean?"), "strong"), self._list)
-        self.hide()
-
-    def set_questions(self, questions: Sequence[ValueQuestion], restored: ValueAnswers | None = None) -> None:
-        """Show the questions. One that was already shown keeps its answer; ``restored`` come from a draft."""
-        if tuple(questions) == self._questions:
-            return
-
-        answers = {**(restored or {}), **self.answers()}
-        self._questions = tuple(questions)
-        self.choosers = {}
-        self._list.show_rows([self._build_row(question, answers.get(question.key, "")) for question in questions])
-        shown_count = min(len(questions), _VISIBLE_QUESTIONS) if self._scrolls else len(questions)
-        self._list.setFixedHeight(theme.current().px(_ROW_HEIGHT) * shown_count)
-        set_shown(self, bool(questions))
-
-    def _build_row(self, question: ValueQuestion, answer: str) -> QWidget:
-        text = question.text
-        chooser = self.choosers[question.key] = ImportChooser(text)
-        chooser.set_options([("", _("Choose…")), *((choice.key, _(choice.title)) for choice in question.choices)])
-        chooser.choose(answer)
-        chooser.currentIndexChanged.connect(self.answers_changed)
-        return wrap_layout(row((ElidedLabel(text), 1), chooser))
-
-    def answers(self) -> ValueAnswers:
-        return {key: chooser.key() for key, chooser in self.choosers.items() if chooser.key()}
-
-    @property
-    def is_complete(self) -> bool:
-        return all(chooser.key() for chooser in self.choosers.values())
-
-    def focus_problem(self) -> str:
-        """Focus the first unanswered question and return what to do; empty if all are answered."""
-        for chooser in self.choosers.values():
-            if not chooser.key():
-                chooser.setFocus()
-                self._list.ensureWidgetVisible(chooser)
-                return _("Choose what this value means: {value}.", value=chooser.accessibleName())
-        return ""
 
 
 class ColumnReview(QWidget):
@@ -175,13 +82,14 @@ class ColumnReview(QWidget):
         super().__init__(parent)
         self.choosers: list[ImportChooser] = []
         self.marks: list[QLabel] = []
+        self._unsure_positions: set[int] = set()
         self._choices = _ChoiceModel(self, ())
-        self._list = _RowList()
+        self._list = ImportRowList()
         self.questions = ValueQuestionList()
         self.questions.answers_changed.connect(self.answers_changed)
 
         target = label(_("Import as"), "small")
-        target.setFixedWidth(theme.current().px(_CHOOSER_WIDTH))
+        target.setFixedWidth(theme.current().px(CHOOSER_WIDTH))
         heading = row(12, (label(_("Column of the file"), "small"), 2), (label(_("Examples"), "small"), 3))
         fill_layout(heading, theme.current().px(_MARK_WIDTH) + 8, target, 12)
         self.setLayout(column(heading, divider_line(), (self._list, 1), self.questions, spacing=6))
@@ -198,6 +106,7 @@ class ColumnReview(QWidget):
         self._choices = _ChoiceModel(self, [FieldChoice("", _("— not imported —")), *fields])
         self.choosers = []
         self.marks = []
+        self._unsure_positions = {position for position, match in enumerate(matches) if not match.is_sure}
 
         rows = []
         for position, (header, match) in enumerate(zip(headers, matches, strict=True)):
@@ -233,6 +142,7 @@ class ColumnReview(QWidget):
                 if other is not chooser and other.key() == chooser.key():
                     other.choose("")
 
+        self._unsure_positions.discard(position)
         self.marks[position].setText("")
         self.field_chosen.emit(position)
         self.mapping_changed.emit()
@@ -248,7 +158,7 @@ class ColumnReview(QWidget):
 
     def take_focus(self) -> None:
         """Focus the first column to check, or else the first column."""
-        doubtful = [chooser for chooser, mark in zip(self.choosers, self.marks, strict=True) if mark.text()]
+        doubtful = [self.choosers[position] for position in sorted(self._unsure_positions)]
         if choosers := doubtful or self.choosers:
             choosers[0].setFocus()
             self._list.ensureWidgetVisible(choosers[0])

@@ -38,7 +38,7 @@ from secretariat.features.member_import.ui.review_table import (
     get_group_heading,
 )
 from secretariat.features.member_import.ui.season_questions import ImportSeasonQuestions
-from secretariat.importing.ui.column_review import ValueQuestionList
+from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT

@@ -47,7 +47,8 @@ from secretariat.features.events.ui.participant_import.preview import (
 from secretariat.features.events.ui.shared import checkin_messages
 from secretariat.formats.table_types import ParsedTable
 from secretariat.importing.fields import ColumnMatch
-from secretariat.importing.ui.column_review import ColumnReview, ValueQuestionList
+from secretariat.importing.ui.column_review import ColumnReview
+from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
