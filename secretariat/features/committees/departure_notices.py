@@ -9,7 +9,7 @@ from sqlalchemy import or_, select, tuple_
 from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.members.commit_hooks import find_departures
+from secretariat.features.members.queries.departures import find_departures
 
 
 def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:

@@ -26,7 +26,7 @@ from secretariat.features.events.rules.events import (
 )
 from secretariat.features.ledger.models import Split, Transaction
 from secretariat.features.ledger.queries.allocations import select_splits
-from secretariat.features.members.commit_hooks import find_departures
+from secretariat.features.members.queries.departures import find_departures
 
 _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}
 

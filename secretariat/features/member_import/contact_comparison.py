@@ -20,10 +20,8 @@ from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.value_comparison import is_same_value
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.fields.existing_member_values import (
-    format_field_value,
-)
 from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.members import (
     ROLE_LABELS,

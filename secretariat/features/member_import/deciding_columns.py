@@ -18,7 +18,6 @@ from secretariat.core.i18n import _
 from secretariat.features.member_import.image_answers import IMAGE_KEY, ImageAnswer
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
-from secretariat.features.members.fields.cell_parsers import has_month_first, swap_month_and_day
 from secretariat.features.members.fields.deciding_values import (
     ACCEPTS,
     CONSENT,
@@ -27,8 +26,9 @@ from secretariat.features.members.fields.deciding_values import (
     REFUSES,
     UNSUBSCRIBED,
 )
-from secretariat.features.members.fields.enum_parsing import parse_member_state
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.fields.month_first_dates import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.state_parsing import parse_member_state
 from secretariat.features.members.rules.members import ENDED, Channel, PartyKind, State, adapt_state_to_kind
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.values import (

@@ -8,7 +8,6 @@ from secretariat.core.i18n import _, document_language
 from secretariat.features.member_import.club_columns import (
     ColumnRole,
 )
-from secretariat.features.members.fields.enum_parsing import are_dues_statuses
 from secretariat.features.members.fields.importable_fields import (
     KEPT_AS_EXTRA,
     format_extra_header,
@@ -17,6 +16,7 @@ from secretariat.features.members.fields.importable_fields import (
     get_price_headers,
     get_season_headers,
 )
+from secretariat.features.members.fields.state_parsing import are_dues_statuses
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT
 from secretariat.importing.headers import normalize_header

@@ -101,10 +101,10 @@ from secretariat.features.member_import.rows import (
 from secretariat.features.member_import.total_rows import compute_stated_due, read_column_totals
 from secretariat.features.member_import.value_comparison import strip_leading_zeros
 from secretariat.features.member_import.wrong_file_detection import build_no_name_error, format_side_list_warning
-from secretariat.features.members.fields.cell_parsers import format_consent_cells
-from secretariat.features.members.fields.enum_parsing import is_unpaid_section
+from secretariat.features.members.fields.consent_cells import format_consent_cells
 from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.fields.state_parsing import is_unpaid_section
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields

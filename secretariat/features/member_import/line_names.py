@@ -12,8 +12,8 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.member_import.column_summary import PERSON_ONLY_KEYS, ImportColumnSummary
 from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.members.fields.enum_parsing import infer_state_from_remark
 from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.fields.state_parsing import infer_state_from_remark
 from secretariat.features.members.rules.members import (
     PartyKind,
 )

@@ -10,10 +10,8 @@ from secretariat.features.member_import.member_update import (
     is_equivalent_value,
 )
 from secretariat.features.member_import.value_comparison import is_same_value
-from secretariat.features.members.fields.existing_member_values import (
-    format_field_value,
-)
 from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rules.field_definitions import (
     CONTACT_DETAIL,
     LOCATION,

@@ -22,13 +22,10 @@ from secretariat.features.member_import.member_update import (
     list_field_versions,
 )
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.fields.cell_parsers import format_consent
-from secretariat.features.members.fields.existing_member_values import (
-    MEMBERSHIP_FIELDS,
-    ExistingMember,
-    format_field_value,
-)
+from secretariat.features.members.fields.consent_cells import format_consent
+from secretariat.features.members.fields.existing_member_values import MEMBERSHIP_FIELDS, ExistingMember
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.rules.extra_fields import count_seasons_between, format_extra_value, get_extra_title

@@ -14,11 +14,9 @@ from secretariat.features.member_import.manual_edits import ManualEdits, ManualE
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.value_comparison import is_same_value, is_shortened_name
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.fields.existing_member_values import (
-    ExistingMember,
-    format_field_value,
-)
+from secretariat.features.members.fields.existing_member_values import ExistingMember
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.field_definitions import (

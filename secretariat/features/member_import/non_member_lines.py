@@ -12,8 +12,8 @@ from secretariat.core.total_row_detection import is_total_label, starts_with_tot
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.total_rows import is_summary_row
-from secretariat.features.members.fields.enum_parsing import infer_state_from_remark
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA, MATCHED_FIELDS, get_base_field
+from secretariat.features.members.fields.state_parsing import infer_state_from_remark
 from secretariat.features.members.rules.field_definitions import (
     CONTACT_DETAIL,
     LOCATION,

@@ -29,15 +29,8 @@ from secretariat.features.member_import.non_member_lines import ImportLineClassi
 from secretariat.features.members.fields.cell_parsers import (
     CLEAN_COLUMN_CHECKS,
     CellParser,
-    has_month_first,
     parse_column,
     parse_email_cell,
-    swap_month_and_day,
-)
-from secretariat.features.members.fields.enum_parsing import (
-    STATUS_HEADERS,
-    find_former_categories,
-    infer_state_from_cell,
 )
 from secretariat.features.members.fields.importable_fields import (
     ADDRESS,
@@ -47,6 +40,12 @@ from secretariat.features.members.fields.importable_fields import (
     MemberImportField,
     MultiColumnMode,
     get_base_field,
+)
+from secretariat.features.members.fields.month_first_dates import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.state_parsing import (
+    STATUS_HEADERS,
+    find_former_categories,
+    infer_state_from_cell,
 )
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import PartyKind, State

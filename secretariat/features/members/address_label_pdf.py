@@ -26,6 +26,10 @@ _LINE_PITCH = 4.1
 _MAX_SIZE_TO_PITCH = 0.85
 _SHRUNK_SIZE_RATIO = 0.89  # for a line that is too long
 _BASELINE_DROP_PER_POINT = 0.12  # from the middle of a line to its baseline
+_DEMONSTRATION_TAG_TOP = 0.8  # from the top of the label
+_DEMONSTRATION_TAG_SIZE = 3.4
+
+_UNKNOWN_TOTAL = 0  # reported as the total of the progress when the labels come from an iterator
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +59,7 @@ def write_labels(
     """
     label_sheet = get_label_sheet(sheet)
     check_label_placement(label_sheet, start_cell, offset_mm)
-    total = len(labels) if isinstance(labels, Sized) else 0
+    total = len(labels) if isinstance(labels, Sized) else _UNKNOWN_TOTAL
 
     with create_pdf(target, title=_("Address labels"), author=author, invariant=invariant) as pdf:
         canvas = pdf.new_canvas()
@@ -116,4 +120,5 @@ def _draw_label(
         canvas.draw_spans(left, baseline + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
 
     if is_demonstration:
-        draw_demonstration_tag(canvas, x=right, y=max(y + 0.8, _PAGE_MARGIN) + offset_y, size=3.4, align="right")
+        tag_y = max(y + _DEMONSTRATION_TAG_TOP, _PAGE_MARGIN) + offset_y
+        draw_demonstration_tag(canvas, x=right, y=tag_y, size=_DEMONSTRATION_TAG_SIZE, align="right")

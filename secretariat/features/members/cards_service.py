@@ -85,7 +85,8 @@ class CardsService(BaseService):
     def choose_fields(self, keys: Sequence[str]) -> None:
         """Choose the fields printed on all cards: the first two distinct keys, from ``CardsDraft.field_titles``."""
         with self._store.write(N_("Fields of the membership card changed")) as unit:
-            unit.session.scalars(select(Association)).one().card_fields = list(dict.fromkeys(keys))[:MAX_CARD_FIELDS]
+            association = unit.session.scalars(select(Association)).one()
+            association.card_fields = list(dict.fromkeys(keys))[:MAX_CARD_FIELDS]
 
     @document_language()
     def print_cards(

@@ -42,6 +42,8 @@ from secretariat.features.members.rules.members import (
 )
 
 LARGEST_HEADCOUNT = 10_000_000
+_MAX_CATEGORY_VOTES = 1000
+_MAX_VALIDITY_YEARS = 20
 _COUNTRIES_WITH_CHECKED_POSTCODES = ("", "FR", "NC")
 
 
@@ -380,7 +382,7 @@ class SaveCategory:
         check = FieldValidator(self)
         check.collapse_spaces("name")
         check.require("name")
-        check.check_range("votes", 0, 1000)
+        check.check_range("votes", 0, _MAX_CATEGORY_VOTES)
         check.finish()
 
 
@@ -421,7 +423,7 @@ class SaveCustomField:
             check.parse_choice("audience", PaperAudience)
 
         if self.validity is PaperValidity.YEARS:
-            check.check_range("validity_years", 1, 20, is_required=True)
+            check.check_range("validity_years", 1, _MAX_VALIDITY_YEARS, is_required=True)
         else:
             object.__setattr__(self, "validity_years", None)
         check.finish()

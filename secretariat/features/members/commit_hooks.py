@@ -1,19 +1,17 @@
-"""Report the side effects of an action on members' contacts, and detect departures for commit hooks."""
+"""Tell the user what an action did to the persons linked to a member: contacts, guardians and representatives."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
-from datetime import date
 
 from sqlalchemy import select
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.members.models import Contact, ContactRole, Guardianship, Membership, MembershipState, Party
+from secretariat.features.members.models import Contact, ContactRole, Guardianship, Membership, Party
 from secretariat.features.members.queries.households import load_guardian
 from secretariat.features.members.rules.age import is_minor
-from secretariat.features.members.rules.members import ENDED, ContactRoleKind, State
+from secretariat.features.members.rules.members import ContactRoleKind
 
 
 def build_members_notices(unit: WriteUnit) -> Iterator[str]:
@@ -71,37 +69,3 @@ def _iter_lost_representative_notices(unit: WriteUnit) -> Iterator[str]:
     unrepresented = select(Party.name).where(Party.id.in_(affected), Party.id.not_in(represented))
     for name in unit.session.scalars(unrepresented.order_by(Party.sort_key, Party.id)):
         yield _("{name} has no representative any more.", name=name)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MemberDepartures:
-    """Hold the members and contacts who leave from a date on. Contacts are ``(person id, organisation id)``."""
-
-    on: date
-    members: frozenset[int]
-    contacts: frozenset[tuple[int, int]]
-
-
-def find_departures(unit: WriteUnit, *extra_states: State) -> MemberDepartures | None:
-    """Return the members and contacts that this unit of work ends, now or later, or None if there are none.
-
-    ``extra_states`` are further states that count as leaving.
-    """
-    states = [
-        unit.get(MembershipState, id_)
-        for id_, (_before, after) in unit.find_changed_rows(MembershipState, "state").items()
-        if after["state"] in ENDED.union(extra_states)
-    ]
-    changed_contacts = unit.find_changed_rows(Contact, "until")
-    ended_contacts = [unit.get(Contact, id_) for id_, (_before, after) in changed_contacts.items() if after["until"]]
-
-    dates = [state.since for state in states]
-    dates += [contact.until for contact in ended_contacts if contact.until is not None]
-    if not dates:
-        return None
-
-    return MemberDepartures(
-        on=min(dates),
-        members=frozenset(unit.get(Membership, state.membership_id).party_id for state in states),
-        contacts=frozenset((contact.person_id, contact.organisation_id) for contact in ended_contacts),
-    )

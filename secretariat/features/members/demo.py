@@ -31,6 +31,7 @@ _CANDIDATE_COUNT = 4
 _FORMER_COUNT = 9
 _PUBLIC_BODY_INTERVAL = 13
 _HONORARY_INTERVAL = 31
+_SHORTEST_ENDED_MEMBERSHIP = timedelta(days=500)
 _APE_CODES = ("6201Z", "6202A", "6209Z", "6311Z", "7112B", "8559A")
 
 
@@ -74,9 +75,14 @@ def generate_demo_members(
         headcount = headcounts[index] if index < active_count else random.randint(1, 60)
 
         joined_on = _pick_joining_date(random, today, index)
-        state, state_since, left_on = _pick_membership_state(random, today, index - active_count, joined_on)
+        if index < active_count:
+            state = State.ACTIVE
+            state_since = joined_on
+            left_on = None
+        else:
+            state, state_since, left_on = _pick_inactive_state(random, today, index - active_count)
         if left_on:
-            joined_on = min(joined_on, left_on - timedelta(days=500))
+            joined_on = min(joined_on, left_on - _SHORTEST_ENDED_MEMBERSHIP)
 
         outline = _MemberOutline(
             index=index,
@@ -150,12 +156,11 @@ def _pick_joining_date(random: Random, today: date, index: int) -> date:
     )
 
 
-def _pick_membership_state(
-    random: Random, today: date, inactive_index: int, joined: date
-) -> tuple[State, date, date | None]:
-    """Return (state, date of that state, leaving date). ``inactive_index`` counts from the last active member on."""
-    if inactive_index < 0:
-        return State.ACTIVE, joined, None
+def _pick_inactive_state(random: Random, today: date, inactive_index: int) -> tuple[State, date, date | None]:
+    """Return (state, date of that state, leaving date) for a candidate or a former member.
+
+    ``inactive_index`` is 0 for the first member after the active ones.
+    """
     if inactive_index < _CANDIDATE_COUNT:
         return State.CANDIDATE, today - timedelta(days=random.randint(3, 40)), None
 

@@ -29,12 +29,8 @@ from secretariat.features.member_import.vcard_to_table import (
     RELATIVE_PHONE_KEY,
     extract_vcard_cells,
 )
-from secretariat.features.members.fields.cell_parsers import format_consent_cells
-from secretariat.features.members.fields.existing_member_values import (
-    ExistingMember,
-    format_field_value,
-    load_existing_members,
-)
+from secretariat.features.members.fields.consent_cells import format_consent_cells
+from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
 from secretariat.features.members.fields.importable_fields import (
     FIELDS,
     MAX_CONTACTS,
@@ -45,6 +41,7 @@ from secretariat.features.members.fields.importable_fields import (
     get_price_headers,
     get_season_headers,
 )
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.queries.addressees import load_addressees, load_family_contacts
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,

@@ -14,8 +14,8 @@ from secretariat.core.locale_formatting import format_date, format_number
 from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import load_journal_history
 from secretariat.features.association.queries import has_automatic_dues
-from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BILLING, BY_KEY, POSTAL
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Category, College, Headcount, Party
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.rows import MemberDetail

@@ -30,8 +30,8 @@ from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.addressees import build_guest_recipient
 from secretariat.features.mail.rows import MailAttachment
-from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Consent, MemberPhoto, Party
 from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.queries.households import load_housemates

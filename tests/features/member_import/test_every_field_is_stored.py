@@ -11,8 +11,9 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportLine
-from secretariat.features.members.fields.existing_member_values import format_field_value, load_existing_members
+from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.fields.importable_fields import FIELDS
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Consent
 from tests.helpers.services.import_files import create_association, csv_file
 

@@ -23,7 +23,7 @@ from secretariat.features.members.commands import (
     NewAddress,
     SetHeadcount,
 )
-from secretariat.features.members.fields.enum_parsing import are_dues_statuses, parse_member_state
+from secretariat.features.members.fields.state_parsing import are_dues_statuses, parse_member_state
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import AddressKind, PartyKind, State
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS

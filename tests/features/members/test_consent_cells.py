@@ -6,7 +6,7 @@ import pytest
 
 from secretariat.core.i18n import set_language
 from secretariat.features.members.commands import NewConsent
-from secretariat.features.members.fields.cell_parsers import format_consent, parse_consent_cell
+from secretariat.features.members.fields.consent_cells import format_consent, parse_consent_cell
 
 DAY = date(2026, 1, 3)
 

@@ -12,7 +12,7 @@ from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.amount_cells import parse_written_amounts, sum_cell
-from secretariat.features.members.fields.cell_parsers import swap_month_and_day
+from secretariat.features.members.fields.month_first_dates import swap_month_and_day
 from secretariat.formats.header_detection import split_header_words
 
 _MAX_PAYMENT_AGE = 10  # years

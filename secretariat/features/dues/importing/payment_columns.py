@@ -51,8 +51,8 @@ from secretariat.features.dues.importing.payment_evidence import (
     select_proof_columns,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.members.fields.cell_parsers import has_month_first
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.fields.month_first_dates import has_month_first
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT

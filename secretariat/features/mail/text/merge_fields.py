@@ -13,8 +13,8 @@ from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin
-from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions import REGISTRY_ID, TEMPLATE_FACTS, list_fields_tagged

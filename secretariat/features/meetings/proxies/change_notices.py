@@ -14,7 +14,7 @@ from secretariat.features.meetings.models.meetings import Meeting, Roll
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.members.commit_hooks import find_departures
+from secretariat.features.members.queries.departures import find_departures
 from secretariat.features.members.rules.members import State
 
 

@@ -3,96 +3,26 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import replace
-from datetime import date
 from typing import Any
 
-from sqlalchemy import select
-from sqlalchemy.orm import Session
-
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import are_ibans, are_sirets, check_email, check_iban, check_siret
 from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
-from secretariat.features.members.commands import LARGEST_HEADCOUNT, NewConsent
+from secretariat.features.members.commands import LARGEST_HEADCOUNT
 from secretariat.features.members.fields.enum_parsing import CANCELLED
-from secretariat.features.members.models import Consent
-from secretariat.features.members.rules.consents import format_consent_answer
-from secretariat.features.members.rules.members import Purpose
 
-_DATE = re.compile(r"\d\d/\d\d/\d{4}")
-# « purpose : answer », then perhaps « : wording ». The answer ends with a date.
-_CONSENT_LINE = re.compile(rf"(.{{1,80}}?) : ([^:]*{_DATE.pattern})(?: : (.*))?")
-_DATE_START = re.compile(r"(?P<first>\d\d?)/(?P<second>\d\d?)/(?=\d)", re.ASCII)
 _WHOLE_NUMBER = re.compile(r"(?P<digits>[\d\s.]+?)(?:,0+)?", re.ASCII)
 SIRET_LENGTH = 14
-_LAST_MONTH = 12
-_FEW_DATES = 4  # in a column this short, one month-first date is not taken for a typo
 
 CellParser = Callable[[str], Any]
 
 
 class InvalidMemberCellError(UserError):
     """Raised when a cell does not hold the kind of value that its column should."""
-
-
-def format_consent(consent: Consent | NewConsent) -> str:
-    """Return a consent's purpose, answer and wording as one line of an export cell."""
-    labels = {str(purpose): _(purpose.label) for purpose in Purpose}
-    answer = format_consent_answer(consent.given_on, consent.withdrawn_on, consent.is_undated)
-    parts = (labels.get(consent.purpose, consent.purpose), answer, collapse_spaces(consent.wording))
-    return " : ".join(filter(None, parts))
-
-
-def format_consent_cells(session: Session) -> dict[int, str]:
-    """Return the consents of each party that has any as the text of one export cell, by party id."""
-    lines: dict[int, list[str]] = defaultdict(list)
-    for consent in session.scalars(select(Consent).order_by(Consent.id)):
-        lines[consent.party_id].append(format_consent(consent))
-    return {party_id: "\n".join(party_lines) for party_id, party_lines in lines.items()}
-
-
-def parse_consent_cell(cell: str) -> tuple[NewConsent, ...]:
-    """Parse the consents in a cell written by :func:`format_consent_cells`. Raises ``InvalidMemberCellError``."""
-    purposes = {_(choice.label): str(choice) for choice in Purpose}
-    purposes[_("Photographs")] = Purpose.IMAGE.value  # its label in older exports
-
-    consents = []
-    for line in cell.splitlines():
-        if (parts := _CONSENT_LINE.fullmatch(collapse_spaces(line))) is None:
-            raise InvalidMemberCellError(N_("“{text}” is not one of the choices."), text=line)
-        purpose, answer, wording = parts.groups("")
-        consents.append(_parse_consent(purposes.get(purpose, purpose), answer, wording))
-    return tuple(consents)
-
-
-def _parse_consent(purpose: str, answer: str, wording: str) -> NewConsent:
-    days = _DATE.findall(answer)
-    first_on = _parse_date(days[0])
-    last_on = _parse_date(days[-1])
-
-    consent = NewConsent(purpose=purpose, given_on=first_on, wording=wording)
-    if answer == " – ".join(days):  # older exports give only the dates
-        return replace(consent, withdrawn_on=last_on if len(days) > 1 else None)
-
-    # Find the dates and the flag for which an export writes this very answer.
-    for withdrawn_on in (None, last_on):
-        for is_undated in (False, True):
-            if answer == format_consent_answer(first_on, withdrawn_on, is_undated):
-                return replace(consent, withdrawn_on=withdrawn_on, is_undated=is_undated)
-    raise InvalidMemberCellError(N_("“{text}” is not one of the choices."), text=answer)
-
-
-def _parse_date(text: str) -> date:
-    try:
-        day, month, year = text.split("/")
-        return date(int(year), int(month), int(day))
-    except ValueError:
-        raise InvalidMemberCellError(N_("“{text}” is not one of the choices."), text=text) from None
 
 
 def parse_column(
@@ -199,34 +129,6 @@ def _are_clean_numbers(cells: Sequence[str]) -> bool:
     return max(map(len, cells), default=0) < SIRET_LENGTH and _are_clean_texts(cells)
 
 
-def has_month_first(cells: Iterable[str]) -> bool:
-    """Return whether a column writes dates month first, as in 12/31/2026.
-
-    The first unambiguous date decides, unless the others show that it was a typo. A single one among many ambiguous
-    dates also counts as a typo.
-    """
-    date_count = 0
-    month_first_count = 0
-    day_first_count = 0
-    for match in filter(None, map(_DATE_START.match, cells)):
-        date_count += 1
-        starts_with_day = int(match["first"]) > _LAST_MONTH
-        continues_with_day = int(match["second"]) > _LAST_MONTH
-        if continues_with_day and not starts_with_day:
-            month_first_count += 1
-        elif starts_with_day and not continues_with_day:
-            if month_first_count == 0:
-                return False
-            day_first_count += 1
-
-    return month_first_count > day_first_count and (month_first_count > 1 or date_count <= _FEW_DATES)
-
-
-def swap_month_and_day(cell: str) -> str:
-    """Rewrite a month-first date as day-first: 12/31/2026 becomes 31/12/2026."""
-    return _DATE_START.sub(r"\g<second>/\g<first>/", cell)
-
-
 def parse_website(cell: str) -> str:
     """Return the cell's first word as a web address. Raises ``InvalidMemberCellError`` if it has no dot."""
     address = cell.split()[0]
@@ -257,7 +159,8 @@ def parse_cancelled_status(cell: str) -> str:
     return cell if normalize(cell) in CANCELLED else ""
 
 
-# For each parser, a fast test of whether it would leave all cells of a column unchanged.
+# For each parser, a fast test of whether it would leave all cells of a column unchanged. The table follows the
+# functions that it names.
 CLEAN_COLUMN_CHECKS: dict[CellParser, Callable[[Sequence[str]], bool]] = {
     collapse_spaces: _are_clean_texts,
     check_siret: are_sirets,

@@ -1,4 +1,4 @@
-"""Load and format the stored values of members, by field key."""
+"""Load the stored values of members, by field key."""
 
 from __future__ import annotations
 
@@ -6,17 +6,13 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import date
-from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from secretariat.core import locale_formatting
-from secretariat.core.i18n import _
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
-from secretariat.features.members.fields.cell_parsers import format_consent
-from secretariat.features.members.fields.importable_fields import BY_KEY, get_base_field
+from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import (
     Category,
     College,
@@ -30,16 +26,6 @@ from secretariat.features.members.models import (
 from secretariat.features.members.queries.members import load_contacts, load_former_names, select_current_memberships
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
-from secretariat.features.members.rules.members import (
-    CHANNEL_LABELS,
-    PARTY_KIND_LABELS,
-    ROLE_LABELS,
-    STATE_LABELS,
-    Channel,
-    ContactRoleKind,
-    PartyKind,
-    State,
-)
 
 PARTY_FIELDS = ("kind", *PARTY_FACTS)
 MEMBERSHIP_FIELDS = tuple(column.name for column in Membership.__table__.columns if column.name in BY_KEY)
@@ -121,7 +107,7 @@ def _attach_addresses(session: Session, members: dict[int, ExistingMember]) -> N
 def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterable[ExistingMember]:
     columns = [getattr(Party, name) for name in PARTY_FIELDS]
     membership_columns = [getattr(Membership, name) for name in MEMBERSHIP_FIELDS]
-    query: Any = (
+    query = (
         select_current_memberships(
             *columns,
             *membership_columns,
@@ -173,33 +159,7 @@ def _attach_contacts(session: Session, members: dict[int, ExistingMember], on: d
 
 
 def _execute_for_ids(
-    session: Session, query: Any, column: InstrumentedAttribute[Any], ids: Collection[int]
+    session: Session, query: Select[Any], column: InstrumentedAttribute[int], ids: Collection[int]
 ) -> Iterable[Any]:
     """Run a query filtered by ``ids`` if they are few, else unfiltered; the caller then skips extra rows."""
     return session.execute(query.where(column.in_(ids)) if len(ids) <= MAX_IDS_IN_QUERY else query)
-
-
-def format_field_value(key: str, value: Any) -> str:
-    """Format the value of an import field for display."""
-    if value is None or value == "":
-        return ""
-    if isinstance(value, date):
-        return locale_formatting.format_short_date(value)
-
-    if isinstance(value, State):
-        return _(STATE_LABELS[value])
-    if isinstance(value, Channel):
-        return _(CHANNEL_LABELS[value])
-    if isinstance(value, PartyKind):
-        return _(PARTY_KIND_LABELS[value])
-
-    if isinstance(value, (int, Decimal)):
-        return locale_formatting.format_number(value)
-    if isinstance(value, dict):
-        return locale_formatting.format_list([f"{title} : {text}" for title, text in value.items()])
-
-    if key == "consents":
-        return ", ".join(map(format_consent, value))
-    if isinstance(value, tuple):
-        return ", ".join(_(ROLE_LABELS[item]) if isinstance(item, ContactRoleKind) else str(item) for item in value)
-    return get_base_field(key).write(value)

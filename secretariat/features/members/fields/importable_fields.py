@@ -16,17 +16,19 @@ from secretariat.core.identifier_validation import check_ape, check_iban, check_
 from secretariat.core.name_recognition import is_civility
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.members.fields import cell_parsers, deciding_values
-from secretariat.features.members.fields.cell_parsers import parse_consent_cell
+from secretariat.features.members.fields.consent_cells import parse_consent_cell
 from secretariat.features.members.fields.enum_parsing import (
-    are_member_categories,
-    are_member_states,
-    has_withdrawals,
     is_country,
     parse_channel,
     parse_contact_roles,
     parse_country,
-    parse_member_state,
     parse_party_kind,
+)
+from secretariat.features.members.fields.state_parsing import (
+    are_member_categories,
+    are_member_states,
+    has_withdrawals,
+    parse_member_state,
 )
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
 from secretariat.features.members.rules.members import PartyKind

@@ -22,8 +22,8 @@ from secretariat.db.change_journal import (
 )
 from secretariat.db.column_types import EnumType
 from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
-from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import (
     Activity,
     CompetenceDomain,
