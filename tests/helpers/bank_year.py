@@ -13,19 +13,16 @@ from random import Random
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import (
-    BankLineShare,
-    BankMatchProposal,
     BankMovement,
     Counterpart,
     MatchableDue,
     MatchableMember,
     MatchablePayment,
     MatchingContext,
-    MatchKind,
     PastMatch,
     UnmatchedDeposit,
-    build_category_share,
 )
+from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, MatchKind, build_category_share
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 YEAR = 2027

@@ -18,7 +18,7 @@ from secretariat.features.bank.import_errors import (
     NewAccountError,
 )
 from secretariat.features.bank.queries.account_fit import AccountFit, compute_account_fit
-from secretariat.features.bank.rules.statement_checks import is_same_account
+from secretariat.features.bank.rules.account_numbers import is_same_account
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.mutations import add_account

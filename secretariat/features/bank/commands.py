@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,7 +16,8 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_lines
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN
 from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
-from secretariat.features.bank.rules.matching_types import BankMovement, MatchKind
+from secretariat.features.bank.rules.matching_types import BankMovement
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.dues.queries.deposits import is_awaiting_deposit
 from secretariat.features.ledger.models import DepositSlip, Payment, Transaction
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO

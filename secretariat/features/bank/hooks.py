@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.bank.service import check_no_shared_lines
+    from secretariat.features.bank.statement_removal import check_no_shared_lines
 
     check_no_shared_lines(unit, changes)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.core.errors import UserError
-from secretariat.features.bank.text import QUESTIONS
+from secretariat.features.bank.text.imports import QUESTIONS
 from secretariat.formats.statements.statement_types import (
     StatementQuestion,
 )

@@ -25,7 +25,7 @@ from secretariat.features.bank.online_details import build_detail_columns, store
 from secretariat.features.bank.opening_balances import give_opening_balance
 from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules.cents import from_cents, from_optional_cents
-from secretariat.features.bank.text import PER_FILE_QUESTIONS, build_duplicates_question
+from secretariat.features.bank.text.imports import PER_FILE_QUESTIONS, build_duplicates_question
 from secretariat.features.dues.service.online_orders import OrderRecorder
 from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
 from secretariat.features.ledger.models import Account

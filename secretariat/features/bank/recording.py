@@ -22,7 +22,8 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.payouts import cover_payout
 from secretariat.features.bank.queries.conditions import select_bank_movements
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
-from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.queries.expected_dues import load_labelled_year
 from secretariat.features.dues.rules.settlement import Charge, split_payment

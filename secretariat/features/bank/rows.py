@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement, Counterpart
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
+from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal
 from secretariat.features.bank.rules.statement_checks import StatementFinding
 from secretariat.features.ledger.rules.kinds import CategoryKey
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
@@ -14,16 +14,14 @@ from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.i18n import N_, for_screen
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.progress import Progress
-from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.duplicates import confirm_new_entry
 from secretariat.features.bank.import_errors import UnansweredImportQuestionError
 from secretariat.features.bank.importing import StatementImporter
-from secretariat.features.bank.opening_balances import give_opening_balance, take_back_opening_balance
+from secretariat.features.bank.opening_balances import give_opening_balance
 from secretariat.features.bank.queries.counterparts import load_offered_counterparts
 from secretariat.features.bank.queries.matched_lines import load_matched_lines
 from secretariat.features.bank.queries.overview import load_bank_detail
@@ -33,7 +31,6 @@ from secretariat.features.bank.queries.reconciliation_lines import (
     load_unmatched_lines,
 )
 from secretariat.features.bank.queries.statements import (
-    get_shared_line_ids,
     iter_statement_issues,
     load_bank_accounts,
     load_bank_lines,
@@ -43,14 +40,21 @@ from secretariat.features.bank.queries.statements import (
 from secretariat.features.bank.reading.statement_file import open_statement, propose_statement_columns
 from secretariat.features.bank.recording import BankMatchRecorder
 from secretariat.features.bank.rows import AccountFinding, BankImportResult, BankOverview, ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import BankMatchProposal
+from secretariat.features.bank.rules.proposals import BankMatchProposal
+from secretariat.features.bank.statement_removal import delete_statement
 from secretariat.features.ledger.bank_matches import UNMATCH_ACTION, acquire_bank_lock, revert_matches
-from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankMatch, BankStatement
-from secretariat.features.ledger.models import Account, Split, Transaction
-from secretariat.features.ledger.queries.accounts import load_default_account_id
+from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
+from secretariat.features.ledger.models import Account
 
 if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal
+
+
+_MAX_PLAUSIBLE_AGE = timedelta(days=548)  # the accounts of a year are closed within six months of its end
+
+
+class _DryRunRollbackError(OperationCancelledError):
+    """Raised to roll back the transaction of a dry run."""
 
 
 class LineNotMatchedError(UserError):
@@ -125,105 +129,6 @@ class ReconciliationActions(BaseService):
         with self._store.write(N_("Payer or text no longer remembered")) as unit:
             for match in _load_line_matches(unit, line_id):
                 match.is_remembered = False
-
-
-def _load_line_matches(unit: WriteUnit, line_id: int) -> Sequence[BankMatch]:
-    if not (matches := unit.session.scalars(select(BankMatch).where(BankMatch.line_id == line_id)).all()):
-        raise LineNotMatchedError(N_("This line is not matched yet."))
-    return matches
-
-
-class LineStillMatchedError(UserError):
-    """Raised when removing a statement would delete a matched or categorised line."""
-
-
-class SharedLinesError(UserError):
-    """Raised when undoing an import would delete lines that a later file also contains."""
-
-
-def delete_statement(unit: WriteUnit, statement: BankStatement) -> None:
-    """Delete a statement and its lines, moving shared lines to another statement that contains them.
-
-    An account that only this file had brought is deleted too. Raises ``LineStillMatchedError``.
-    """
-    session = unit.session
-    # Serialise with concurrent matches and imports.
-    session.execute(select(Association.id).with_for_update())
-    others = select(BankStatement).filter_by(account_id=statement.account_id).where(BankStatement.id != statement.id)
-    _delete_or_move_lines(unit, statement, session.scalars(others.order_by(BankStatement.id)))
-
-    for layout in session.scalars(select(BankLayout).filter_by(layout=statement.layout)).all():
-        layout.answers = {}  # a wrong answer may be the reason for the removal
-    session.flush()
-
-    account = unit.get(Account, statement.account_id)
-    take_back_opening_balance(unit, account, statement)
-    unit.delete(statement)
-    give_opening_balance(unit, account)
-
-    if session.scalar(others.limit(1)) is None:
-        _release_account(unit, account)
-
-
-def _delete_or_move_lines(unit: WriteUnit, statement: BankStatement, others: Iterable[BankStatement]) -> None:
-    """Move each line of a statement to the last of the others that contains it, or else delete it."""
-    session = unit.session
-    new_owners = {line_id: other for other in others for line_id in get_shared_line_ids(other)}
-    in_statement = BankLine.statement_id == statement.id
-    matched_ids = set(session.scalars(select(BankMatch.line_id).join(BankLine).where(in_statement)))
-
-    for line in session.scalars(select(BankLine).where(in_statement).order_by(BankLine.id)).all():
-        new_owner = new_owners.get(line.id)
-        if new_owner is not None and new_owner.shared is not None:
-            line.statement_id = new_owner.id
-            line.fingerprint = new_owner.shared["prints"].get(str(line.id), line.fingerprint)
-        elif line.id in matched_ids:
-            message = N_("The line “{text}” of {day} is matched. Unmatch it first.")
-            raise LineStillMatchedError(message, text=line.text, day=format_short_date(line.booked_on))
-        else:
-            session.delete(line)
-
-
-def _release_account(unit: WriteUnit, account: Account) -> None:
-    """Delete an account that has lost its last statement or, if it is in use, forget its number."""
-    session = unit.session
-    for layout in session.scalars(select(BankLayout).filter_by(account_id=account.id)).all():
-        layout.account_id = None
-    session.flush()
-
-    is_used = (
-        account.opened_on
-        or account.id == load_default_account_id(session)
-        or session.scalar(select(Transaction.id).filter_by(account_id=account.id).limit(1))
-        or session.scalar(select(Split.id).filter_by(account_id=account.id).limit(1))
-    )
-    if is_used:
-        account.number = ""  # the file may have been of another account
-    else:
-        unit.delete(account)
-
-
-def check_no_shared_lines(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    """Raise ``SharedLinesError`` if undoing an import would delete lines that a later file contains."""
-    blocks = [change for change in changes if change.table == BankLine.__tablename__ and change.operation == "block"]
-    if unit.kind != "undo" or not blocks:
-        return
-
-    undone_ids = {change.first_id for change in changes if change.table == BankStatement.__tablename__}
-    for later in unit.session.scalars(select(BankStatement).where(BankStatement.id.not_in(undone_ids))):
-        id_ranges = (later.shared or {}).get("runs", ())
-        if any(first <= block.last_id and block.first_id <= last for first, last in id_ranges for block in blocks):
-            message = N_(
-                "Some of these lines are also in “{file}”. To remove the file and keep them, use “Bank”, then “Files”."
-            )
-            raise SharedLinesError(message, file=later.file_name)
-
-
-_MAX_PLAUSIBLE_AGE = timedelta(days=548)  # the accounts of a year are closed within six months of its end
-
-
-class _DryRunRollbackError(OperationCancelledError):
-    """Raised to roll back the transaction of a dry run."""
 
 
 class BankService(ReconciliationActions):
@@ -322,3 +227,9 @@ class BankService(ReconciliationActions):
                 stale_on=last_on if last_on < long_ago else None,
             )
         )
+
+
+def _load_line_matches(unit: WriteUnit, line_id: int) -> Sequence[BankMatch]:
+    if not (matches := unit.session.scalars(select(BankMatch).where(BankMatch.line_id == line_id)).all()):
+        raise LineNotMatchedError(N_("This line is not matched yet."))
+    return matches

@@ -15,11 +15,13 @@ from secretariat.core.progress import Progress
 from secretariat.features.bank.import_errors import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.reading.statement_file import open_statement
 from secretariat.features.bank.rows import BankImportResult
+from secretariat.features.bank.rules.account_numbers import is_same_account
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
-from secretariat.features.bank.rules.matching_types import MatchKind
-from secretariat.features.bank.rules.statement_checks import is_same_account
-from secretariat.features.bank.service import BankService, LineStillMatchedError, SharedLinesError
-from secretariat.features.bank.text import format_bank_import_result, format_statement_issue
+from secretariat.features.bank.rules.proposals import MatchKind
+from secretariat.features.bank.service import BankService
+from secretariat.features.bank.statement_removal import LineStillMatchedError, SharedLinesError
+from secretariat.features.bank.text.checks import format_statement_issue
+from secretariat.features.bank.text.imports import format_bank_import_result
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, LISTS, OFX, camt

@@ -11,7 +11,7 @@ from secretariat.features.bank.import_errors import (
     UnansweredImportQuestionError,
 )
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import format_skipped_line_notices
+from secretariat.features.bank.text.imports import format_skipped_line_notices
 from tests.helpers.formats.statement_samples import CFONB_FRANCS
 from tests.helpers.services.bank import APRIL, HEADERS, KNOWN, take
 from tests.helpers.services.import_files import create_association

@@ -11,9 +11,9 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.recording import AlreadyMatchedError
-from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import format_late_booking
+from secretariat.features.bank.text.matches import format_late_booking
 from secretariat.features.closing.commands import UnlockAccounts
 from secretariat.features.closing.documents.export_tables import build_accounting_tables
 from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssueKind

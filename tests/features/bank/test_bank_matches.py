@@ -14,9 +14,9 @@ from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.recording import AlreadyMatchedError
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService, LineNotMatchedError
-from secretariat.features.bank.text import format_bank_amount
+from secretariat.features.bank.text.amounts import format_bank_amount
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow

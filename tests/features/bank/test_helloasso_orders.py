@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.ledger.rules.kinds import CategoryKey

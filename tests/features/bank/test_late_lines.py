@@ -12,15 +12,11 @@ from secretariat.core.questions import answering
 from secretariat.features.accounts_tab.report_service import FinancialReportService
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import (
-    BankLineShare,
-    Counterpart,
-    MatchKind,
-    choose_category_key,
-    needs_explicit_choice,
-)
+from secretariat.features.bank.rules.matching_types import Counterpart, choose_category_key
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind, needs_explicit_choice
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import describe_balance_check, format_match_clue
+from secretariat.features.bank.text.checks import describe_balance_check
+from secretariat.features.bank.text.matches import format_match_clue
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import AdjustDue, RecordPayment
 from secretariat.features.ledger.bank_matches import BankMatchConflictError

@@ -11,21 +11,23 @@ import pytest
 
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import (
-    PROBABLE_SCORE,
-    BankMatchProposal,
     BankMovement,
     Counterpart,
     MatchableDue,
     MatchableMember,
     MatchablePayment,
     MatchingContext,
-    MatchKind,
-    MatchProof,
     PastMatch,
     UnmatchedDeposit,
+)
+from secretariat.features.bank.rules.proposals import (
+    PROBABLE_SCORE,
+    BankMatchProposal,
+    MatchKind,
+    MatchProof,
     needs_explicit_choice,
 )
-from secretariat.features.bank.text import format_match_clue, format_match_proof
+from secretariat.features.bank.text.matches import format_match_clue, format_match_proof
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from tests.helpers.bank_year import CATEGORIES, SimulatedBankYear, score_matching
 

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.features.bank.rules.matching_types import MatchProof
+from secretariat.features.bank.rules.proposals import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.ledger.bank_models import BankLine, RefusedPayment
 from tests.helpers.services.bank_sample import import_bank_lines

@@ -13,9 +13,9 @@ from secretariat.features.accounts_tab.report_service import FinancialReportServ
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.queries.closing_checks import find_bank_issues
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import describe_balance_check
+from secretariat.features.bank.text.checks import describe_balance_check
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.commands import SaveAccount

@@ -11,7 +11,7 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.roles import Role
-from secretariat.features.bank.text import describe_balance_check
+from secretariat.features.bank.text.checks import describe_balance_check
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Payment

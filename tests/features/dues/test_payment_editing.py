@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.questions import answering
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import EditPayment, RefundCredit
 from secretariat.features.dues.rows.payments import PaymentRow

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.dues.commands import CancelPayment, EditPayment

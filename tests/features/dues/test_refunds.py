@@ -11,7 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
-from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues.commands import (

@@ -10,7 +10,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
-from secretariat.features.bank.rules.matching_types import MatchProof
+from secretariat.features.bank.rules.proposals import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.events.commands.events import RegisterParticipant

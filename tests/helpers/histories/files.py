@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import BankMatchProposal
+from secretariat.features.bank.rules.proposals import BankMatchProposal
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, LineStatus, MemberImportAction
 from tests.helpers.histories.facts import Fact

@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.models import Association
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.rules.periods import AccountingPeriod

@@ -7,7 +7,7 @@ from decimal import Decimal
 from secretariat.application import Application
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import BankLineShare, build_category_share
+from secretariat.features.bank.rules.proposals import BankLineShare, build_category_share
 from secretariat.features.bank.service import BankService
 from secretariat.features.ledger.rules.kinds import CategoryKey
 

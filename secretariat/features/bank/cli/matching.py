@@ -20,18 +20,17 @@ from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.features.bank.cli.service_access import get_bank_service
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import Counterpart, choose_category_key
+from secretariat.features.bank.rules.proposals import (
     BankLineShare,
     BankMatchProposal,
-    Counterpart,
     MatchKind,
     attribute_to_payer,
     build_category_share,
-    choose_category_key,
 )
-from secretariat.features.bank.text import (
+from secretariat.features.bank.text.amounts import format_bank_amount
+from secretariat.features.bank.text.matches import (
     format_accepted_lines,
-    format_bank_amount,
     format_late_booking,
     format_match_clue,
     format_match_confirmation,

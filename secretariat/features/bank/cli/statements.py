@@ -21,14 +21,9 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.cli.matching import add_matching_commands
 from secretariat.features.bank.cli.service_access import get_bank_service
-from secretariat.features.bank.text import (
-    QUESTIONS,
-    describe_balance_check,
-    format_bank_amount,
-    format_bank_import_result,
-    format_skipped_line_notices,
-    format_statement_issue,
-)
+from secretariat.features.bank.text.amounts import format_bank_amount
+from secretariat.features.bank.text.checks import describe_balance_check, format_statement_issue
+from secretariat.features.bank.text.imports import QUESTIONS, format_bank_import_result, format_skipped_line_notices
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:

@@ -18,12 +18,8 @@ from secretariat.features.bank.queries.reconciliation_lines import load_line_row
 from secretariat.features.bank.rows import (
     ReconciliationLineRow,
 )
-from secretariat.features.bank.rules.matching_types import (
-    BankLineShare,
-    BankMovement,
-    Counterpart,
-    MatchKind,
-)
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal, TransactionKind

@@ -23,8 +23,8 @@ from secretariat.features.bank.rows import (
     MatchChoices,
     OnlineTotals,
 )
-from secretariat.features.bank.rules.matching_types import (
-    MatchingContext,
+from secretariat.features.bank.rules.matching_types import MatchingContext
+from secretariat.features.bank.rules.proposals import (
     build_payment_share,
     build_receivable_share,
     build_slip_share,

@@ -16,13 +16,8 @@ from secretariat.features.bank.rows import (
     ReconciliationLineRow,
 )
 from secretariat.features.bank.rules.matching_engine import propose_matches, propose_member_matches
-from secretariat.features.bank.rules.matching_types import (
-    NAMED_SCORE,
-    BankLineShare,
-    BankMatchProposal,
-    BankMovement,
-    MatchingContext,
-)
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchingContext
+from secretariat.features.bank.rules.proposals import NAMED_SCORE, BankLineShare, BankMatchProposal
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.rules.kinds import ZERO

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
-from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
 from secretariat.features.dues.rules.payment_season import find_named_season
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.formats.statements.order_texts import parse_campaign_type, parse_ticket_number
@@ -22,6 +21,13 @@ _DAMAGED_REFERENCE = re.compile(
 )
 _MONTHS_TEXT = "janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre"
 _MONTHS = frozenset(_MONTHS_TEXT.split())
+_COMMON_TEXT = """
+    achat avis bancaire carte cheque cheques commission compte emis facture faveur frais inst instantane numero
+    operation paiement par prelevement prlv recu reference remise retrait sepa transfer transfert versement vir virement
+    virements votre
+"""
+COMMON_BANK_WORDS = frozenset(_COMMON_TEXT.split())
+"""Generic words that all banks use in transaction texts."""
 _STOP_WORDS_TEXT = (
     "adhesion annuelle au aux cb chq cot cotis cotisation d de des du en et fac l la le les m mme motif n ref"
 )

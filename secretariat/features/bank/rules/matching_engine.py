@@ -34,26 +34,28 @@ from secretariat.features.bank.rules.matchers.searches import sort_by_date
 from secretariat.features.bank.rules.matchers.transfers import TransferMatcher
 from secretariat.features.bank.rules.matchers.typed import TypedMatcher
 from secretariat.features.bank.rules.matching_types import (
+    BankMovement,
+    Counterpart,
+    MatchablePayment,
+    MatchingContext,
+    PastMatch,
+)
+from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.bank.rules.postdated_entries import PostdatedEntries
+from secretariat.features.bank.rules.proposals import (
     CERTAIN_SCORE,
     PAID_TWICE_MESSAGE,
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    Counterpart,
-    MatchablePayment,
-    MatchingContext,
     MatchKind,
     MatchProof,
-    PastMatch,
     build_category_share,
     build_name_clue,
     build_payment_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.bank.rules.postdated_entries import PostdatedEntries
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _MAX_PAST_MATCHES = 12

@@ -32,6 +32,11 @@ class PayerNameMatch(NamedTuple):
     name: str
     word_indexes: frozenset[int]
 
+    @property
+    def is_sure(self) -> bool:
+        """Return whether more than a part of the name was found."""
+        return self.score > PARTIAL_NAME_SCORE
+
 
 class _IndexedName(NamedTuple):
     party_id: int
@@ -72,7 +77,7 @@ class MemberNameIndex:
             if match and (name.party_id not in best or match.score > best[name.party_id].score):
                 best[name.party_id] = match
 
-        sure = [match.word_indexes for match in best.values() if match.score > PARTIAL_NAME_SCORE]
+        sure = [match.word_indexes for match in best.values() if match.is_sure]
         return {party_id: match for party_id, match in best.items() if not _is_covered(match, sure)}
 
 
@@ -91,7 +96,7 @@ def _join_pairs(words: Sequence[str]) -> list[str]:
 
 def _is_covered(match: PayerNameMatch, sure_word_indexes: Sequence[frozenset[int]]) -> bool:
     """Return whether a match lies within a longer sure one, or is partial and shares a word with a sure one."""
-    is_partial = match.score <= PARTIAL_NAME_SCORE
+    is_partial = not match.is_sure
     return any(match.word_indexes < other or (is_partial and match.word_indexes & other) for other in sure_word_indexes)
 
 

@@ -13,15 +13,7 @@ from secretariat.features.bank.rules.line_text_parsing import (
     extract_references,
     normalize_payer_identifier,
 )
-from secretariat.features.bank.rules.matching_types import (
-    CERTAIN_SCORE,
-    Clue,
-    ClueTopic,
-    MatchableDue,
-    MatchableMember,
-    MatchingContext,
-    is_party_id,
-)
+from secretariat.features.bank.rules.matching_types import MatchableDue, MatchableMember, MatchingContext, is_party_id
 from secretariat.features.bank.rules.member_name_index import (
     CONTACT_NAME_SCORE,
     FULL_NAME_SCORE,
@@ -30,6 +22,7 @@ from secretariat.features.bank.rules.member_name_index import (
     MemberNameIndex,
     PayerNameMatch,
 )
+from secretariat.features.bank.rules.proposals import CERTAIN_SCORE, Clue, ClueTopic
 
 _IDENTIFIER_SCORE = 88
 _USUAL_PAYER_SCORE = 84
@@ -69,7 +62,7 @@ class MemberCandidate:
     @property
     def is_payer(self) -> bool:
         """Return whether there is evidence for this member beyond a reference, which may be mistyped."""
-        is_named = self.name_match is not None and self.name_match.score > PARTIAL_NAME_SCORE
+        is_named = self.name_match is not None and self.name_match.is_sure
         return is_named or self.is_identified or self.is_chosen or self.paid_on is not None or bool(self.guardian)
 
     @property
@@ -90,9 +83,8 @@ class MemberCandidate:
             clues.append(Clue(ClueTopic.PAYER, "open", N_("of the same group as {name}"), {"name": self.relative}))
 
         if (match := self.name_match) is not None:
-            is_sure = match.score > PARTIAL_NAME_SCORE
             message = _NAME_MESSAGES[match.score]
-            clues.append(Clue(ClueTopic.NAME, "for" if is_sure else "open", message, {"name": match.name}))
+            clues.append(Clue(ClueTopic.NAME, "for" if match.is_sure else "open", message, {"name": match.name}))
         return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("has never paid for this member")),)
 
 
@@ -166,7 +158,7 @@ class PayerIndex:
         name_indexes: set[int] = set()
         for party_id, name_match in self._names.find_matches(parsed).items():
             candidates[party_id].name_match = name_match
-            if name_match.score > PARTIAL_NAME_SCORE:
+            if name_match.is_sure:
                 name_indexes |= name_match.word_indexes
 
         if parsed.hint is not None:
@@ -223,7 +215,7 @@ def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[in
     score = max(scores) + _CONFIRMATION_BONUS * (evidence_count - 1)
 
     match = candidate.name_match
-    if match and match.score > PARTIAL_NAME_SCORE:
+    if match and match.is_sure:
         is_named_later = any(max(other) < min(match.word_indexes) for other in name_indexes)
         if is_named_later:
             score += _BENEFICIARY_BONUS

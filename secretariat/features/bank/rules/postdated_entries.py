@@ -9,22 +9,21 @@ from typing import NamedTuple
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, ParsedBankLine
 from secretariat.features.bank.rules.matchers.evidence import build_entry_date_clue
 from secretariat.features.bank.rules.matchers.scores import USUAL_GAP_DAYS
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchingContext
+from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import (
     CERTAIN_SCORE,
     NAMED_SCORE,
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
-    BankMovement,
     Clue,
-    MatchingContext,
     MatchKind,
     build_name_clue,
     build_payment_share,
     build_slip_share,
     build_typed_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate
 
 _SUPPORTED_SCORE = 72
 _AMOUNT_ONLY_SCORE = 55

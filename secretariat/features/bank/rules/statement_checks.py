@@ -1,28 +1,18 @@
-"""Compare account numbers, and check that bank statements are continuous and consistent."""
+"""Check that bank statements are continuous and consistent."""
 
 from __future__ import annotations
 
 import enum
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import pairwise
+from operator import attrgetter
 from typing import NamedTuple, Protocol
 
-_MIN_NUMBER_LENGTH = 6
-_MIN_UNMASKED_LENGTH = 3
-_KEY_LENGTH = 2
 _MAX_INACTIVITY = timedelta(days=31)
 """Longest plausible time without transactions. Without balances, a longer interval is reported as a gap."""
-_COMMON_TEXT = """
-    achat avis bancaire carte cheque cheques commission compte emis facture faveur frais inst instantane numero
-    operation paiement par prelevement prlv recu reference remise retrait sepa transfer transfert versement vir virement
-    virements votre
-"""
-COMMON_BANK_WORDS = frozenset(_COMMON_TEXT.split())
-"""Generic words that all banks use in transaction texts."""
 
 
 class FindingKind(enum.StrEnum):
@@ -69,21 +59,6 @@ class _ClosingBalance(NamedTuple):
     is_period_end: bool
 
 
-def is_same_account(first: str, second: str) -> bool:
-    """Return whether two numbers identify the same account; each may be an IBAN, a part of one, or masked."""
-    numbers = (first, second)
-    unmasked_ends = [number.split("*")[-1] for number in numbers if "*" in number]
-    if unmasked_ends:
-        # Only the last digits are known, and an IBAN adds a key after them.
-        end = min(unmasked_ends, key=len)
-        if len(end) < _MIN_UNMASKED_LENGTH:
-            return False
-        return all(number.endswith(end) or number[:-_KEY_LENGTH].endswith(end) for number in numbers)
-
-    short, long = sorted((re.sub(r"[^0-9A-Z]", "", number.upper()) for number in numbers), key=len)
-    return short == long or (len(short) >= _MIN_NUMBER_LENGTH and short in long)
-
-
 def find_statement_gaps(
     statements: Sequence[StatementSummary], sums: Mapping[date, Decimal]
 ) -> Iterator[StatementFinding]:
@@ -123,31 +98,31 @@ def _find_period_gaps(
     """Yield the statements that do not add up, and those that do not start where the earlier ones end."""
     previous: StatementSummary | None = None  # the last one with a known opening balance
     covered_until: date | None = None
-    for current in sorted(statements, key=lambda statement: (statement.first_on, statement.last_on)):
-        if current.opening is not None and current.closing is not None and _has_period_end_balance(current):
-            difference = current.closing - current.opening - current.total
+    for statement in sorted(statements, key=attrgetter("first_on", "last_on")):
+        if statement.opening is not None and statement.closing is not None and _has_period_end_balance(statement):
+            difference = statement.closing - statement.opening - statement.total
             if difference:
                 yield StatementFinding(
-                    kind=FindingKind.SUM, first_on=current.first_on, last_on=current.last_on, amount=difference
+                    kind=FindingKind.SUM, first_on=statement.first_on, last_on=statement.last_on, amount=difference
                 )
 
-        opening = _compute_opening_balance(current)
+        opening = _compute_opening_balance(statement)
         if previous is not None and opening is not None:
             expected = (_compute_opening_balance(previous) or Decimal(0)) + sum(
-                (amount for day, amount in sums.items() if previous.first_on <= day < current.first_on), Decimal(0)
+                (amount for day, amount in sums.items() if previous.first_on <= day < statement.first_on), Decimal(0)
             )
             if opening not in (expected, _compute_closing_balance(previous)):
                 yield _build_gap(
                     covered_until or previous.last_on,
-                    current.first_on,
+                    statement.first_on,
                     opening - (_compute_closing_balance(previous) or expected),
                 )
-        elif covered_until is not None and current.first_on - covered_until > _MAX_INACTIVITY:
-            yield _build_gap(covered_until, current.first_on)
+        elif covered_until is not None and statement.first_on - covered_until > _MAX_INACTIVITY:
+            yield _build_gap(covered_until, statement.first_on)
 
         if opening is not None:
-            previous = current
-        covered_until = max(covered_until or current.last_on, current.last_on)
+            previous = statement
+        covered_until = max(covered_until or statement.last_on, statement.last_on)
 
 
 def find_statement_contradictions(

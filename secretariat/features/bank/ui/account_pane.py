@@ -21,11 +21,8 @@ from secretariat.core.locale_formatting import (
 from secretariat.core.roles import Permission
 from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.rows import BankAccountDetail, BankReconciliation, StatementRow
-from secretariat.features.bank.text import (
-    describe_balance_check,
-    format_bank_amount,
-    get_input_currency,
-)
+from secretariat.features.bank.text.amounts import format_bank_amount, get_input_currency
+from secretariat.features.bank.text.checks import describe_balance_check
 from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -90,7 +87,7 @@ class AccountPane(Panel):
     def __init__(self, handle_key: Callable[[QKeyEvent], bool], *, is_read_only: bool) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
         self._is_read_only = is_read_only
-        self._names = list[tuple[int, str]]()
+        self._shown_accounts = list[tuple[int, str]]()
         self._statement: StatementRow | None = None
         self._statements: Sequence[StatementRow] = ()
 
@@ -108,7 +105,7 @@ class AccountPane(Panel):
             needs=Permission.MONEY,
         )
 
-        self._accounts = column()
+        self._accounts_layout = column()
         self._figures = column(spacing=2)
         self.outstanding_button = button(
             _("See the transactions"), "link", on=self.outstanding_requested.emit, compact=True
@@ -138,7 +135,7 @@ class AccountPane(Panel):
         )
         below = wrap_layout(column(self._figures, foot, spacing=6, margins=(16, 10)))
         below.setProperty("is_needed", True)  # notices must not cover the balance
-        above = column(head, self._accounts, row(self.add_members_button, None), margins=(16, 12))
+        above = column(head, self._accounts_layout, row(self.add_members_button, None), margins=(16, 12))
         self.add(above, divider_line(), (self.table, 1), divider_line(), below)
 
     def show_detail(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:
@@ -202,21 +199,21 @@ class AccountPane(Panel):
 
     def _show_accounts(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:
         names = [(other.account.id, other.account.name) for other in all_accounts] if len(all_accounts) > 1 else []
-        if names != self._names:
-            self._names = names
+        if names != self._shown_accounts:
+            self._shown_accounts = names
             self.chips = ChipBar(wraps=True)
-            clear_layout(self._accounts)
+            clear_layout(self._accounts_layout)
             for id_, name in names:
                 self.chips.add_state(str(id_), name)
             self.chips.chosen.connect(lambda key: self.account_selected.emit(int(key)))
-            self._accounts.addWidget(self.chips)
+            self._accounts_layout.addWidget(self.chips)
             self.chips.setVisible(bool(names))
 
         if names:
             for other in all_accounts:
                 chip = self.chips.chip(str(other.account.id))
                 name = other.account.name.replace("&", "&&")
-                # a name may end in digits
+                # The dot sets the count apart from a name that ends in digits.
                 chip.setText(f"{name} · {other.waiting_count}" if other.waiting_count else name)
                 chip.setChecked(other is detail)
 

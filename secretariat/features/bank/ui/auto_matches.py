@@ -6,18 +6,19 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QBoxLayout, QWidget
+from PySide6.QtWidgets import QBoxLayout
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.ui.key_hints import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import (
     build_certain_match_columns,
     format_certain_count,
     format_match_kind_counts,
 )
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import KeyCap, button, column, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
 from secretariat.ui.widgets.table_checkable import CheckableTableView
@@ -25,14 +26,6 @@ from secretariat.ui.widgets.table_model import RowTableModel
 
 _MARGINS = (24, 12, 24, 12)
 _NARROW_MARGINS = (16, 0, 16, 8)
-
-
-def build_key_hints(*hints: tuple[str, str]) -> QWidget:
-    """Build a row of keyboard hints from ``(key, description)`` pairs."""
-    items: list[QWidget | int] = []
-    for key, text in hints:
-        items += (KeyCap(key), label(text, "small"), 6)
-    return wrap_layout(row(*items, None, spacing=6))
 
 
 class _Table(CheckableTableView):

@@ -18,26 +18,24 @@ from secretariat.core.locale_formatting import format_date, format_short_date, j
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import MatchChoices, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import Counterpart, choose_category_key
+from secretariat.features.bank.rules.proposals import (
     BankLineShare,
     BankMatchProposal,
-    Counterpart,
     MatchKind,
     attribute_to_payer,
     build_category_share,
-    choose_category_key,
     needs_explicit_choice,
 )
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import (
-    format_bank_amount,
+from secretariat.features.bank.text.amounts import format_bank_amount, get_input_currency
+from secretariat.features.bank.text.matches import (
     format_match_clue,
     format_share_labels,
     format_share_title,
     format_shares_summary,
-    get_input_currency,
 )
-from secretariat.features.bank.ui.auto_matches import build_key_hints
+from secretariat.features.bank.ui.key_hints import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.members.rows import PayerRow

@@ -36,17 +36,15 @@ from secretariat.features.bank.rows import (
     StatementRow,
 )
 from secretariat.features.bank.rules.line_text_parsing import MEMBERSHIP_PATTERN
-from secretariat.features.bank.rules.matching_types import BankLineShare
+from secretariat.features.bank.rules.proposals import BankLineShare
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import (
+from secretariat.features.bank.text.checks import describe_balance_check
+from secretariat.features.bank.text.imports import (
     PER_FILE_QUESTIONS,
-    describe_balance_check,
-    format_accepted_lines,
     format_bank_import_result,
-    format_late_booking,
-    format_match_confirmation,
     format_skipped_line_notices,
 )
+from secretariat.features.bank.text.matches import format_accepted_lines, format_late_booking, format_match_confirmation
 from secretariat.features.bank.ui.account_pane import AccountPane, format_statement_title
 from secretariat.features.bank.ui.auto_matches import CertainMatchesPane
 from secretariat.features.bank.ui.line_match_pane import LineMatchPane

@@ -15,13 +15,9 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.tones import Tone
 from secretariat.features.bank.rows import BankAccountDetail, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import split_bank_prefix
-from secretariat.features.bank.rules.matching_types import (
-    PAID_TWICE_MESSAGE,
-    PROBABLE_SCORE,
-    BankMatchProposal,
-    MatchKind,
-)
-from secretariat.features.bank.text import format_bank_amount, format_match_proof, format_share_labels
+from secretariat.features.bank.rules.proposals import PAID_TWICE_MESSAGE, PROBABLE_SCORE, BankMatchProposal, MatchKind
+from secretariat.features.bank.text.amounts import format_bank_amount
+from secretariat.features.bank.text.matches import format_match_proof, format_share_labels
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
 CERTAIN_ID = 0

@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
 from secretariat.features.bank.demo import compute_sample_opening, import_sample_statement
-from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.closing.routes import AccountingRoute

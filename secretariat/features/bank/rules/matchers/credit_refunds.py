@@ -14,19 +14,17 @@ from secretariat.features.bank.rules.matchers.scores import (
     CASHING_DAYS,
     UNNAMED_SCORE,
 )
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchableCredit, MatchingContext
+from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import (
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    MatchableCredit,
-    MatchingContext,
     MatchKind,
     build_name_clue,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MAX_CREDITS = 5

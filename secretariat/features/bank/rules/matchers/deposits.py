@@ -33,23 +33,25 @@ from secretariat.features.bank.rules.matchers.scores import (
 )
 from secretariat.features.bank.rules.matchers.searches import find_payments_near, sort_by_date
 from secretariat.features.bank.rules.matching_types import (
+    BankMovement,
+    MatchablePayment,
+    MatchingContext,
+    UnmatchedDeposit,
+)
+from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import (
     CERTAIN_SCORE,
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    MatchablePayment,
-    MatchingContext,
     MatchProof,
-    UnmatchedDeposit,
     build_category_share,
     build_name_clue,
     build_payment_share,
     build_slip_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _LATE_ENTRY_DAYS = 60  # a deposit slip may be entered this long after its bank line

@@ -31,22 +31,24 @@ from secretariat.features.bank.rules.matchers.scores import (
 )
 from secretariat.features.bank.rules.matchers.searches import iter_groups
 from secretariat.features.bank.rules.matching_types import (
-    PROBABLE_SCORE,
-    BankLineShare,
-    BankMatchProposal,
     BankMovement,
-    Clue,
-    ClueTopic,
     MatchableDue,
     MatchablePayment,
     MatchingContext,
-    MatchKind,
     MemberHeldCheque,
     UncalledDue,
+)
+from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.bank.rules.proposals import (
+    PROBABLE_SCORE,
+    BankLineShare,
+    BankMatchProposal,
+    Clue,
+    ClueTopic,
+    MatchKind,
     build_payment_share,
     build_receivable_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, was_too_far_ahead
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.rules.kinds import ZERO

@@ -16,17 +16,9 @@ from secretariat.features.bank.rules.line_text_parsing import (
 from secretariat.features.bank.rules.matchers.scores import (
     USUAL_GAP_DAYS,
 )
-from secretariat.features.bank.rules.matching_types import (
-    BankLineShare,
-    BankMovement,
-    Clue,
-    ClueTopic,
-    MatchableDue,
-    MatchablePayment,
-    MatchProof,
-    build_name_clue,
-)
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchableDue, MatchablePayment
 from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import BankLineShare, Clue, ClueTopic, MatchProof, build_name_clue
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _MAX_CLUES = 4

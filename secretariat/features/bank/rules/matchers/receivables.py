@@ -28,20 +28,17 @@ from secretariat.features.bank.rules.matchers.scores import (
     USUAL_GAP_DAYS,
 )
 from secretariat.features.bank.rules.matchers.searches import iter_groups
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchableDue, MatchablePayment, MatchingContext
+from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.bank.rules.proposals import (
     BankLineShare,
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    MatchableDue,
-    MatchablePayment,
-    MatchingContext,
     MatchProof,
     build_payment_share,
     build_receivable_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _PURPOSE_SCORE = 76  # for a line that names a purpose but no payer

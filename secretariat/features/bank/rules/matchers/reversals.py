@@ -26,22 +26,19 @@ from secretariat.features.bank.rules.matchers.scores import (
     WEAK_SCORE,
 )
 from secretariat.features.bank.rules.matchers.searches import find_payments_near, sort_by_date
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchablePayment, MatchingContext
+from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import (
     CERTAIN_SCORE,
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    Counterpart,
-    MatchablePayment,
-    MatchingContext,
     MatchKind,
     build_category_share,
     build_name_clue,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _CHEQUE_DIGITS = 7

@@ -5,7 +5,7 @@ Changes of a few points, which the matchers write in place, only put one payer's
 
 from __future__ import annotations
 
-from secretariat.features.bank.rules.matching_types import PROBABLE_SCORE
+from secretariat.features.bank.rules.proposals import PROBABLE_SCORE
 
 # Usual and maximum number of days between a payment entered by hand and its bank line.
 USUAL_GAP_DAYS = 15

@@ -25,20 +25,17 @@ from secretariat.features.bank.rules.matchers.scores import (
     HINT_SCORE,
     USUAL_GAP_DAYS,
 )
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchingContext, StatedPayout
+from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import (
     CERTAIN_SCORE,
     PROBABLE_SCORE,
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    Counterpart,
-    MatchingContext,
     MatchProof,
-    StatedPayout,
     build_category_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from secretariat.features.ledger.rules.means_names import is_reimbursement_of
 

@@ -19,18 +19,16 @@ from secretariat.features.bank.rules.matchers.scores import (
     MAX_SAME_AMOUNT,
     USUAL_GAP_DAYS,
 )
-from secretariat.features.bank.rules.matching_types import (
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchingContext, TypedTransaction
+from secretariat.features.bank.rules.payer_identification import MemberCandidate
+from secretariat.features.bank.rules.proposals import (
     BankMatchProposal,
-    BankMovement,
     Clue,
     ClueTopic,
-    MatchingContext,
     MatchProof,
-    TypedTransaction,
     build_name_clue,
     build_typed_share,
 )
-from secretariat.features.bank.rules.payer_identification import MemberCandidate
 
 _NAMED_TYPED_SCORE = 94
 

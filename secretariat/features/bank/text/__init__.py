@@ -1,0 +1,1 @@
+"""Format the messages of the bank feature."""
