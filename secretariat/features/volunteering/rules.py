@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
-from typing import Any, NamedTuple
+from typing import NamedTuple, Protocol
 
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.reports.rules import FULL_TIME_HOURS
@@ -78,7 +78,15 @@ def compute_time_value(
     return running_total - before
 
 
-def sum_volunteer_hours(lines: Iterable[Any]) -> VolunteerTotal:
+class _ValuedTime(Protocol):
+    @property
+    def minutes(self) -> int: ...
+
+    @property
+    def worth(self) -> Decimal | None: ...
+
+
+def sum_volunteer_hours(lines: Iterable[_ValuedTime]) -> VolunteerTotal:
     """Sum the ``minutes`` and ``worth`` of entries; those without a value count as unvalued time."""
     minutes = 0
     worth = Decimal("0.00")

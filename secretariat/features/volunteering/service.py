@@ -22,6 +22,7 @@ from secretariat.features.volunteering import documents, queries
 from secretariat.features.volunteering.annex import build_volunteering_annex
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
+from secretariat.features.volunteering.occasions import load_unrecorded_occasions
 from secretariat.features.volunteering.rows import VolunteerOccasion
 from secretariat.pdf.sectioned_summary import write_summaries, write_summary
 
@@ -141,7 +142,7 @@ class VolunteeringService(BaseService):
     def occasions(self, year: int) -> tuple[VolunteerOccasion, ...]:
         """Return the meetings and events of the season that starts in ``year`` whose hours are not recorded yet."""
         with self._store.read() as unit:
-            return queries.load_unrecorded_occasions(
+            return load_unrecorded_occasions(
                 unit.session, year, self._store.clock.now(), load_meeting_durations(unit.session)
             )
 
@@ -154,9 +155,7 @@ class VolunteeringService(BaseService):
         with self._store.write() as unit:
             # Acts as a lock, so two workstations cannot both record.
             unit.take_number("hours from presences")
-            unrecorded = queries.load_unrecorded_occasions(
-                unit.session, year, unit.now, load_meeting_durations(unit.session)
-            )
+            unrecorded = load_unrecorded_occasions(unit.session, year, unit.now, load_meeting_durations(unit.session))
 
             chosen = [
                 replace(occasion, minutes=occasion.minutes or default_minutes)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_duration, format_money, format_number, join_details
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
 from secretariat.features.volunteering.rules import (
@@ -57,3 +57,8 @@ def format_rate_warning(year: AnnualVolunteerHours) -> str:
             date=format_date(WAGE_KNOWN_UNTIL),
         )
     return ""
+
+
+def get_time_title() -> str:
+    """Return the title of a duration in a table or a form."""
+    return pgettext("hours", "Time")

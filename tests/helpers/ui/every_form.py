@@ -110,7 +110,8 @@ from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_di
 from secretariat.features.tasks.ui.shared.task_dialogs import open_objective_dialog, open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
-from secretariat.features.volunteering.ui.hours import HoursEditor, RateEditor
+from secretariat.features.volunteering.ui.hours_editor import HoursEditor
+from secretariat.features.volunteering.ui.rate_editor import RateEditor
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection

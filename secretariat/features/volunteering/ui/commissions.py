@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from dataclasses import replace
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
@@ -16,17 +14,13 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning, MandateRow
-from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
+from secretariat.features.committees.rules import JOINING_LABELS
 from secretariat.features.committees.ui.shared.person_choices import build_person_picker
-from secretariat.features.events.rows.events import AttendeeCount
-from secretariat.features.events.rules.events import EventStatus
-from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute
-from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
 from secretariat.features.meetings.ui.shared.decision_columns import build_decision_columns
+from secretariat.features.volunteering.ui.club_data import ClubPageData, ClubParticipant, load_club_page_data
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
@@ -52,106 +46,9 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.text_list import TextList
 
-if TYPE_CHECKING:
-    from secretariat.application import Application
-
 PEOPLE = "people"
 DATES = "dates"
 DECISIONS = "decisions"
-_YEAR = timedelta(days=365)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClubParticipant:
-    """Describe a club member (with ``mandate_id``) or visitor who attended ``count`` events in twelve months."""
-
-    id: object
-    mandate_id: int | None
-    name: str
-    organisation: str
-    title: str
-    count: int
-    starts_on: date | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClubPageData:
-    """Hold the data of the selected club, ``body``, which held ``held_count`` events in twelve months."""
-
-    groups: tuple[CommitteeRow, ...]
-    body: CommitteeRow | None = None
-    people: tuple[ClubParticipant, ...] = ()
-    dates: tuple[EventCalendarEntry, ...] = ()
-    decisions: tuple[DecisionRow, ...] = ()
-    warnings: tuple[CommitteeWarning, ...] = ()
-    undated_count: int = 0  # of present and former members whose seat has no start date
-    held_count: int = 0
-    now: datetime
-
-
-def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
-    """Load the page data of a club or commission, using the first one if ``body_id`` matches none."""
-    now = app.clock.now()
-    groups = tuple(committee for committee in app.committees.committees() if committee.kind in JOINABLE_KINDS)
-    body = next((committee for committee in groups if committee.id == body_id), next(iter(groups), None))
-    if body is None:
-        return ClubPageData(groups=groups, now=now)
-
-    events = app.events.load_committee_events(body.id)
-    held = [event.id for event in events if event.status is EventStatus.HELD and event.starts_at > now - _YEAR]
-    attendees = app.events.attendee_counts(held)
-    mandates = app.committees.mandates(body.id)
-    people = _list_participants(mandates, attendees, app.today)
-
-    meetings = (
-        build_meeting_entry(meeting, str(app.zone)) for meeting in app.meetings.meetings() if meeting.body_id == body.id
-    )
-    dates = sorted((*map(build_event_entry, events), *meetings), key=lambda entry: abs(entry.starts_at - now))
-
-    return ClubPageData(
-        groups=groups,
-        body=body,
-        people=tuple(people),
-        dates=tuple(dates),
-        warnings=next(detail.warnings for detail in app.committees.committee_details() if detail.body.id == body.id),
-        undated_count=sum(mandate.starts_on == SINCE_ALWAYS for mandate in mandates),
-        held_count=len(held),
-        now=now,
-        decisions=app.decisions.decisions(body_id=body.id),
-    )
-
-
-def _list_participants(
-    mandates: Iterable[MandateRow], attendees: Iterable[AttendeeCount], today: date
-) -> list[ClubParticipant]:
-    """List the present and future members, then the other people who attended events."""
-    visitors = {attendee.person_id or attendee.name: attendee for attendee in attendees}
-    people = []
-    for mandate in mandates:
-        if mandate.is_sitting or mandate.starts_on > today:
-            attendance = visitors.pop(mandate.person_id, None)
-            member = ClubParticipant(
-                id=mandate.id,
-                mandate_id=mandate.id,
-                name=mandate.person,
-                organisation=mandate.organisation,
-                title=mandate.title,
-                count=attendance.count if attendance else 0,
-                starts_on=None if mandate.starts_on == SINCE_ALWAYS else mandate.starts_on,
-            )
-            people.append(member)
-
-    for key, attendee in visitors.items():
-        visitor = ClubParticipant(
-            id=f"came:{key}",
-            mandate_id=None,
-            name=attendee.name,
-            organisation=attendee.organisation_name,
-            title="",
-            count=attendee.count,
-        )
-        people.append(visitor)
-    return people
 
 
 class ClubPage(QWidget):
@@ -167,7 +64,7 @@ class ClubPage(QWidget):
         super().__init__()
         self._context = context
         self._is_editor_open = False
-        self._is_showing = False
+        self._is_filling = False
         self._data = ClubPageData(groups=(), now=context.opened.clock.now())
         self._live = LiveQuery(self, context, partial(load_club_page_data, body_id=None), self._show)
 
@@ -242,7 +139,8 @@ class ClubPage(QWidget):
             DECISIONS: RowTableView(RowTableModel(build_decision_columns()), row_height=32, name=_("Decisions")),
         }
         self._empty = EmptyState("people", "")
-        self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
+        self._empty_page = make_centred_panel(self._empty)
+        self._stack = make_stack(*self.tables.values(), self._empty_page)
 
     @property
     def body_id(self) -> int | None:
@@ -256,7 +154,7 @@ class ClubPage(QWidget):
         self.choice.setVisible(bool(self._data.groups) and not is_open)
 
     def _on_club_chosen(self) -> None:
-        if not self._is_showing:
+        if not self._is_filling:
             self.select_club(self.body_id)
 
     def select_club(self, body_id: int | None) -> None:
@@ -306,10 +204,10 @@ class ClubPage(QWidget):
         self._head.setVisible(body is not None)
         self.warnings.set_result("warn", " ".join(_(warning.message, **warning.values) for warning in group.warnings))
 
-        self._is_showing = True
+        self._is_filling = True
         self.choice.set_texts([committee.name for committee in group.groups])
         self.choice.setCurrentRow(group.groups.index(body) if body else -1)
-        self._is_showing = False
+        self._is_filling = False
         self.set_editor_open(self._is_editor_open)
 
         for key, rows in ((PEOPLE, group.people), (DATES, group.dates), (DECISIONS, group.decisions)):
@@ -345,7 +243,7 @@ class ClubPage(QWidget):
         self._empty.set_texts(*empty)
 
         table = self.tables[key]
-        self._stack.setCurrentIndex(self._stack.indexOf(table) if table.rows_model().rows else len(self.tables))
+        self._stack.setCurrentWidget(table if table.rows_model().rows else self._empty_page)
 
     @needs(Permission.SECRETARIAT)
     def _add_event(self) -> None:

@@ -23,7 +23,9 @@ from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow, VolunteerOccasion
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.features.volunteering.ui.commissions import ClubPage
-from secretariat.features.volunteering.ui.hours import HoursEditor, HoursPage, RateEditor
+from secretariat.features.volunteering.ui.hours import HoursPage
+from secretariat.features.volunteering.ui.hours_editor import HoursEditor
+from secretariat.features.volunteering.ui.rate_editor import RateEditor
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
@@ -234,7 +236,7 @@ class VolunteeringPage(MandatesPage):
         self.add.setVisible(self.parts.current() == MANDATES)
         for tool in (*self.hours.tools, self.hours.figures):
             tool.setVisible(is_hours)
-        self.header.set_subtitle(self.hours.total if is_hours else "")
+        self.header.set_subtitle(self.hours.total_text if is_hours else "")
 
     def _lay_out(self) -> None:
         was_wide = self._is_wide
