@@ -10,8 +10,8 @@ from http import HTTPStatus
 from io import BytesIO
 from typing import TYPE_CHECKING, Self
 
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault, SmtpOutcome, SmtpResult
 from secretariat.net.microsoft_sign_in import MicrosoftSignIn
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault, SmtpOutcome, SmtpResult
 from secretariat.net.smtp_replies import BAD_ADDRESS_REPLY, GRAPH_ERROR_MARK, TOO_LARGE_REPLY
 
 if TYPE_CHECKING:
@@ -89,7 +89,8 @@ class GraphConnection:
         self.open()
 
         try:
-            if (result := self._post(content)) is None:
+            result = self._post(content)
+            if result is None:  # the token was refused: try once with a new one
                 self._token = self._sign_in.acquire_token(force_refresh=True)
                 result = self._post(content)
         finally:

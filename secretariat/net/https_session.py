@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from requests import PreparedRequest, Response, Session
 from requests.adapters import HTTPAdapter
 
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
 from secretariat.net.tls import create_tls_context, explain_refused_certificate
 
 TIMEOUT_S = 30.0

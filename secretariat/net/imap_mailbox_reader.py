@@ -14,7 +14,7 @@ from imaplib import IMAP4, IMAP4_SSL
 from typing import Any, Self
 
 from secretariat.formats.eml_writer import encode_domain
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
 from secretariat.net.tls import create_tls_context, explain_refused_certificate
 
 PORT = 993
@@ -99,18 +99,18 @@ class ImapMailbox:
         _name, values = self._connection.response("UIDVALIDITY")
         self.validity = int(values[0] or 0) if values else 0
 
-    def search_uids(self, first: int, since: datetime) -> list[int]:
-        """Return the message UIDs from ``first`` on, or since a date if ``first`` is 0.
+    def search_uids(self, first_uid: int, since: datetime) -> list[int]:
+        """Return the message UIDs from ``first_uid`` on, or those since a date if it is 0, which no message has.
 
         Raises ``MailConnectionError``.
         """
         _weekday, day, month, year, *_time = format_datetime(since).split()  # always in English, as IMAP requires
-        criterion = f"UID {first}:*" if first else f"SINCE {day}-{month}-{year}"
+        criterion = f"UID {first_uid}:*" if first_uid else f"SINCE {day}-{month}-{year}"
         response = _run_command(self._connection.uid, "SEARCH", criterion)
         uids = [int(uid) for uid in b" ".join(line for line in response if line).split()]
 
         # « 12:* » always matches the last message, even if its UID is lower.
-        return sorted(uid for uid in uids if uid >= first)
+        return sorted(uid for uid in uids if uid >= first_uid)
 
     def fetch_headers(self, uids: Sequence[int]) -> Iterator[tuple[int, bytes]]:
         """Fetch (UID, raw From, Subject and Content-Type headers). Raises ``MailConnectionError``."""

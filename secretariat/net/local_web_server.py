@@ -104,9 +104,8 @@ class WebServer(socketserver.ThreadingTCPServer):
         self._host = f"{host}:{self.socket.getsockname()[1]}"
         self.link = f"http://{self._host}/{self._secret}/"
 
-        self._served: dict[socket.socket, str] = {}
-        # connections that have not sent the secret yet, oldest first
-        self._unauthenticated: dict[socket.socket, None] = {}
+        self._served: dict[socket.socket, str] = {}  # the client's address, by connection
+        self._unauthenticated: list[socket.socket] = []  # those that have not sent the secret yet, oldest first
         self._lock = threading.Lock()
 
         self._closing = threading.Event()
@@ -144,21 +143,23 @@ class WebServer(socketserver.ThreadingTCPServer):
                 return False
 
             if counts.total() >= self._limits.connections:
-                if (oldest := next(iter(self._unauthenticated), None)) is None:
+                if not self._unauthenticated:
                     return False
-                del self._unauthenticated[oldest], self._served[oldest]
+                oldest = self._unauthenticated.pop(0)
+                del self._served[oldest]
                 with suppress(OSError):
                     oldest.shutdown(socket.SHUT_RDWR)
 
             self._served[request] = address
-            self._unauthenticated[request] = None
+            self._unauthenticated.append(request)
         return True
 
     def close_request(self, request: Any) -> None:
         """Close the connection and stop counting it towards the connection limits."""
         with self._lock:
             self._served.pop(request, None)
-            self._unauthenticated.pop(request, None)
+            if request in self._unauthenticated:
+                self._unauthenticated.remove(request)
         request.close()
 
     def handle_error(self, request: Any, client_address: Any) -> None:
@@ -188,7 +189,8 @@ class WebServer(socketserver.ThreadingTCPServer):
         if not has_secret or request.get_header("Host") != self._host:
             raise _RequestRejectedError(HTTPStatus.NOT_FOUND)
         with self._lock:
-            self._unauthenticated.pop(request.request, None)
+            if request.request in self._unauthenticated:
+                self._unauthenticated.remove(request.request)
 
         if request.command == "GET":
             return self._page

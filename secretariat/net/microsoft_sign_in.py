@@ -23,7 +23,7 @@ from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.user_dirs import sign_ins_folder
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
 
 AUTHORITY = "https://login.microsoftonline.com/common"
 """A constant, never a setting: a shared association file must not decide where a user signs in."""
@@ -234,5 +234,5 @@ class _RedirectHandler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(f"<!doctype html><title>Secrétariat</title><p>{escape(self.server.closing_text)}".encode())
 
-    def log_message(self, *_arguments: Any) -> None:
+    def log_message(self, *_arguments: object) -> None:
         """Log nothing, because the request may hold the authorisation code."""

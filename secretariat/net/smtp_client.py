@@ -1,4 +1,4 @@
-"""Send mail over verified TLS and map every server reply to a simple result."""
+"""Send mail by SMTP over verified TLS, and map every server reply to a simple result."""
 
 from __future__ import annotations
 
@@ -9,11 +9,10 @@ import ssl
 from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
-from enum import Enum
 from typing import Self
 
 from secretariat.formats.eml_writer import SIMPLE_ADDRESS, encode_domain
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault, SmtpOutcome, SmtpResult
 from secretariat.net.smtp_replies import BounceReason, RefusalScope, SmtpRefusal, SmtpStep, classify_reply
 from secretariat.net.tls import EHLO_HOSTNAME, create_tls_context, explain_refused_certificate
 
@@ -34,52 +33,6 @@ _START_MAIL_INPUT = 354
 _FIRST_FAILURE_CODE = 400
 _SERVICE_CLOSING = 421
 _FIRST_PERMANENT_FAILURE_CODE = 500
-
-
-class SmtpOutcome(Enum):
-    """List the outcomes of sending one message; the values match the message states."""
-
-    ACCEPTED = "accepted"
-    LATER = "later"  # temporary failure, or the server did not get the whole message
-    REFUSED = "refused"
-    UNCERTAIN = "uncertain"  # connection lost after the message was sent, before the reply
-
-
-class MailConnectionFault(Enum):
-    """List the problems that prevent sending any message."""
-
-    UNREACHABLE = "unreachable"
-    UNPROVEN = "unproven"  # the certificate does not match the server
-    OPEN = "open"  # the server offers no encryption
-    PASSWORD = "password"
-    SIGN_IN = "sign_in"  # the sign-in with Microsoft is missing, refused or revoked
-    THROTTLED = "throttled"  # the server said how long to wait: see the connection's ``delay_s``
-    SENDER = "sender"  # the server refuses the sender before it knows the recipient
-    BUSY = "busy"  # rate limit reached, or the server is shutting down
-
-
-class MailConnectionError(Exception):
-    """Raised for a server problem unrelated to the recipient; nothing was sent.
-
-    ``reply`` is the server's response, if any, or why its certificate was refused.
-    """
-
-    def __init__(self, fault: MailConnectionFault, reply: str = "") -> None:
-        super().__init__(fault.value, reply)
-        self.fault = fault
-        self.reply = reply
-
-
-@dataclass(frozen=True, slots=True)
-class SmtpResult:
-    """Hold the outcome of one message and the server's reply, such as « 550 5.1.1 User unknown ».
-
-    ``step`` is the command that got the reply.
-    """
-
-    outcome: SmtpOutcome
-    reply: str = ""
-    step: SmtpStep = SmtpStep.UNKNOWN
 
 
 class SmtpConnection:

@@ -54,7 +54,7 @@ from secretariat.features.mail.rules.message_states import QUEUED_STATES, HoldRe
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.mail.service.outbox import OutboxService
 from secretariat.features.members.rules.members import Channel
-from secretariat.net.smtp_client import SmtpOutcome, SmtpResult
+from secretariat.net.mail_results import SmtpOutcome, SmtpResult
 
 NAME = "Club.secretariat"
 STEPS = 36

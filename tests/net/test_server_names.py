@@ -5,7 +5,8 @@ import pytest
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.net.imap_mailbox_reader import ImapMailbox
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault, SmtpConnection
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
+from secretariat.net.smtp_client import SmtpConnection
 
 pytestmark = [pytest.mark.quick, pytest.mark.parametrize("host", ["serveur..example.org", "x" * 64])]
 

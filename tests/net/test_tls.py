@@ -13,7 +13,8 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from secretariat.net import imap_mailbox_reader
 from secretariat.net.imap_mailbox_reader import ImapMailbox
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault, SmtpConnection
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
+from secretariat.net.smtp_client import SmtpConnection
 from tests.helpers.mail_server import PASSWORD, USER, MailServer, mail_server
 
 pytestmark = pytest.mark.quick

@@ -17,7 +17,7 @@ from secretariat.features.mail.rules.smtp import (
     find_provider_by_domain,
     find_provider_by_mx,
 )
-from secretariat.net.smtp_client import MailConnectionError
+from secretariat.net.mail_results import MailConnectionError
 
 if TYPE_CHECKING:
     pass

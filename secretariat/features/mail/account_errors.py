@@ -14,7 +14,7 @@ from secretariat.features.mail.rules.smtp import (
     find_provider_by_smtp_server,
 )
 from secretariat.net.imap_mailbox_reader import PORT
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
 
 if TYPE_CHECKING:
     pass

@@ -20,7 +20,8 @@ from secretariat.features.mail.account_errors import (
 )
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.formats.eml_writer import ComposedMail, build_eml_bytes, generate_message_id
-from secretariat.net.smtp_client import MailConnectionError, SmtpConnection, SmtpOutcome
+from secretariat.net.mail_results import MailConnectionError, SmtpOutcome
+from secretariat.net.smtp_client import SmtpConnection
 
 if TYPE_CHECKING:
     from secretariat.net.graph_client import GraphConnection

@@ -18,7 +18,7 @@ from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.service.outbox import OutboxService
 from secretariat.formats.bounce_parser import may_be_bounce, parse_reply_headers
 from secretariat.net.imap_mailbox_reader import ImapMailbox
-from secretariat.net.smtp_client import MailConnectionError
+from secretariat.net.mail_results import MailConnectionError
 
 _INITIAL_LOOKBACK = timedelta(days=30)  # how far back a mailbox is read the first time
 _BATCH_SIZE = 250

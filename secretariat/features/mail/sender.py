@@ -30,13 +30,8 @@ from secretariat.formats.eml_writer import (
     build_eml_bytes,
     to_ascii_address,
 )
-from secretariat.net.smtp_client import (
-    MailConnectionError,
-    MailConnectionFault,
-    SmtpConnection,
-    SmtpOutcome,
-    SmtpResult,
-)
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault, SmtpOutcome, SmtpResult
+from secretariat.net.smtp_client import SmtpConnection
 from secretariat.net.smtp_replies import BAD_ADDRESS_REPLY, BounceReason, classify_reply
 
 if TYPE_CHECKING:

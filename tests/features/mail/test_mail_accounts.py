@@ -15,7 +15,7 @@ from secretariat.features.mail.account_errors import MailAccountError, build_acc
 from secretariat.features.mail.account_verification import AccountTestStep, BounceDetection, verify_mail_account
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.net import imap_mailbox_reader
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
 from tests.helpers.mailbox_server import FakeMailbox, mailbox_server
 from tests.helpers.services.mail_sample import account

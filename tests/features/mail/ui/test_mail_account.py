@@ -23,7 +23,8 @@ from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.net import graph_client, imap_mailbox_reader
-from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault, SmtpConnection
+from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
+from secretariat.net.smtp_client import SmtpConnection
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.bounce_samples import POSTFIX, build_raw_report
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
