@@ -108,12 +108,13 @@ def _mark_doubtful_mail(application: Application, shared: SharedFolder | None) -
     other_files = None  # stays None for a file that this workstation has backed up before
     if store.file is not None and shared is None:
         other_files = find_other_database_files(store.file)
+    is_new_here = other_files is not None
     is_behind = store.was_copy or (shared is not None and shared.link.has_diverged)
 
     if is_behind or other_files:
         application.outbox.mark_queued_uncertain(except_own=False)
-    elif other_files is not None:
-        # The file is new here, or was moved: it keeps sending this workstation's mail.
+    elif is_new_here:
+        # With no other copy, the file may only have been moved: it keeps sending this workstation's mail.
         application.outbox.mark_queued_uncertain(except_own=True)
 
 

@@ -51,6 +51,7 @@ if TYPE_CHECKING:
 _MIN_BACKUP_INTERVAL = timedelta(minutes=5)
 _IDLE_DELAY_S = 20.0
 _COPY_NAME = "copy"  # stands for any file of a mirror, since ``unsafe_locations`` judges files and not folders
+_OWED_KEY = "owed"  # in the backup folder's information: not empty if the last backup failed
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -219,10 +220,10 @@ class BackupManager:
                     file, now=now, member_count=self._count_members(), is_manual=is_manual, original=self._store.target
                 )
         except InfrastructureError:
-            self._update_folder_metadata(owed="yes")
+            self._record_outcome(has_failed=True)
             raise
 
-        self._update_folder_metadata(owed="")
+        self._record_outcome(has_failed=False)
         if self._store.file is not None:
             drop_backed_up_actions(self._store.file, backup.last)
         self._sync_mirror()
@@ -253,9 +254,12 @@ class BackupManager:
 
     def set_mirror(self, folder: Path | None) -> None:
         """Set the backup mirror folder and copy a backup to it at once; None disables the mirror."""
-        file = self._source
-        backup_mirror.set_backup_mirror(file, folder)
-        if folder is not None and self._sync_mirror() is None and not self.list_mirrored():
+        backup_mirror.set_backup_mirror(self._source, folder)
+        if folder is None:
+            return
+
+        mirrored = self._sync_mirror()
+        if mirrored is None and not self.list_mirrored():
             self.create_backup()
 
     def find_cloud_offer(self) -> CloudDestination | None:
@@ -321,7 +325,7 @@ class BackupManager:
         if any(backup.last == last for backup in verified):
             return False
 
-        has_failed = bool(read_backup_folder_info(find_backup_folder(file)).get("owed"))
+        has_failed = bool(read_backup_folder_info(find_backup_folder(file)).get(_OWED_KEY))
         is_owed = has_failed or any(backup.is_damaged for backup in local_backups)
         is_replaced = bool(verified) and verified[0].is_other_version
         return self._store.has_written or is_owed or is_replaced or self._are_old(verified)
@@ -349,7 +353,9 @@ class BackupManager:
         else:
             self._sync_mirror()
 
-    def _update_folder_metadata(self, **values: str) -> None:
+    def _record_outcome(self, *, has_failed: bool) -> None:
+        """Note in the backup folder whether the last backup failed, and is therefore still due."""
+        values = {_OWED_KEY: "yes" if has_failed else ""}
         with suppress_and_log("the state of the backup folder was not saved", InfrastructureError, OSError):
             update_backup_folder_info(find_backup_folder(self._source), **values)
 

@@ -414,8 +414,13 @@ class Application:
         """Redo the last undone action and return its label."""
         return self.undo_log.redo()
 
-    def history(self, *, table: str = "", row_id: int = 0, limit: int = 50, before_id: int = 0) -> list[HistoryRow]:
-        """Return the latest actions, newest first, limited to one record if ``table`` and ``row_id`` are given."""
+    def history(
+        self, *, table: str = "", row_id: int | None = None, limit: int = 50, before_id: int | None = None
+    ) -> list[HistoryRow]:
+        """Return the latest actions, newest first, limited to one record if ``table`` and ``row_id`` are given.
+
+        With ``before_id``, only the journal entries older than that one are returned.
+        """
         with self.store.read() as unit:
             return load_journal_history(unit.session, table=table, row_id=row_id, limit=limit, before_id=before_id)
 

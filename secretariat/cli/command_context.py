@@ -1,30 +1,28 @@
-"""Provide the context passed to commands, and helpers to declare commands and parse arguments."""
+"""Provide the context that is passed to commands, and declare the commands that receive it."""
 
 from __future__ import annotations
 
 import argparse
 import getpass
-import re
 import sys
 from collections.abc import Callable
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.cli.console import echo_error
+from secretariat.cli.terminal_questions import ask_on_terminal
 from secretariat.core.credentials import save_password
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.lock_preserving_file_reads import check_not_database
-from secretariat.core.questions import ActionQuestion, answering
+from secretariat.core.questions import answering
 from secretariat.core.workstation_settings import Settings
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.core.encryption import KeyRequiredError
     from secretariat.core.progress import Progress
     from secretariat.db.change_feed import Changes
 
@@ -49,7 +47,7 @@ class CommandContext:
     user: str = ""  # replaces the person whom this computer remembers
     open_target: str = ""  # the association that the window opens after the command
     fill_target: Callable[[Application, Progress], None] | None = None  # if set, the window creates it first
-    _opened: list[Application] = field(default_factory=list)
+    _opened: list[Application] = field(default_factory=list)  # the current association comes first
 
     @property
     def app(self) -> Application:
@@ -59,8 +57,9 @@ class CommandContext:
         an association.
         """
         if not self._opened:
-            self._opened.append(self._open_target())
-            self._prepare_opened(self._opened[0])
+            application = self._open_target()
+            self._opened.append(application)
+            self._prepare_opened(application)
         return self._opened[0]
 
     def _open_target(self) -> Application:
@@ -70,7 +69,7 @@ class CommandContext:
         from secretariat.db.errors import WrongPasswordError
 
         try:
-            with answering(_ask_on_terminal):
+            with answering(ask_on_terminal):
                 return self.opener(self.target, self.settings)
         except WrongPasswordError:
             if not sys.stdin.isatty():
@@ -151,47 +150,12 @@ class CommandContext:
         return application
 
     def close(self) -> None:
-        """Close everything that the command opened, latest first."""
+        """Close everything that the command opened, the current association last."""
         while self._opened:
             self._opened.pop().close()
 
 
 CommandHandler = Callable[[CommandContext, argparse.Namespace], None]
-
-
-def unlock_on_terminal(error: KeyRequiredError) -> bool:
-    """Take a missing key from the keyring or ask for its password, and return True; False without a terminal."""
-    from secretariat.core import key_storage
-    from secretariat.core.encryption import is_encryption_available
-
-    if not is_encryption_available():
-        return False
-    if sys.stdin is None or not sys.stdin.isatty() or not key_storage.has_password(error.identifier):
-        return False
-    if not key_storage.unlock_with_keyring(error.identifier):
-        key_storage.unlock_with_password(error.identifier, getpass.getpass(_("Your password") + " "))
-    return True
-
-
-def ask_consent_on_terminal(question: ActionQuestion) -> bool:
-    """Return whether the user chooses the alternative. Without a terminal, raises ``UserError`` to name ``--yes``."""
-    if sys.stdin is not None and sys.stdin.isatty():
-        return _ask_on_terminal(question)
-
-    echo_error(f"{question.title}\n{question.text}")
-    raise UserError(N_("The command was not run. To agree, start it with “secretariat --yes”."))
-
-
-def _ask_on_terminal(question: ActionQuestion) -> bool:
-    """Return whether the user chooses the alternative. Raises ``UserError`` if nobody answers."""
-    echo_error(f"{question.title}\n{question.text}")
-    if sys.stdin is not None and sys.stdin.isatty():
-        echo_error(f"1. {question.proposed}\n2. {question.alternative}")
-        echo_error(_("Type 1 or 2, then press Enter."))
-        with suppress(EOFError):
-            if (answer := input().strip()) in ("1", "2"):
-                return answer == "2"
-    raise UserError(N_("The command was not run. Answer this question in a terminal or in the window."))
 
 
 def _print_notices(changes: Changes) -> None:
@@ -237,64 +201,3 @@ def add_command(
     if has_json:
         parser.add_argument("--json", action="store_true")
     return parser
-
-
-def parse_year_argument(text: str) -> int:
-    """Parse a calendar year from 1900 to 2999, or a season such as « 2026-2027 », which gives its starting year.
-
-    Raises ``ArgumentTypeError`` for anything else.
-    """
-    season = re.fullmatch(r"(?P<start>\d{4})[-/](?P<end>\d{4})", text)
-    if season and int(season["end"]) == int(season["start"]) + 1:
-        text = season["start"]
-
-    if not (text.isascii() and text.isdigit() and 1900 <= int(text) <= 2999):
-        raise argparse.ArgumentTypeError(_("a year of four digits is expected"))
-    return int(text)
-
-
-def parse_financial_year_argument(text: str) -> int:
-    """Parse the key of a financial year: its starting year, with its month if needed (« 2027-09 » gives 202709).
-
-    Raises ``ArgumentTypeError`` for anything else.
-    """
-    if match := re.fullmatch(r"(?P<year>\d{4})-(?P<month>0[1-9]|1[0-2])", text):
-        return parse_year_argument(match["year"]) * 100 + int(match["month"])
-    return parse_year_argument(text)
-
-
-def parse_positive_int(text: str) -> int:
-    """Parse a positive integer of at most nine digits, or raise ``ArgumentTypeError``."""
-    if text.isdigit() and len(text) > 9:  # nine digits always fit a database integer
-        raise argparse.ArgumentTypeError(_("a number of nine digits at most is expected"))
-    if not (text.isascii() and text.isdigit() and int(text) > 0):
-        raise argparse.ArgumentTypeError(_("a whole number above zero is expected"))
-    return int(text)
-
-
-def check_output_path(target: str, *, ending: str = "") -> Path:
-    """Validate the name of an output file and return its path.
-
-    Raises ``InfrastructureError`` for a URL, a folder or a missing parent folder, and ``UserError`` for an extension
-    other than ``ending``, if that is given.
-    """
-    if "://" in target:
-        raise InfrastructureError(
-            N_("“{name}” is an address. Give the name of a file."), name=target.rpartition("@")[2]
-        )
-
-    path = Path(target)
-    if path.is_dir():
-        raise InfrastructureError(N_("“{name}” is a folder. Give the name of a file."), name=path.name)
-    if not path.absolute().parent.is_dir():
-        raise InfrastructureError(N_("The folder “{folder}” does not exist. Create it first."), folder=path.parent)
-    if ending and path.suffix.lower() != ending:
-        raise UserError(N_("“{name}”: end the name with {ending}."), name=path.name, ending=ending)
-    return path
-
-
-def check_document_path(target: str, *, ending: str = "") -> Path:
-    """Validate a document's output file as :func:`check_output_path` does, and refuse to overwrite a database."""
-    path = check_output_path(target, ending=ending)
-    check_not_database(path)
-    return path

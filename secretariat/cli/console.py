@@ -11,7 +11,7 @@ from decimal import Decimal
 from fractions import Fraction
 from operator import attrgetter
 from pathlib import Path
-from typing import Any
+from typing import TextIO
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -27,7 +27,7 @@ def echo_error(text: str) -> None:
     _write(sys.stderr, text)
 
 
-def _write(stream: Any, text: str) -> None:
+def _write(stream: TextIO | None, text: str) -> None:
     if stream is None:  # a windowed Windows program has no console
         return
     try:
@@ -37,7 +37,7 @@ def _write(stream: Any, text: str) -> None:
         stream.write(text.encode(encoding, "replace").decode(encoding) + "\n")
 
 
-def echo_json(content: Any) -> None:
+def echo_json(content: object) -> None:
     """Print a value as indented JSON. Keys must be stable and in English."""
     echo(json.dumps(content, ensure_ascii=False, indent=2, default=_to_json_value))
 
@@ -64,7 +64,7 @@ def echo_json_rows(rows: Iterable[object], keys: str) -> None:
     echo_json([{key: get(row) for key, get in getters.items()} for row in rows])
 
 
-def _to_json_value(value: Any) -> Any:
+def _to_json_value(value: object) -> object:
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
     if isinstance(value, (Decimal, Fraction, Path)):

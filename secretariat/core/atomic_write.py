@@ -41,7 +41,7 @@ def write_atomically(target: Path, *, kind: type[InfrastructureError] = Infrastr
 
     partial: Path | None = None
     try:
-        # Not tempfile: on Windows it takes a refusal for a name in use, and may try two billion names.
+        # Not tempfile: on Windows it mistakes a denied access for a name in use, and may try two billion names.
         path = target.parent / f".{target.stem[:40]}-{uuid4().hex[:8]}{target.suffix[:20]}"
         os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
         partial = register_temp_path(path)

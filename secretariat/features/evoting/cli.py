@@ -7,7 +7,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import CommandContext, add_command, check_output_path
+from secretariat.cli.arguments import check_output_path
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_error, echo_saved
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _

@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    parse_financial_year_argument,
-)
+from secretariat.cli.arguments import parse_financial_year_argument
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date

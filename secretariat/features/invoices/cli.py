@@ -6,13 +6,8 @@ from argparse import Namespace
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    check_document_path,
-    parse_financial_year_argument,
-)
+from secretariat.cli.arguments import check_document_path, parse_financial_year_argument
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo_error, echo_json_rows, echo_saved, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, pgettext

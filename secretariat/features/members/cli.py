@@ -5,13 +5,8 @@ from __future__ import annotations
 from argparse import Namespace
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    check_document_path,
-    parse_positive_int,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, ngettext

@@ -9,13 +9,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    check_document_path,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import check_document_path, parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.fuzzy import find_similar_names

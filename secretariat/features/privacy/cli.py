@@ -7,15 +7,13 @@ from datetime import date
 from textwrap import indent
 from typing import TYPE_CHECKING
 
+from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
 from secretariat.cli.command_context import (
     CommandContext,
     CommandFailedError,
     CommandHandler,
     add_command,
     add_command_group,
-    check_document_path,
-    parse_positive_int,
-    parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date

@@ -6,13 +6,8 @@ from argparse import Namespace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    check_document_path,
-    parse_positive_int,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _

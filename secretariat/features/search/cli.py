@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from secretariat.cli.command_context import CommandContext, add_command, parse_positive_int
+from secretariat.cli.arguments import parse_positive_int
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _

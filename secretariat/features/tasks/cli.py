@@ -6,7 +6,8 @@ from argparse import Namespace
 from pathlib import Path
 from typing import Any
 
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_positive_int
+from secretariat.cli.arguments import parse_positive_int
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _

@@ -12,14 +12,9 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat import __version__
-from secretariat.cli.command_context import (
-    CommandContext,
-    CommandFailedError,
-    NoDatabaseGivenError,
-    ask_consent_on_terminal,
-    unlock_on_terminal,
-)
+from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError
 from secretariat.cli.console import echo_error
+from secretariat.cli.terminal_questions import ask_consent_on_terminal, unlock_on_terminal
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import OperationCancelledError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _

@@ -7,12 +7,8 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    parse_financial_year_argument,
-    parse_positive_int,
-)
+from secretariat.cli.arguments import parse_financial_year_argument, parse_positive_int
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, ngettext

@@ -6,14 +6,9 @@ from argparse import Namespace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from secretariat.cli.arguments import parse_financial_year_argument
 from secretariat.cli.column_option import add_map_option, parse_map_option
-from secretariat.cli.command_context import (
-    CommandContext,
-    CommandFailedError,
-    add_command,
-    add_command_group,
-    parse_financial_year_argument,
-)
+from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import N_, _, pgettext

@@ -5,12 +5,8 @@ from __future__ import annotations
 from argparse import Namespace
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    check_document_path,
-)
+from secretariat.cli.arguments import check_document_path
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, ngettext, pgettext

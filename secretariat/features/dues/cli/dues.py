@@ -9,12 +9,8 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError

@@ -7,11 +7,8 @@ from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError

@@ -6,12 +6,8 @@ from argparse import Namespace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    check_document_path,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import check_document_path, parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext

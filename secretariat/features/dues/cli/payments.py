@@ -6,12 +6,8 @@ from argparse import ArgumentParser, Namespace
 from datetime import date
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError

@@ -4,12 +4,8 @@ from __future__ import annotations
 
 import argparse
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    check_document_path,
-    parse_positive_int,
-)
+from secretariat.cli.arguments import check_document_path, parse_positive_int
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext

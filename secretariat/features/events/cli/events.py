@@ -6,14 +6,8 @@ import argparse
 from datetime import date, time
 from typing import TYPE_CHECKING, NamedTuple
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    add_command_group,
-    check_document_path,
-    parse_positive_int,
-    parse_year_argument,
-)
+from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError

@@ -7,12 +7,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from secretariat.cli.arguments import parse_positive_int
 from secretariat.cli.column_option import add_map_hint, add_map_option, parse_map_option
-from secretariat.cli.command_context import (
-    CommandContext,
-    add_command,
-    parse_positive_int,
-)
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from secretariat.cli.command_context import CommandContext, add_command, check_document_path
+from secretariat.cli.arguments import check_document_path
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_error
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext

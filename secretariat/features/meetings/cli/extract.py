@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import argparse
 
-from secretariat.cli.command_context import CommandContext, add_command, check_document_path
+from secretariat.cli.arguments import check_document_path
+from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.cli.arguments import parse_resolution_numbers

@@ -8,7 +8,8 @@ from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
+from secretariat.cli.arguments import check_document_path
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.i18n import _, ngettext

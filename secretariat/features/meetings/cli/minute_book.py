@@ -5,13 +5,8 @@ from __future__ import annotations
 from argparse import Namespace
 from pathlib import Path
 
-from secretariat.cli.command_context import (
-    CommandContext,
-    CommandFailedError,
-    add_command,
-    add_command_group,
-    check_document_path,
-)
+from secretariat.cli.arguments import check_document_path
+from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command, add_command_group
 from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
