@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.minutes.rules.completeness_checks import find_missing_content
+from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     CandidateFact,
@@ -27,12 +28,11 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import build_
 from secretariat.features.meetings.minutes.rules.movement_text import format_movement_sentence
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal, spell_number
 from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
+from secretariat.features.meetings.minutes.rules.resolution_result_text import format_resolution_result
 from secretariat.features.meetings.minutes.rules.vote_text import (
-    build_election_blocks,
     build_resolution_blocks,
     build_usual_rule_blocks,
     find_usual_rules,
-    format_resolution_result,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure

@@ -16,7 +16,7 @@ from secretariat.features.meetings.commands import RecordPresence, SaveAgendaIte
 from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
 from secretariat.features.meetings.minutes.documents.vote_statement import build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
-from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
+from secretariat.features.meetings.minutes.rules.resolution_result_text import format_short_result
 from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState

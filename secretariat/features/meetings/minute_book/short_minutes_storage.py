@@ -11,7 +11,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_records
-from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
+from secretariat.features.meetings.minutes.mutations import get_or_create_minutes
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,

@@ -51,11 +51,11 @@ from secretariat.features.meetings.minute_book.service.mailings import MinutesMa
 from secretariat.features.meetings.minute_book.service.state_checks import check_minutes_finished
 from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
+from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.minutes.queries.checks import load_checks_for_facts
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.rules.signing_line import add_signing_line, format_signing_line
-from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft

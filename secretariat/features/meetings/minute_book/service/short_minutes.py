@@ -38,7 +38,7 @@ from secretariat.features.meetings.minute_book.short_minutes_storage import (
     store_short_minutes,
 )
 from secretariat.features.meetings.minute_book.versions import add_version
-from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
+from secretariat.features.meetings.minutes.mutations import get_or_create_minutes
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.offices.recording import delete_election

@@ -8,7 +8,7 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     MeetingFacts,
 )
-from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
+from secretariat.features.meetings.minutes.rules.resolution_result_text import format_short_result
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
 

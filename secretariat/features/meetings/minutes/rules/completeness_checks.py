@@ -48,7 +48,6 @@ from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKi
 from secretariat.features.meetings.rules.standard_resolutions import lacks_amended_statutes, omit_standard_text
 from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
 
-_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
 # A sentence about the convocation that has a date.
 _CONVENED_ON = re.compile(r"\b(convo|conven)\w+[^.]*\d")
@@ -468,16 +467,16 @@ def _iter_resolution_checks(
         is_required=fact.state is ResolutionState.OPEN or facts.is_typed_up,
     )
 
-    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
+    if (fact.is_voted or fact.state in _TO_VOTE) and is_for_or_against(fact):
         yield replace(
             base_check,
             reason=(N_("the text of resolution {number}"), values),
             goal=MinutesFixTarget.RESOLUTION,
             is_met=bool(fact.text.strip()) or (bool(free_text) and _has_typed_resolution_text(fact, facts, free_text)),
-            is_required=fact.state in _VOTED,
+            is_required=fact.is_voted,
             suggestion=context.usual_texts.get(fact.id),
         )
-    if fact.state in _VOTED:
+    if fact.is_voted:
         yield from _iter_wording_warnings(fact, item, context, replace(base_check, is_met=False, is_required=False))
 
     if fact.is_missing:
@@ -500,11 +499,11 @@ def _iter_resolution_checks(
             hint=_format_item_hint(item, _("to attach as an annex")),
         )
 
-    if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
+    if fact.is_voted and fact.quorum is not None and not fact.quorum.is_reached:
         yield _build_no_quorum_check(base_check, item, (N_("the quorum at the vote on resolution {number}"), values))
 
     # Secret ballots count only actual voters.
-    is_public_vote = fact.state in _VOTED and fact.method is not VoteProcedure.SECRET
+    is_public_vote = fact.is_voted and fact.method is not VoteProcedure.SECRET
     if is_public_vote and fact.tally is not None and fact.tally.total < fact.vote_count and not fact.explanation:
         reason = N_("the votes not counted on resolution {number}"), values
         yield replace(base_check, reason=reason, is_met=False, is_required=False)
@@ -539,7 +538,7 @@ def _iter_wording_warnings(
 def _has_unannounced_vote(item: ItemFact, facts: MeetingFacts) -> bool:
     if facts.kind not in ASSEMBLIES:
         return False
-    voted = [resolution for resolution in item.resolutions if resolution.state in _VOTED]
+    voted = [resolution for resolution in item.resolutions if resolution.is_voted]
     if item.is_late:
         return bool(voted) or any(election.elected for election in item.elections)
     # « Questions diverses » announces no decision.
@@ -686,7 +685,7 @@ def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCh
             lines = [_normalize_for_search(line) for line in resolution.text.splitlines() if line.strip()]
             if lines and not all(line in text for line in lines):
                 omissions.append((N_("in the text: resolution {number} in full"), values))
-            elif resolution.state in _VOTED and not _mentions_result(resolution, text):
+            elif resolution.is_voted and not _mentions_result(resolution, text):
                 omissions.append((N_("in the text: the result of resolution {number}"), values))
 
     if facts.closed_at is not None and _normalize_for_search(format_time(facts.closed_at)) not in text:

@@ -210,6 +210,11 @@ class ResolutionFact:
     empty_boxes: tuple[BallotChoice, ...] = ()
     is_missing: bool = False  # Nobody entered the result: do not say that the vote did not take place.
 
+    @property
+    def is_voted(self) -> bool:
+        """Return whether the resolution was adopted or rejected."""
+        return self.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CandidateFact:

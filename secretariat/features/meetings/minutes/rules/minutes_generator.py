@@ -14,6 +14,7 @@ from secretariat.core.locale_formatting import format_date, format_list, format_
 from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.rules.attendance_text import build_attendance_blocks
+from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     PrintedField,
@@ -45,7 +46,6 @@ from secretariat.features.meetings.minutes.rules.opening_text import (
 from secretariat.features.meetings.minutes.rules.paragraphs import format_markdown_heading
 from secretariat.features.meetings.minutes.rules.vote_text import (
     VoteContext,
-    build_election_blocks,
     build_resolution_blocks,
     build_usual_rule_blocks,
     find_usual_rules,
@@ -108,9 +108,11 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
         rules = build_usual_rule_blocks(escape_fact(facts.resolutions), facts.all_items)
         # Without an agenda the rules join the attendance, since an entry of their own would follow the typed text.
         if any(entry.is_movable for entry in proceedings):
-            entries[-1] = replace(entries[-1], blocks=(*entries[-1].blocks, *rules))
-            rules = []
-        entries += [MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)), *proceedings, *last_movements]
+            attendance = entries.pop()
+            entries.append(replace(attendance, blocks=(*attendance.blocks, *rules)))
+        else:
+            entries.append(MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)))
+        entries += [*proceedings, *last_movements]
         if facts.decisions:
             decisions = build_decision_blocks(escaped.decisions)
             entries.append(MinutesEntry(key=MinutesEntryKind.DECISIONS.value, blocks=tuple(decisions)))
@@ -230,7 +232,8 @@ class _ProceedingsBuilder:
 
     def enter_item(self, rank: int | None) -> None:
         """Start the agenda item with this index, unless it is None or already the current one."""
-        if rank is not None and self._begun[-1:] != [rank]:
+        is_current = bool(self._begun) and self._begun[-1] == rank
+        if rank is not None and not is_current:
             self.add_untimed_items(rank)
             self._begin_item(rank)
 
@@ -250,7 +253,8 @@ class _ProceedingsBuilder:
             self.entries += entries
             return
         item = self._facts.all_items[self._begun[-1]]
-        self.entries += [replace(entry, item_id=item.id or None, item=item.title) for entry in entries]
+        item_id = item.id or None  # The item of the votes outside the agenda has no record.
+        self.entries += [replace(entry, item_id=item_id, item=item.title) for entry in entries]
 
     def finish_item(self, rank: int) -> None:
         """Add an agenda item's remaining entries without a time, such as votes that were not reached."""
@@ -264,7 +268,7 @@ class _ProceedingsBuilder:
         is_resumed = rank in self._begun
         self._begun.append(rank)
 
-        if self._facts.kind is MeetingKind.MIXED and item.number and item.part is not self._part:
+        if self._facts.kind is MeetingKind.MIXED and item.is_on_agenda and item.part is not self._part:
             self._part = item.part
             part_key = build_entry_key(MinutesEntryKind.PART, item.part.value)
             part_heading = format_markdown_heading(_(item.part.label), 1)
@@ -278,7 +282,7 @@ class _ProceedingsBuilder:
 
 def _build_item_blocks(item: ItemFact, is_resumed: bool) -> tuple[str, ...]:
     title = escape_markdown_inline(item.title)
-    if item.number:
+    if item.is_on_agenda:
         title = f"{item.number}. {title}"
     if is_resumed:
         return (format_markdown_heading(_("{title} (continued)", title=title)),)

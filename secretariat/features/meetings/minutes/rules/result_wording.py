@@ -1,4 +1,4 @@
-"""Check whether the user's wording of a fact still states its recorded result or figures."""
+"""Compare the user's wording of a fact with its recorded result and figures, and find the field that she edits."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ def _locate_vote_counts(fact: ResolutionFact, text: str) -> dict[str, tuple[int,
         number = {0: "aucune", 1: "une?"}.get(count, str(count))
         # The result follows the voted text, which may hold the same words.
         if matches := list(re.finditer(rf"\b{number}(?=\s(?:{words}))", text)):
-            spans[f"{choice.value}_0"] = matches[-1].span()
+            spans[f"{choice.value}_0"] = matches[-1].span()  # The key ends with the rank of the college.
     return spans
 
 

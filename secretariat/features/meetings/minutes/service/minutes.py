@@ -25,6 +25,7 @@ from secretariat.features.meetings.minutes.queries.searchable_texts import iter_
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, find_missing_content
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts, ResolutionFact
+from secretariat.features.meetings.minutes.service.convocation_corrections import ConvocationCorrectionActions
 from secretariat.features.meetings.minutes.service.proceedings_corrections import ProceedingsCorrectionActions
 from secretariat.features.meetings.minutes.service.typing_up import TypedUpActions
 from secretariat.features.meetings.minutes.service.vote_corrections import RecountActions, VoteCorrectionActions
@@ -48,7 +49,9 @@ class NoSuchResolutionError(UserError):
     """Raised when a meeting has no resolution with a given number."""
 
 
-class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, RecountActions, TypedUpActions):
+class MinutesService(
+    ProceedingsCorrectionActions, VoteCorrectionActions, RecountActions, TypedUpActions, ConvocationCorrectionActions
+):
     """Load minutes and print a meeting's documents. The editing actions come from the base classes."""
 
     def load_search_texts(self) -> dict[int, str]:

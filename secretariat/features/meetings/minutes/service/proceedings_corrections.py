@@ -19,13 +19,10 @@ from secretariat.features.meetings.live_meeting.service.service_base import (
     format_meeting_local_time,
 )
 from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening, CorrectPause
+from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, can_correct_date, get_opening_values
-from secretariat.features.meetings.minutes.service.drafting import (
-    MinutesTextActions,
-    get_or_create_minutes,
-    lock_unsigned_meeting,
-)
+from secretariat.features.meetings.minutes.service.drafting import MinutesTextActions
 from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,

@@ -8,13 +8,13 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.minutes.rules.fact_placeholders import format_fact_reference, reorder_sections
-from secretariat.features.meetings.minutes.service.drafting import (
-    MinutesTextActions,
+from secretariat.features.meetings.minutes.mutations import (
     get_or_create_minutes,
     lock_unsigned_meeting,
     replace_awaited_reference,
 )
+from secretariat.features.meetings.minutes.rules.fact_placeholders import format_fact_reference, reorder_sections
+from secretariat.features.meetings.minutes.service.drafting import MinutesTextActions
 from secretariat.features.meetings.models.live_meeting import LiveMeetingNote
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Election, OnlineBox, Resolution

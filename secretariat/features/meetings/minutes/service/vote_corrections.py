@@ -12,11 +12,8 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.minutes.commands import CorrectRollCall, CorrectVote, WriteResolution
-from secretariat.features.meetings.minutes.service.drafting import (
-    MinutesTextActions,
-    lock_unsigned_meeting,
-    replace_awaited_reference,
-)
+from secretariat.features.meetings.minutes.mutations import lock_unsigned_meeting, replace_awaited_reference
+from secretariat.features.meetings.minutes.service.drafting import MinutesTextActions
 from secretariat.features.meetings.minutes.service.proceedings_corrections import build_outside_meeting_error
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Election, ElectionRound, Resolution
