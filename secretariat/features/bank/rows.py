@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
-from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal
+from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, MatchKind
 from secretariat.features.bank.rules.statement_checks import StatementFinding
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
@@ -137,6 +137,10 @@ class ReconciliationLineRow:
     @property
     def is_certain(self) -> bool:
         return bool(self.proposals) and self.proposals[0].is_certain
+
+    @property
+    def is_ignored(self) -> bool:
+        return bool(self.shares) and self.shares[0].kind is MatchKind.IGNORED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,7 +10,6 @@ from typing import Any
 
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton, QWidget
 
-import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_forms
 import secretariat.features.members_tab.ui.contact_death_dialog
 import secretariat.features.members_tab.ui.employer_change_dialog

@@ -4,19 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QBoxLayout
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.ui.key_hints import build_key_hints
-from secretariat.features.bank.ui.statement_line_columns import (
-    build_certain_match_columns,
-    format_certain_count,
-    format_match_kind_counts,
-)
+from secretariat.features.bank.ui.certain_match_columns import build_certain_match_columns, format_match_kind_counts
+from secretariat.features.bank.ui.key_hints import ENTER_KEYS, build_key_hints
+from secretariat.features.bank.ui.statement_line_columns import format_certain_count
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
@@ -32,7 +29,7 @@ class _Table(CheckableTableView):
     entered = Signal()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+        if event.key() not in ENTER_KEYS:
             super().keyPressEvent(event)
         elif not event.isAutoRepeat():
             self.entered.emit()

@@ -1,10 +1,18 @@
-"""Show keyboard hints under a pane."""
+"""Provide what the panes of the bank screen share for the keyboard."""
 
 from __future__ import annotations
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from secretariat.ui.widgets.basic_controls import KeyCap, label, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    label,
+    row,
+    wrap_layout,
+)
+
+ENTER_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
 def build_key_hints(*hints: tuple[str, str]) -> QWidget:

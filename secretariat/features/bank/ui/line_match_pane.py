@@ -1,20 +1,17 @@
-"""Show one bank line with its proposals and manual matching controls, or with its existing match."""
+"""Show one bank line with the controls that match it, or with its existing match."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
-from decimal import Decimal
+from collections.abc import Callable, Sequence
 from functools import partial
-from itertools import pairwise
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent, QMouseEvent
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QPushButton, QStackedWidget, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_short_date, join_details
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import MatchChoices, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
@@ -28,417 +25,34 @@ from secretariat.features.bank.rules.proposals import (
     needs_explicit_choice,
 )
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text.amounts import format_bank_amount, get_input_currency
-from secretariat.features.bank.text.matches import (
-    format_match_clue,
-    format_share_labels,
-    format_share_title,
-    format_shares_summary,
-)
-from secretariat.features.bank.ui.key_hints import build_key_hints
-from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
+from secretariat.features.bank.text.amounts import format_bank_amount
+from secretariat.features.bank.ui.key_hints import ENTER_KEYS, build_key_hints
+from secretariat.features.bank.ui.line_split_card import LineSplitCard
+from secretariat.features.bank.ui.proposal_card import ProposalCard, build_share_row
+from secretariat.features.bank.ui.share_editor import list_line_counterparts
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
-from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
-    Pill,
     ThemedIcon,
     button,
     clear_layout,
     column,
-    fill_layout,
     icon_button,
     label,
     make_placeholder_edit,
     make_stack,
     row,
-    set_shown,
     show_added_widgets,
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form_footer import FormFooter
-from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_bar import ResultStrip
-from secretariat.ui.widgets.tab_key_navigation import set_tab_order
-from secretariat.ui.widgets.value_edits import MoneyEdit
-
-_VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "against": ("x", "text2")}
-_ENTER_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-
-
-def build_share_row(share: BankLineShare, currency: str) -> QWidget:
-    """Build a widget showing a share's beneficiary, its amount and the remaining balance of its due."""
-    name, detail = format_share_labels(share)
-    tag = share.number if share.receivable_id else detail
-    text = join_details(name, detail if share.label and tag != detail else "")
-
-    layout = row(spacing=10)
-    if tag:
-        layout.addWidget(Pill(tag))
-    fill_layout(layout, (ElidedLabel(text), 1), label(format_bank_amount(share.amount, currency), "strong"))
-    if share.left is not None:
-        left_text = _("{amount} left", amount=format_bank_amount(abs(share.left), currency))
-        layout.addWidget(label(left_text, "small", tone="warn" if share.left else "ok"))
-    return wrap_layout(layout)
-
-
-class ProposalCard(CardPanel):
-    """Show a proposal, with ``buttons`` if selected, else with its shortcut key. A click emits ``chosen``."""
-
-    chosen = Signal()
-
-    def __init__(self, proposal: BankMatchProposal, currency: str, rank: int, buttons: QWidget | None) -> None:
-        super().__init__(margins=(16, 12, 16, 12))
-        self.setProperty("chosen", buttons is not None)
-        self.setProperty("is_needed", buttons is not None)  # notices must not cover the clues
-
-        self.title = ElidedLabel(_format_title(proposal.shares), "strong")
-        head = row((self.title, 1))
-        if buttons is None:
-            head.addWidget(KeyCap(str(rank)))
-        head.addWidget(Pill(*get_confidence_pill(proposal)))
-
-        body = column(head, spacing=4)
-        for share in proposal.shares:
-            body.addWidget(build_share_row(share, currency))
-
-        clues = column(spacing=4)
-        for clue in proposal.clues:
-            topic_label = label(_(clue.about.label), "small")
-            topic_label.setMinimumWidth(theme.current().px(64))
-            clue_label = ElidedLabel(format_match_clue(clue, currency), "small")
-            clues.addLayout(row(ThemedIcon(*_VERDICT_ICONS[clue.verdict], 14), topic_label, (clue_label, 1)))
-
-        foot = row((clues, 1))
-        if buttons is None:
-            self.setCursor(Qt.CursorShape.PointingHandCursor)
-        else:
-            fill_layout(foot, (buttons, Qt.AlignmentFlag.AlignBottom))
-        body.addLayout(foot)
-        self.add(body)
-
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        self.chosen.emit()
-
-
-def _format_title(shares: Sequence[BankLineShare]) -> str:
-    first = shares[0]
-    members = {share.party_id for share in shares if share.party_id}
-    if len(members) > 1 and not any(share.label for share in shares):
-        return ngettext("Payment for {count} member", "One payment for {count} members", len(members))
-    if first.kind is MatchKind.BOUNCE:
-        return _("The payment from {name} bounced", name=first.name)
-    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.transaction_id is None:
-        return _("Refund to {name}", name=first.name)
-    if all(share.transaction_id for share in shares):
-        return _("Already entered (no duplicate will be created)")
-    return " + ".join(dict.fromkeys(map(format_share_title, shares)))
-
-
-def _list_counterparts(choices: MatchChoices, line: ReconciliationLineRow) -> list[tuple[Counterpart, str]]:
-    """List the categories of a line's own side, the other accounts, then the other categories, each with its label."""
-    amount = line.line.amount
-
-    def rank(item: Counterpart) -> int:
-        if item.is_income is None:
-            return 1
-        return 0 if item.is_income == (amount > 0) else 2
-
-    offered = [
-        item for item in choices.counterparts if item.account_id != line.account_id and item.can_be_chosen(amount)
-    ]
-    return [(item, format_share_title(build_category_share(amount, item))) for item in sorted(offered, key=rank)]
-
-
-# The values of the « Nature » field. Any other value is the index of a category or an account.
-_DUES = "dues"
-_OWED = "owed"
-_TYPED = "typed"
-
-
-class _ShareEditor(QWidget):
-    """Edit one part of a bank line; the amount is entered without a sign."""
-
-    def __init__(
-        self, share: BankLineShare, line: ReconciliationLineRow, payers: Sequence[PayerRow], choices: MatchChoices
-    ) -> None:
-        super().__init__()
-        self._initial_share = share
-        self._sign = 1 if line.line.amount > 0 else -1
-
-        self._counterparts = _list_counterparts(choices, line)
-        if share.counterpart and not share.transaction_id and share.counterpart not in dict(self._counterparts):
-            self._counterparts.append((share.counterpart, share.counterpart.name))
-
-        records = [(record, day) for record, day in choices.records if record.amount * self._sign > 0]
-        self._records = [record for record, _day in records]
-        self._record_options: dict[object, list[tuple[int | None, str]]] = {
-            kind: [(None, _("Choose…"))] for kind in (_OWED, _TYPED)
-        }
-        for index, (record, day) in enumerate(records):
-            amount = format_bank_amount(abs(record.amount), line.currency)
-            text = f"{format_shares_summary([record])} · {amount} · {format_short_date(day)}"
-            self._record_options[_OWED if record.receivable_id else _TYPED].append((index, text))
-
-        self.kind = with_accessible_name(ComboField(self._list_kinds()), _("Nature"), width=190)
-        self.record = with_accessible_name(ComboField(), _("Related item"))
-        self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
-        self.member = with_accessible_name(build_payer_picker(), _("Member"))
-        self.description = make_placeholder_edit(_("Short description"))
-        self.member.set_choices(map(describe_payer, payers))
-        self.member.set_value(share.party_id)
-        self.amount = with_accessible_name(
-            MoneyEdit(abs(share.amount) or None, currency=get_input_currency(line.currency)), _("Amount"), width=120
-        )
-        self.remove = icon_button("x", _("Remove this part"))
-
-        stretched = (self.member, self.record, self.description, self.event_field)
-        self.fields = (self.kind, *stretched, self.amount, self.remove)
-        self.setLayout(row(self.kind, *((field, 1) for field in stretched), self.amount, self.remove))
-
-        self._show_share(share)
-        self.kind.currentIndexChanged.connect(lambda _index: self._update_visible_fields())
-        self.record.activated.connect(lambda _index: self._take_record_amount())
-
-    def _list_kinds(self) -> list[tuple[object, str]]:
-        """List the choices of the « Nature » field, without the kinds of which there is no record."""
-        kinds: list[tuple[object, str]] = []
-        if self._sign > 0:
-            kinds.append((_DUES, _("Payment of dues")))
-        if any(record.receivable_id for record in self._records):
-            kinds.append((_OWED, _("Place, invoice or subsidy") if self._sign > 0 else _("Bill or expense claim")))
-        if any(not record.receivable_id for record in self._records):
-            kinds.append((_TYPED, _("Already entered")))
-        return [*kinds, *enumerate(text for _item, text in self._counterparts)]
-
-    def _show_share(self, share: BankLineShare) -> None:
-        ids = [(record.receivable_id, record.transaction_id) for record in self._records]
-        is_record = (share.receivable_id, share.transaction_id) in ids
-        if is_record or (share.kind is MatchKind.PAYMENT and share.label):
-            self.kind.set_value(_TYPED if share.transaction_id else _OWED)
-        elif share.counterpart is not None and not share.transaction_id:
-            self.kind.set_value([item for item, _text in self._counterparts].index(share.counterpart))
-            self.description.setText(share.label)
-            self.event_field.set_value(share.event_id)
-
-        self._update_visible_fields()
-        if is_record:
-            self.record.set_value(ids.index((share.receivable_id, share.transaction_id)))
-
-    def _get_counterpart(self) -> Counterpart | None:
-        index = self.kind.value()
-        if not isinstance(index, int):
-            return None
-        counterpart, _text = self._counterparts[index]
-        return counterpart
-
-    def _update_visible_fields(self) -> None:
-        kind = self.kind.value()
-        counterpart = self._get_counterpart()
-        is_gift = counterpart is not None and counterpart.key is CategoryKey.GIFTS and self._sign > 0
-
-        self.record.set_options(self._record_options.get(kind, ()))
-        self.record.setVisible(kind in self._record_options)
-        self.member.setVisible(kind == _DUES or is_gift)
-        self.description.setVisible(counterpart is not None and not is_gift)
-        has_events = self.event_field.count() > 1
-        self.event_field.setVisible(has_events and not is_gift and bool(counterpart and counterpart.category_id))
-
-    def _take_record_amount(self) -> None:
-        """Take the chosen record's amount, unless a smaller one is typed for a receivable."""
-        if (index := self.record.value()) is None:
-            return
-
-        record = self._records[index]
-        amount = abs(record.amount)
-        typed = self.amount.value()
-        if typed and record.receivable_id:
-            amount = min(amount, typed)
-        self.amount.set_value(amount)
-
-    def read_share(self) -> BankLineShare | None:
-        """Return the entered share, or None without an amount.
-
-        For an invalid field, focuses the field and raises ``UserError``.
-        """
-        with _focus_on_error(self.amount):
-            amount = self.amount.checked_value()
-        if not amount:
-            return None
-
-        if self.kind.value() in self._record_options:
-            with _focus_on_error(self.record):
-                return self._read_record_share(amount)
-
-        with _focus_on_error(self.member):
-            if (counterpart := self._get_counterpart()) is not None:
-                return self._read_category_share(amount, counterpart)
-            return self._read_dues_share(amount)
-
-    def _read_member(self) -> tuple[int | None, str]:
-        """Return the id and name of the chosen member; ``(None, "")`` if the field is hidden or empty."""
-        if self.member.isHidden() or not self.member.checked_value():
-            return None, ""
-        party_id = self.member.known_value()
-        name, _separator, _details = self.member.text().partition(" · ")
-        return party_id, name if party_id else ""
-
-    def _read_record_share(self, amount: Decimal) -> BankLineShare:
-        index: int | None = self.record.value()
-        if index is None:
-            raise UserError(N_("Choose the amount owed or the transaction for this part."))
-        return self._records[index]._replace(amount=amount * self._sign)
-
-    def _read_category_share(self, amount: Decimal, counterpart: Counterpart) -> BankLineShare:
-        party_id, name = self._read_member()
-        if self._initial_share.counterpart and self.member.isHidden():
-            party_id = self._initial_share.party_id
-            name = self._initial_share.name
-
-        share = build_category_share(amount * self._sign, counterpart, self.description.text())
-        event_id = None if self.event_field.isHidden() else self.event_field.value()
-        return share._replace(party_id=party_id, name=name, event_id=event_id)
-
-    def _read_dues_share(self, amount: Decimal) -> BankLineShare:
-        party_id, name = self._read_member()
-        if party_id is None:
-            raise UserError(N_("Choose the member who paid."))
-
-        # The proposed share keeps its due as long as the member is the same and the amount has not grown.
-        initial = self._initial_share
-        is_dues = initial.kind is MatchKind.PAYMENT and not initial.label
-        if is_dues and party_id == initial.party_id and amount <= initial.amount:
-            return initial._replace(amount=amount)
-        return BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name)
-
-
-@contextmanager
-def _focus_on_error(field: QWidget) -> Iterator[None]:
-    try:
-        yield
-    except UserError:
-        field.setFocus()
-        raise
-
-
-class LineSplitCard(CardPanel):
-    """Edit a line's shares, starting from a proposal. ``submitted`` carries them; the service validates them."""
-
-    submitted = Signal(object)
-    closed = Signal()
-
-    def __init__(
-        self,
-        line: ReconciliationLineRow,
-        shares: Sequence[BankLineShare],
-        payers: Sequence[PayerRow],
-        choices: MatchChoices,
-    ) -> None:
-        super().__init__(_("Split the amount"), spacing=8)
-        self.setProperty("chosen", True)
-        self._line = line
-        self._payers = payers
-        self._choices = choices
-        self._total = abs(line.line.amount)
-        self.parts: list[_ShareEditor] = []
-
-        self._rows = column(spacing=6)
-        self.rest = label("", "strong")
-        self.problem = ResultStrip("bad")
-        self.add_button = button(_("Add a part"), "link", icon="plus", on=self._add_rest)
-        self._footer = FormFooter()
-        self.save = self._footer.add_form_buttons(_("Match"), icon="link", on=self._submit, on_close=self.closed.emit)
-        self.add(
-            self._rows,
-            row(self.add_button, None, self.rest),
-            self.problem,
-            self._footer,
-        )
-
-        editable_shares = [
-            share for share in shares if share.kind in (MatchKind.PAYMENT, MatchKind.CLASSED, MatchKind.SLIP)
-        ]
-        for share in editable_shares or [BankLineShare(MatchKind.PAYMENT, self._total)]:
-            self._add_part(share)
-
-    def take_focus(self) -> None:
-        """Focus the first field that needs input."""
-        first = self.parts[0]
-        empty = (field for field in (first.member, first.record) if not field.isHidden() and field.value() is None)
-        next(empty, first.amount).setFocus()
-
-    def _compute_remainder(self) -> Decimal:
-        return self._total - sum((part.amount.value() or 0 for part in self.parts), Decimal(0))
-
-    def _add_part(self, share: BankLineShare) -> None:
-        part = _ShareEditor(share, self._line, self._payers, self._choices)
-        self.parts.append(part)
-        self._rows.addWidget(part)
-        set_shown(part, True)
-
-        part.amount.value_changed.connect(lambda _amount: self._show_remainder())
-        part.remove.clicked.connect(lambda: self._remove(part))
-        order = [field for editor in self.parts for field in editor.fields]
-        set_tab_order(self, (*order, self.add_button, self.save, self._footer.close_button))
-        self._show_remainder()
-
-    def _add_rest(self) -> None:
-        self._add_part(BankLineShare(MatchKind.PAYMENT, max(self._compute_remainder(), Decimal(0))))
-        self.parts[-1].kind.setFocus()
-
-    def _remove(self, part: _ShareEditor) -> None:
-        self.add_button.setFocus()
-        self.parts.remove(part)
-        part.hide()
-        part.deleteLater()
-        self._show_remainder()
-
-    def _show_remainder(self) -> None:
-        self.rest.setText(
-            _("Left to allocate: {amount}", amount=format_bank_amount(self._compute_remainder(), self._line.currency))
-        )
-        theme.set_prop(self.rest, tone="warn" if self._compute_remainder() else "ok")
-        self.problem.set_result("bad", "")
-
-    def _submit(self) -> None:
-        try:
-            self.submitted.emit(tuple(filter(None, (part.read_share() for part in self.parts))))
-        except UserError as error:
-            self.problem.set_result("bad", str(error))
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Make Enter move to the next field, add a part for the remainder, or submit if nothing remains."""
-        focus = self.focusWidget()
-        if event.key() == Qt.Key.Key_Escape:
-            self.closed.emit()
-        elif is_submit_key(event):
-            self.save.click()
-        elif event.key() not in _ENTER_KEYS or event.isAutoRepeat():
-            return
-        elif focus in (self.add_button, self.save, self._footer.close_button):
-            focus.click()
-        elif self.parts and focus is self.parts[-1].amount:
-            next_button = self.add_button if self._compute_remainder() > 0 else self.save
-            next_button.click()
-        else:
-            self._focus_next_field(focus)
-
-    def _focus_next_field(self, focus: QWidget | None) -> None:
-        """Move to the next field; from an amount, straight to the next part."""
-        for part, next_part in pairwise(self.parts):
-            if focus is part.amount:
-                next_part.kind.setFocus()
-                return
-        self.focusNextChild()
-
 
 _QUICK_CATEGORIES = {
     CategoryKey.GRANTS: (N_("Grant"), "bank"),
@@ -475,8 +89,8 @@ class LineMatchPane(Panel):
         self._payers: Sequence[PayerRow] = ()
         self._choices = MatchChoices()
         self._counterparts: list[tuple[Counterpart, str]] = []
-        self._suggested: int | None = None
-        self._rank: int | None = None
+        self._suggested_index: int | None = None  # in ``_counterparts``, of the one that the program selected
+        self._rank: int | None = None  # of the selected proposal, from 0
         self._visible_cards: Sequence[QWidget] = ()
 
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
@@ -737,16 +351,16 @@ class LineMatchPane(Panel):
 
     def _show_description_field(self) -> None:
         assert self.row is not None
-        self._counterparts = _list_counterparts(self._choices, self.row)
+        self._counterparts = list_line_counterparts(self._choices, self.row)
         self.counterpart.set_options(list(enumerate(text for _item, text in self._counterparts)))
-        self._suggested = self.counterpart.value()
+        self._suggested_index = self.counterpart.value()
         self._suggest_counterpart(self.description.text())
         self._other.show()
         self._focus_field(self.description)
 
     def _suggest_counterpart(self, text: str) -> None:
         """Select the category that the description names, else a sundry one, unless the user has chosen another."""
-        if self.row is None or self.counterpart.value() != self._suggested:
+        if self.row is None or self.counterpart.value() != self._suggested_index:
             return
 
         offered = [item for item, _text in self._counterparts]
@@ -755,8 +369,8 @@ class LineMatchPane(Panel):
         sundry = next((item for item in offered if item.key is sundry_key), None)
         chosen = find_named_counterpart(offered, text, amount) or sundry
 
-        self._suggested = offered.index(chosen) if chosen else 0
-        self.counterpart.set_value(self._suggested)
+        self._suggested_index = offered.index(chosen) if chosen else 0
+        self.counterpart.set_value(self._suggested_index)
 
     def _categorise_as_other(self) -> None:
         if (index := self.counterpart.value()) is not None:
@@ -813,7 +427,7 @@ class LineMatchPane(Panel):
     def handle_key(self, event: QKeyEvent) -> bool:
         """Run the shortcut for a key press and return whether the key was consumed."""
         key = event.key()
-        typed = "\r" if key in _ENTER_KEYS else event.text().upper()
+        typed = "\r" if key in ENTER_KEYS else event.text().upper()
         if event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier):
             return False
         if key in (Qt.Key.Key_Up, Qt.Key.Key_Down):
@@ -854,10 +468,10 @@ class LineMatchPane(Panel):
         """Click the focused button on Enter, handle Escape in the fields and shortcuts outside them."""
         focus = self.focusWidget()
         is_in_field = focus in (self.member, self.description, self.counterpart)
-        if isinstance(focus, QPushButton) and event.key() in _ENTER_KEYS:
+        if isinstance(focus, QPushButton) and event.key() in ENTER_KEYS:
             if not event.isAutoRepeat():
                 focus.click()
-        elif focus is self.counterpart and event.key() in _ENTER_KEYS:
+        elif focus is self.counterpart and event.key() in ENTER_KEYS:
             self._categorise_as_other()
         elif is_in_field and event.key() == Qt.Key.Key_Escape:
             self.on_escape()

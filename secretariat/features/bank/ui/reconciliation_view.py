@@ -4,32 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from decimal import Decimal
-from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.bank.import_errors import (
-    AmbiguousAccountError,
-    NewAccountError,
-    UnansweredImportQuestionError,
-)
-from secretariat.features.bank.reading.statement_file import build_columns_answer
 from secretariat.features.bank.rows import (
     BankAccountDetail,
-    BankAccountRow,
     BankImportResult,
     BankOverview,
     ReconciliationLineRow,
@@ -39,20 +29,16 @@ from secretariat.features.bank.rules.line_text_parsing import MEMBERSHIP_PATTERN
 from secretariat.features.bank.rules.proposals import BankLineShare
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text.checks import describe_balance_check
-from secretariat.features.bank.text.imports import (
-    PER_FILE_QUESTIONS,
-    format_bank_import_result,
-    format_skipped_line_notices,
-)
 from secretariat.features.bank.text.matches import format_accepted_lines, format_late_booking, format_match_confirmation
 from secretariat.features.bank.ui.account_pane import AccountPane, format_statement_title
 from secretariat.features.bank.ui.auto_matches import CertainMatchesPane
+from secretariat.features.bank.ui.import_panel import BankImportPanel
+from secretariat.features.bank.ui.key_hints import ENTER_KEYS
 from secretariat.features.bank.ui.line_match_pane import LineMatchPane
 from secretariat.features.bank.ui.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import TransactionFilter
-from secretariat.formats.table_types import UnreadableFileError
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -62,218 +48,20 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     button,
-    clear_layout,
     column,
     divider_line,
     label,
     make_stack,
     row,
-    show_added_widgets,
     wrap_layout,
 )
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.subtabs import SubTabs
 
-_FILE_PATTERNS = "*.csv *.txt *.ofx *.qfx *.qif *.xml *.cfonb *.dat *.xlsx *.xls *.ods"
-_WIDTH = 640
-
-_MAX_ORDER_NOTES = 2
-
-
-class BankImportPanel(Panel):
-    """Run a bank import and show its questions, between the signals ``question_shown`` and ``ended``.
-
-    ``imported`` carries the import result.
-    """
-
-    question_shown = Signal()
-    ended = Signal()
-    imported = Signal(object)
-
-    def __init__(self, context: UiContext) -> None:
-        super().__init__("window", margins=(0,))
-        self._context = context
-        self.files: dict[str, Path] = {}  # last imported file, by account name
-        self.accounts: Sequence[BankAccountRow] = ()
-
-        self._file = label("", "small", wrap=True)
-        self.question = label("", "sub", wrap=True)
-        self._choices = column()
-        self.choices: list[QPushButton] = []
-        self._lines = label("", wrap=True)
-        # While this timer runs, input was meant for the previous screen and is ignored.
-        self._input_guard = make_debounce_timer(self, 0, lambda: None)
-
-        card = CardPanel(margins=(24, 20))
-        card.setMaximumWidth(_WIDTH)
-        leave = row(None, button(_("Do not import"), "quiet", on=self.ended.emit))
-        card.add(self._file, self.question, self._lines, self._choices, leave)
-        self.add(ScrollColumn(wrap_layout(column(row(None, (card, 100), None), (QWidget(), 100), margins=(24,)))))
-
-    @needs(Permission.MONEY)
-    def choose_file(self) -> None:
-        """Ask the user for a statement file and import it."""
-        if (file := self._ask_file()) is not None:
-            self.import_file(file)
-
-    @needs(Permission.MONEY)
-    def choose_file_and_columns(self) -> None:
-        """Ask the user for a statement file and for its columns, then import it."""
-        if (file := self._ask_file()) is not None:
-            self._review_columns(file)
-
-    def _ask_file(self) -> Path | None:
-        kinds = ((_("Statements"), _FILE_PATTERNS), (_("All files"), "*"))
-        return self._context.ask_open(self, _("Import a statement"), kinds)
-
-    def _review_columns(self, file: Path, problem: UserError | None = None) -> None:
-        """Let the user point at the columns of a file. If it is not a table, only report the ``problem``."""
-        from secretariat.importing.ui.column_dialog import ColumnReviewDialog
-
-        def review(proposal: Any) -> None:
-            send = partial(build_columns_answer, proposal)
-            dialog = ColumnReviewDialog(
-                self, self._context, file.name, proposal, send, lambda answers: self.import_file(file, answers=answers)
-            )
-            if problem is not None:
-                dialog.show_problem(problem)
-            dialog.open()
-
-        act(
-            self._context,
-            partial(self._context.opened.service(BankService).propose_columns, file),
-            on_done=review,
-            on_refused=lambda error: self._context.notify(str(problem or error), kind="warning"),
-            owner=self,
-        )
-
-    @needs(Permission.MONEY)
-    def import_sample(self) -> None:
-        """Import a sample statement that matches the dues of the demonstration association."""
-        app = self._context.opened
-        act(
-            self._context,
-            lambda _progress: import_sample_statement(app),
-            owner=self,
-            on_done=lambda result: self._on_imported(Path(result.file_name), result),
-        )
-
-    @needs(Permission.MONEY)
-    def import_file(self, file: Path, **options: Any) -> None:
-        """Import a file in the background; ``options`` carries the answers given so far."""
-        bank = self._context.opened.service(BankService)
-        self.ended.emit()
-        act(
-            self._context,
-            lambda progress: bank.import_file(file, progress=progress, **options),
-            on_done=partial(self._on_imported, file),
-            owner=self,
-            on_refused=partial(self._on_import_error, file, options),
-            title=_("Reading “{file}”", file=file.name),
-        )
-
-    def _on_imported(self, file: Path, result: BankImportResult) -> None:
-        notes = [*format_skipped_line_notices(result.statements), *result.order_notes[:_MAX_ORDER_NOTES]]
-        if hidden_count := len(result.order_notes[_MAX_ORDER_NOTES:]):
-            notes.append(
-                ngettext(
-                    "{count} other change was made to an order.",
-                    "{count} other changes were made to orders.",
-                    hidden_count,
-                )
-            )
-
-        message = " ".join((format_bank_import_result(result), *notes, *result.order_advice))
-
-        unread_count = sum(statement.unread_count for statement in result.statements)
-        if unread_count:
-            line_number, cell = next(first for statement in result.statements for first in statement.unread)
-            message += " " + ngettext(
-                "{count} line could not be read: line {line}, “{cell}”.",
-                "{count} lines could not be read; the first is line {line}, “{cell}”.",
-                unread_count,
-                line=line_number,
-                cell=cell,
-            )
-
-        needs_attention = unread_count or result.stale_on or result.order_notes or result.order_advice
-        self._context.notify(
-            message, undo=bool(result.added_count or result.order_notes), kind="warning" if needs_attention else "done"
-        )
-        self.files |= {statement.account: file for statement in result.statements}
-        self.imported.emit(result)
-
-    def _on_import_error(self, file: Path, options: dict[str, Any], error: UserError) -> None:
-        if isinstance(error, UnansweredImportQuestionError):
-            self._ask_import_question(file, options, error)
-        elif isinstance(error, AmbiguousAccountError):
-            self._ask_account(file, options, error)
-        elif isinstance(error, UnreadableFileError):
-            self._review_columns(file, error)
-        else:
-            self._context.notify(str(error), kind="warning")
-
-    def _ask_import_question(self, file: Path, options: dict[str, Any], error: UnansweredImportQuestionError) -> None:
-        question = error.question
-        choices = []
-        for answer, meaning in question.choices:
-            answers = options.get("answers", {}) | {question.about: answer}
-            choices.append((meaning, self._build_retry(file, options, answers=answers)))
-
-        heading = file.name
-        if question.about not in PER_FILE_QUESTIONS:
-            heading = _("Your answer for “{file}” will also apply to this bank’s next statements.", file=file.name)
-        self._show_question(heading, str(error), choices, question.sample)
-
-    def _ask_account(self, file: Path, options: dict[str, Any], error: AmbiguousAccountError) -> None:
-        choices = [
-            (_("It is {name}", name=account.name), self._build_retry(file, options, account_id=account.id))
-            for account in sorted(self.accounts, key=lambda account: not account.line_count)
-        ]
-
-        # The first choice is the default, and an account added by mistake counts the bank's balance twice.
-        add_account = self._build_retry(file, options, adds_account=True)
-        if isinstance(error, NewAccountError):
-            choices.insert(0, (_("Add this account"), add_account))
-        else:
-            choices.append((_("Add another account"), add_account))
-        self._show_question(file.name, str(error), choices)
-
-    def _build_retry(self, file: Path, options: dict[str, Any], **more_options: Any) -> Callable[[], None]:
-        def retry() -> None:
-            if not self._input_guard.isActive():
-                self.import_file(file, **(options | more_options))
-
-        return retry
-
-    def _show_question(
-        self, heading: str, question: str, choices: Sequence[tuple[str, Callable[[], None]]], examples: str = ""
-    ) -> None:
-        self._file.setText(heading)
-        self._lines.setText(examples)
-        self._lines.setVisible(bool(examples))
-        self._input_guard.start(QApplication.doubleClickInterval())
-        self.question.setText(question)
-
-        clear_layout(self._choices)
-        self.choices = [button(text, on=call) for text, call in choices]
-        for choice_button in self.choices:
-            self._choices.addWidget(choice_button)
-        show_added_widgets(self._choices)
-
-        self.question_shown.emit()
-        self.choices[0].setFocus()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Click the focused button on Enter, ignoring auto-repeat."""
-        focus = self.focusWidget()
-        if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            if not event.isAutoRepeat():
-                focus.click()
-        else:
-            super().keyPressEvent(event)
+if TYPE_CHECKING:
+    pass
 
 
 _NARROW_WIDTH = 1180
@@ -295,7 +83,6 @@ class BankView(Page):
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self.context = context
-        self._context = context
         self.detail = BankOverview(accounts=())
         self._account: BankAccountDetail | None = None
         self._excluded_ids: set[int] = set()  # the lines that were unticked when the others were accepted
@@ -353,7 +140,8 @@ class BankView(Page):
         """Build the two panes, under the bar of chips that only the narrow layout shows."""
         self.next_button = button(_("Accountant’s file"), on=self._go_to_next_step)
         self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok", has_help=False)
-        self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
+        self._done_page = make_centred_panel(self.done, "window")
+        self._right = make_stack(self._done_page, self.certain, self.line)
 
         self.chips = ChipBar()
         self._summary = label("", "small", wrap=True)
@@ -369,7 +157,7 @@ class BankView(Page):
         return wrap_layout(column(self._bar, (panes, 1), spacing=0))
 
     def _connect(self) -> None:
-        bank = self._context.opened.service(BankService)
+        bank = self.context.opened.service(BankService)
         left = self.account_pane
         left.table.current_changed.connect(lambda _entry: self._show_selection())
         left.table.clicked.connect(lambda _index: self._leave_list())
@@ -464,7 +252,7 @@ class BankView(Page):
 
         table.blockSignals(True)
         self.account_pane.show_detail(account, self.detail.accounts)
-        can_list = "accounts_tab" in self._context.features and not account.waiting_count
+        can_list = "accounts_tab" in self.context.features and not account.waiting_count
         self.account_pane.outstanding_button.setVisible(can_list and bool(self._list_outstanding_ids()))
 
         certain = [
@@ -514,7 +302,7 @@ class BankView(Page):
         if account is None:
             return
 
-        line_ids = [pending.id for pending in self._get_pending_entries() if pending.row is not None]
+        line_ids = [pending.id for pending in self._get_pending_entries() if not pending.is_summary]
         tone, message = describe_balance_check(account)
         self._summary.setText(message if tone == "warn" else format_statement_title(account))
         theme.set_prop(self._summary, tone=tone if tone == "warn" else "")
@@ -537,7 +325,7 @@ class BankView(Page):
 
         if self._is_listing:
             key = "all"
-        elif entry and not entry.row:
+        elif entry and entry.is_summary:
             key = "certain"
         else:
             key = "open"
@@ -556,7 +344,7 @@ class BankView(Page):
         self.next_button.setText(
             _("See these lines") if self._find_other_pending_accounts() else _("Accountant’s file")
         )
-        self._right.setCurrentIndex(0)
+        self._right.setCurrentWidget(self._done_page)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Switch between the narrow and wide layouts."""
@@ -582,7 +370,7 @@ class BankView(Page):
     def _on_chip_chosen(self, key: str) -> None:
         self._is_listing = key == "all"
         self._update_layout()
-        matching = [entry for entry in self._get_pending_entries() if (entry.row is None) == (key == "certain")]
+        matching = [entry for entry in self._get_pending_entries() if entry.is_summary == (key == "certain")]
         if matching and not self._is_listing:
             self.account_pane.table.select_id(matching[0].id)
         self._show_selection()
@@ -612,13 +400,13 @@ class BankView(Page):
 
     def _show_outstanding(self) -> None:
         chosen = TransactionFilter(ids=self._list_outstanding_ids())
-        self._context.go_to(TransactionsRoute(chosen, _("Not on the statement")))
+        self.context.go_to(TransactionsRoute(chosen, _("Not on the statement")))
 
     def _go_to_next_step(self) -> None:
         if others := self._find_other_pending_accounts():
             self._choose_account(others[0])
         else:
-            self._context.go_to(AccountingRoute())
+            self.context.go_to(AccountingRoute())
 
     def _on_imported(self, result: BankImportResult) -> None:
         self._imported_account = result.statements[0].account
@@ -633,15 +421,15 @@ class BankView(Page):
         assert self._account is not None
         rows = self._account.unknown_payer_lines
         payers = tuple(match_row.line.email for match_row in _filter_membership_lines(rows) or rows)
-        self._context.go_to(MembersImportRoute(self.import_panel.files.get(self._account.account.name), payers))
+        self.context.go_to(MembersImportRoute(self.import_panel.files.get(self._account.account.name), payers))
 
     @needs(Permission.MONEY)
     def _remove_statement(self, statement: StatementRow) -> None:
         message = _("Bank statement “{file}” removed", file=statement.file_name)
-        self._run_action(lambda: self._context.opened.service(BankService).remove_statement(statement.id), message)
+        self._run_action(lambda: self.context.opened.service(BankService).remove_statement(statement.id), message)
 
     def _handle_key(self, event: QKeyEvent) -> bool:
-        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+        is_enter = event.key() in ENTER_KEYS
         if self._is_listing:
             if is_enter:
                 self._leave_list()
@@ -668,7 +456,7 @@ class BankView(Page):
 
     @needs(Permission.MONEY)
     def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
-        bank = self._context.opened.service(BankService)
+        bank = self.context.opened.service(BankService)
         if late := format_late_booking(lines):
             message = f"{message.rstrip('.')}.{late}"
         self._run_action(
@@ -691,13 +479,13 @@ class BankView(Page):
             if isinstance(error, ValidationError) and self._right.currentWidget() is self.line:
                 self.line.show_error(error)
             else:
-                self._context.notify(str(error), kind="refused")
+                self.context.notify(str(error), kind="refused")
 
         def on_done(_result: object) -> None:
-            if not self._context.notices.has_side_effect_notice:
-                self._context.notify(message, undo=True)
+            if not self.context.notices.has_side_effect_notice:
+                self.context.notify(message, undo=True)
 
-        job = act(self._context, lambda _progress: work(), on_done=on_done, on_refused=on_error, owner=self)
+        job = act(self.context, lambda _progress: work(), on_done=on_done, on_refused=on_error, owner=self)
         job.ended.connect(reload)
 
     # Called by the window

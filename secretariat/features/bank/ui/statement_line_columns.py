@@ -1,10 +1,9 @@
-"""Build the rows and columns of the two bank tables: all lines of an account, and certain matches."""
+"""Build the rows and columns of the table of an account's lines."""
 
 from __future__ import annotations
 
 import enum
-from collections import Counter
-from collections.abc import Callable, Container, Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -17,8 +16,7 @@ from secretariat.features.bank.rows import BankAccountDetail, ReconciliationLine
 from secretariat.features.bank.rules.line_text_parsing import split_bank_prefix
 from secretariat.features.bank.rules.proposals import PAID_TWICE_MESSAGE, PROBABLE_SCORE, BankMatchProposal, MatchKind
 from secretariat.features.bank.text.amounts import format_bank_amount
-from secretariat.features.bank.text.matches import format_match_proof, format_share_labels
-from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_column import TableColumn
 
 CERTAIN_ID = 0
 """The id of the row that sums up the certain matches; no bank line has it."""
@@ -63,6 +61,10 @@ class BankListEntry:
     row: ReconciliationLineRow | None = None
 
     @property
+    def is_summary(self) -> bool:
+        return self.row is None
+
+    @property
     def is_pending(self) -> bool:
         return self.group in (BankLineGroup.CERTAIN, BankLineGroup.TO_DECIDE)
 
@@ -89,8 +91,8 @@ def build_bank_list_entries(
         entries.append(summary)
 
     to_decide = [row for row in detail.unmatched if row.id not in ticked]
-    ignored = [row for row in reversed(detail.matched) if row.shares[0].kind is MatchKind.IGNORED]
-    matched = [row for row in reversed(detail.matched) if row.shares[0].kind is not MatchKind.IGNORED]
+    ignored = [row for row in reversed(detail.matched) if row.is_ignored]
+    matched = [row for row in reversed(detail.matched) if not row.is_ignored]
     entries += _build_group(BankLineGroup.TO_DECIDE, _("To decide"), to_decide)
     entries += _build_group(BankLineGroup.IGNORED, pgettext("bank lines", "Ignored"), ignored)
     entries += _build_group(BankLineGroup.MATCHED, _("Recently matched"), matched)
@@ -118,34 +120,6 @@ def format_certain_count(count: int) -> str:
     return ngettext("{count} recognised line", "{count} recognised lines", count)
 
 
-def format_match_kind_counts(rows: Sequence[ReconciliationLineRow]) -> str:
-    """Summarise proposed matches by kind, e.g. « 36 cotisations, 1 remise de chèques »."""
-    counts = Counter[MatchKind]()
-    for row in rows:
-        share = row.proposals[0].shares[0]
-        # A payment with a label is for something else than dues.
-        counts[MatchKind.CLASSED if share.label else share.kind] += 1
-
-    labels = []
-    if count := counts[MatchKind.PAYMENT]:
-        labels.append(ngettext("{count} dues payment", "{count} dues payments", count))
-    if count := counts[MatchKind.SLIP]:
-        labels.append(ngettext("{count} cheque deposit", "{count} cheque deposits", count))
-    if count := counts[MatchKind.CLASSED]:
-        labels.append(ngettext("{count} other transaction", "{count} other transactions", count))
-    kinds = ", ".join(labels)
-
-    if not (postponed_dates := [row.counts_on for row in rows if row.counts_on]):
-        return kinds
-    late = ngettext(
-        "{count} line in a locked period will be dated {day}",
-        "{count} lines in a locked period will be dated {day}",
-        len(postponed_dates),
-        day=format_short_date(postponed_dates[0]),
-    )
-    return f"{late} · {kinds}"
-
-
 def split_line_for_display(row: ReconciliationLineRow) -> TwoLineText:
     """Return two display lines for a bank line: payer and details, or else bank prefix and remaining text."""
     line = row.line
@@ -154,10 +128,6 @@ def split_line_for_display(row: ReconciliationLineRow) -> TwoLineText:
     if line.payer or line.email:
         return TwoLineText(line.payer or line.email, line.text)
     return TwoLineText(*split_bank_prefix(line.text))
-
-
-def _describe_best_proposal(row: ReconciliationLineRow) -> TwoLineText:
-    return TwoLineText(*format_share_labels(row.proposals[0].shares[0]))
 
 
 def get_confidence_pill(proposal: BankMatchProposal) -> BankPillState:
@@ -170,10 +140,10 @@ def get_confidence_pill(proposal: BankMatchProposal) -> BankPillState:
 
 
 def _get_status_pill(row: ReconciliationLineRow) -> BankPillState:
-    if row.shares and row.shares[0].kind is not MatchKind.IGNORED:
-        return BankPillState(pgettext("bank line", "Matched"), "ok", "done")
-    if row.shares:
+    if row.is_ignored:
         return BankPillState(pgettext("bank line", "Ignored"), "neutral", "none")
+    if row.shares:
+        return BankPillState(pgettext("bank line", "Matched"), "ok", "done")
     if not row.proposals or _is_guessed_category(row.proposals[0]):
         return BankPillState(_("To categorise"), "neutral", "none")
 
@@ -192,7 +162,7 @@ def _is_guessed_category(proposal: BankMatchProposal) -> bool:
     return share.kind is MatchKind.CLASSED and not share.transaction_id and proposal.score < PROBABLE_SCORE
 
 
-def _format_day_month(day: date | None) -> str:
+def format_numeric_day_month(day: date | None) -> str:
     return format_short_date(day)[: len("31/12")] if day else ""
 
 
@@ -202,7 +172,7 @@ def build_bank_line_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="day",
             title=lambda: _("Date"),
-            text=lambda entry: _format_day_month(entry.day),
+            text=lambda entry: format_numeric_day_month(entry.day),
             value=lambda entry: entry.day,
             kind="muted",
             width=68,
@@ -236,56 +206,5 @@ def build_bank_line_columns() -> tuple[TableColumn, ...]:
             sign=lambda entry: entry.state.sign,
             width=116,
             is_sortable=False,
-        ),
-    )
-
-
-def build_certain_match_columns(is_ticked: Callable[[ReconciliationLineRow], bool]) -> tuple[TableColumn, ...]:
-    """Build the columns of the table of certain matches."""
-    return (
-        checkbox_column(is_ticked),
-        TableColumn(
-            key="day",
-            title=lambda: _("Date"),
-            text=lambda row: _format_day_month(row.line.booked_on),
-            kind="muted",
-            value=lambda row: row.line.booked_on,
-            width=60,
-        ),
-        TableColumn(
-            key="text",
-            title=lambda: _("Bank line"),
-            text=lambda row: split_line_for_display(row).title,
-            kind="two_lines",
-            second=lambda row: split_line_for_display(row).detail,
-            tip=lambda row: row.line.text,
-            width=170,
-            stretch=3,
-        ),
-        TableColumn(
-            key="noted",
-            title=lambda: _("Suggested match"),
-            kind="two_lines",
-            width=170,
-            stretch=1,
-            text=lambda row: _describe_best_proposal(row).title,
-            second=lambda row: _describe_best_proposal(row).detail,
-        ),
-        TableColumn(
-            key="proof",
-            title=lambda: _("Matched by"),
-            text=lambda row: format_match_proof(row.proposals[0]),
-            kind="icon_text",
-            sign=lambda _row: "check",
-            tone=lambda _row: "text",
-            width=170,
-        ),
-        TableColumn(
-            key="amount",
-            title=lambda: _("Amount"),
-            text=lambda row: format_bank_amount(row.line.amount, row.currency),
-            value=lambda row: row.line.amount,
-            kind="amount",
-            width=104,
         ),
     )
