@@ -14,15 +14,13 @@ from secretariat.features.member_import.club_columns import (
 from secretariat.features.member_import.exported_columns import (
     has_exported_dues,
 )
-from secretariat.features.members.fields.importable_fields import (
-    BY_KEY,
-    KEPT_AS_EXTRA,
-    MultiColumnMode,
+from secretariat.features.members.fields.export_headers import (
     get_dues_headers,
     get_mail_merge_headers,
     get_price_headers,
     get_season_headers,
 )
+from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA, MultiColumnMode
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.formats.table_types import get_column_title

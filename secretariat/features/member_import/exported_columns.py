@@ -8,14 +8,14 @@ from secretariat.core.i18n import _, document_language
 from secretariat.features.member_import.club_columns import (
     ColumnRole,
 )
-from secretariat.features.members.fields.importable_fields import (
-    KEPT_AS_EXTRA,
+from secretariat.features.members.fields.export_headers import (
     format_extra_header,
     get_dues_headers,
     get_mail_merge_headers,
     get_price_headers,
     get_season_headers,
 )
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.fields.state_parsing import are_dues_statuses
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import document_language
 from secretariat.features.association.queries import load_currency, load_year_starting_in
-from secretariat.features.members.fields.importable_fields import get_season_headers
+from secretariat.features.members.fields.export_headers import get_season_headers
 from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
 from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.text import format_discount

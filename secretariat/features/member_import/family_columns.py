@@ -17,7 +17,7 @@ from secretariat.features.member_import.family_links import FamilyLinks
 from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.member_refs import is_saved_ref
 from secretariat.features.member_import.order_columns import OrderColumns
-from secretariat.features.members.fields.importable_fields import get_mail_merge_headers
+from secretariat.features.members.fields.export_headers import get_mail_merge_headers
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_types import get_column_title
 

@@ -36,7 +36,7 @@ from secretariat.features.member_import.rate_matching import (
 )
 from secretariat.features.member_import.rows import RateQuestion
 from secretariat.features.member_import.total_rows import find_column_prices
-from secretariat.features.members.fields.importable_fields import get_price_headers
+from secretariat.features.members.fields.export_headers import get_price_headers
 from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_types import get_column_title

@@ -8,12 +8,8 @@ from itertools import chain
 
 from secretariat.core.i18n import _, document_language
 from secretariat.core.text_normalization import name_key
-from secretariat.features.members.fields.importable_fields import (
-    BY_KEY,
-    MAX_CONTACTS,
-    format_extra_header,
-    get_export_header,
-)
+from secretariat.features.members.fields.export_headers import format_extra_header, get_export_header
+from secretariat.features.members.fields.importable_fields import BY_KEY, MAX_CONTACTS
 from secretariat.formats.table_reader import ParsedTable, Row
 from secretariat.formats.vcards import VCard, VCardContactPoint
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
-from secretariat.features.members.membership_card_pdf import draw_outlines
+from secretariat.features.members.card_sheets import draw_outlines
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas

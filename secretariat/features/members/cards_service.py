@@ -19,7 +19,7 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.models import Association
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipYearKind
-from secretariat.features.members.membership_card_pdf import CardIssuer, MembershipCard, write_cards
+from secretariat.features.members.membership_card_pdf import DEFAULT_CARD_SHEET, CardIssuer, MembershipCard, write_cards
 from secretariat.features.members.queries.card_fields import MAX_CARD_FIELDS
 from secretariat.features.members.queries.membership_cards import load_cards_draft, load_default_card_ids
 from secretariat.features.members.rows import CardRow, CardsDraft
@@ -94,7 +94,7 @@ class CardsService(BaseService):
         draft: CardsDraft,
         target: Path,
         *,
-        sheet: str = "C32011",
+        sheet: str = DEFAULT_CARD_SHEET,
         start_cell: int = 1,
         offset_mm: tuple[float, float] = (0.0, 0.0),
         progress: Progress | None = None,

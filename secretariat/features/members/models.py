@@ -17,6 +17,9 @@ from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudi
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.season_rows import SeasonChoice
 
+_IS_PERSON = text("kind = 'person'")
+_HAS_PARENT = text("parent_id IS NOT NULL")
+
 
 class OnMerge(enum.Enum):
     """List the ways a merge treats a row that refers to the absorbed record."""
@@ -90,10 +93,6 @@ class CustomField(Record):
     validity: Mapped[PaperValidity | None] = mapped_column(EnumType(PaperValidity), default=None)
     validity_years: Mapped[int | None] = mapped_column(default=None)
     audience: Mapped[PaperAudience | None] = mapped_column(EnumType(PaperAudience), default=None)
-
-
-_IS_PERSON = text("kind = 'person'")
-_HAS_PARENT = text("parent_id IS NOT NULL")
 
 
 class Party(Record):
@@ -238,7 +237,8 @@ class MembershipState(Record):
 class FormerChoice(Record):
     """Store what a record, or its enrolment for the season that starts in ``year``, held before ``changed_on``.
 
-    Only the party is a foreign key, so that this history never prevents a deletion.
+    ``year`` is None for the record itself. Only the party is a foreign key, so that this history never prevents a
+    deletion.
     """
 
     __tablename__ = "former_choice"

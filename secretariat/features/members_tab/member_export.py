@@ -31,9 +31,7 @@ from secretariat.features.member_import.vcard_to_table import (
 )
 from secretariat.features.members.fields.consent_cells import format_consent_cells
 from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
-from secretariat.features.members.fields.importable_fields import (
-    FIELDS,
-    MAX_CONTACTS,
+from secretariat.features.members.fields.export_headers import (
     format_extra_header,
     get_dues_headers,
     get_export_header,
@@ -41,6 +39,7 @@ from secretariat.features.members.fields.importable_fields import (
     get_price_headers,
     get_season_headers,
 )
+from secretariat.features.members.fields.importable_fields import FIELDS, MAX_CONTACTS
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.queries.addressees import load_addressees, load_family_contacts
 from secretariat.features.members.queries.dues_options import (

@@ -20,7 +20,7 @@ from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.fields.importable_fields import get_dues_headers, get_season_headers
+from secretariat.features.members.fields.export_headers import get_dues_headers, get_season_headers
 
 
 class ExportedListImporter(DuesPaymentImporter):

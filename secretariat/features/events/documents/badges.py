@@ -13,7 +13,8 @@ from secretariat.core.signed_qr_codes import build_badge_code
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import OCCUPYING_STATES
-from secretariat.features.members.membership_card_pdf import CARD_PADDING, QR_SIDE, CardIssuer, fill_card_sheets
+from secretariat.features.members.card_sheets import fill_card_sheets
+from secretariat.features.members.membership_card_pdf import CARD_PADDING, QR_SIDE, CardIssuer
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark
 from secretariat.pdf.atomic_file_output import Target

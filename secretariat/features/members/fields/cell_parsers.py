@@ -13,10 +13,30 @@ from secretariat.core.identifier_validation import are_ibans, are_sirets, check_
 from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.members.commands import LARGEST_HEADCOUNT
-from secretariat.features.members.fields.enum_parsing import CANCELLED
 
 _WHOLE_NUMBER = re.compile(r"(?P<digits>[\d\s.]+?)(?:,0+)?", re.ASCII)
 SIRET_LENGTH = 14
+_CANCELLED_STATUSES = frozenset(
+    (
+        "annule",
+        "annulee",
+        "cancelled",
+        "canceled",
+        "rembourse",
+        "remboursee",
+        "refunded",
+        "refuse",
+        "refusee",
+        "refused",
+        "contestation",
+        "conteste",
+        "echoue",
+        "abandonne",
+        "en attente de paiement",
+        "en attente",
+        "pending",
+    )
+)
 
 CellParser = Callable[[str], Any]
 
@@ -156,7 +176,7 @@ def parse_departement(cell: str) -> str:
 
 def parse_cancelled_status(cell: str) -> str:
     """Return the cell if it marks an order as cancelled, refunded or unpaid, else an empty string."""
-    return cell if normalize(cell) in CANCELLED else ""
+    return cell if normalize(cell) in _CANCELLED_STATUSES else ""
 
 
 # For each parser, a fast test of whether it would leave all cells of a column unchanged. The table follows the

@@ -56,27 +56,6 @@ _CHANNELS = {
     "lettre": Channel.PAPER,
     **dict.fromkeys(("lettre recommandee", "courrier recommande", "lrar", "lr/ar", "rar"), Channel.REGISTERED),
 }
-CANCELLED = frozenset(
-    (
-        "annule",
-        "annulee",
-        "cancelled",
-        "canceled",
-        "rembourse",
-        "remboursee",
-        "refunded",
-        "refuse",
-        "refusee",
-        "refused",
-        "contestation",
-        "conteste",
-        "echoue",
-        "abandonne",
-        "en attente de paiement",
-        "en attente",
-        "pending",
-    )
-)
 
 _COUNTRIES = {
     "FRA": "FR",

@@ -7,11 +7,11 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypedDict, Unpack
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret, check_vat
 from secretariat.core.name_recognition import is_civility
 from secretariat.core.text_normalization import collapse_spaces
@@ -33,7 +33,7 @@ from secretariat.features.members.fields.state_parsing import (
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.importing import cells
-from secretariat.importing.fields import ImportField
+from secretariat.importing.fields import CellTest, ColumnTest, ImportField
 from secretariat.importing.header_words import NEGATIVE_WORDS, PAYMENT_WORDS
 from secretariat.importing.values import ValueChoice
 
@@ -60,7 +60,8 @@ class MemberImportField(ImportField):
 
     Attributes:
         several: What to do when several columns map to the field.
-        number: Number of a repeated field, which replaces ``{number}`` in its title.
+        number: Number of the contact whose field this is, which replaces ``{number}`` in its title; 0 for the
+            member's own fields.
         group: Menu section.
         form: Party kind whose form lists the field with its group, in this order; None if placed separately.
         read: Cell parser. Date fields have a ``tense`` instead.
@@ -104,6 +105,7 @@ class MemberImportField(ImportField):
         return match[0].zfill(cell_parsers.SIRET_LENGTH) if self.key == "siret" else match[0]
 
 
+# The groups of fields.
 IDENTITY = N_("Identity")
 REACH = N_("To reach the member")
 ADDRESS = N_("Address")
@@ -112,6 +114,28 @@ CONTACT = N_("Contact {number}")
 POSTAL = N_("Postal address")
 BILLING = N_("Billing address")
 OTHER = N_("Other")
+
+
+class _FieldOptions(TypedDict, total=False):
+    """List the attributes of ``MemberImportField`` that ``_build_field`` passes on as they are."""
+
+    keywords: tuple[str, ...]
+    excluded_words: tuple[str, ...]
+    shape: CellTest | None
+    proof: CellTest
+    column_shape: ColumnTest | None
+    neighbours: tuple[str, ...]
+    is_deciding: bool
+    form: PartyKind
+    read: cell_parsers.CellParser
+    write: Callable[[Any], str]
+    tense: DateTense
+    day: tuple[int, int]
+    is_added: bool
+    is_written: bool
+    choices: tuple[ValueChoice, ...]
+    usable_part: str
+    may_hold_dues: bool
 
 
 def _build_field(
@@ -123,18 +147,17 @@ def _build_field(
     *,
     vague: str = "",
     is_strict: bool = True,
-    **more: Any,
+    **options: Unpack[_FieldOptions],
 ) -> MemberImportField:
     """Build a field whose ``headers`` and ``vague`` headers are separated by commas.
 
-    ``more`` holds other attributes of ``MemberImportField``. Without a ``shape``, the cells of a date field must hold a
-    year, and the column of any other field must hold texts.
+    Without a ``shape``, the cells of a date field must hold a year, and the column of any other field must hold texts.
     """
-    if "shape" not in more:
-        if "tense" in more:
-            more = {"shape": cells.has_year, "column_shape": None, **more}
+    if "shape" not in options:
+        if "tense" in options:
+            options["shape"] = cells.has_year
         else:
-            more = {"shape": None, "column_shape": cells.are_texts, **more}
+            options.setdefault("column_shape", cells.are_texts)
 
     return MemberImportField(
         key=key,
@@ -145,7 +168,7 @@ def _build_field(
         several=several,
         is_repeatable=several is not MultiColumnMode.FIRST_ONLY,
         is_strict=is_strict,
-        **more,
+        **options,
     )
 
 
@@ -164,15 +187,35 @@ _NOT_IMAGE_CONSENT_WORDS = (
     *("identite", "photocopie", "photocopies", "photocopieuse", "acces", "labo", "sortie", "soins", "transport"),
 )
 
-# Fields whose cells are read in ``deciding_columns``, which asks about those that it does not understand.
-_DECIDING: dict[str, Any] = {
-    "several": MultiColumnMode.FILLED,
-    "read": lambda _cell: None,
-    "is_written": False,
-    "is_deciding": True,
-    "shape": cells.is_answer,
-    "column_shape": deciding_values.are_decisions,
-}
+
+def _build_deciding_field(
+    key: str,
+    title: str,
+    group: str,
+    headers: str,
+    *,
+    choices: tuple[ValueChoice, ...],
+    keywords: tuple[str, ...] = (),
+    excluded_words: tuple[str, ...] = (),
+    column_shape: ColumnTest | None = deciding_values.are_decisions,
+) -> MemberImportField:
+    """Build a field whose cells are read in ``deciding_columns``, which asks about those that it cannot understand."""
+    return _build_field(
+        key,
+        title,
+        group,
+        headers,
+        MultiColumnMode.FILLED,
+        choices=choices,
+        keywords=keywords,
+        excluded_words=excluded_words,
+        column_shape=column_shape,
+        shape=cells.is_answer,
+        read=lambda _cell: None,
+        is_written=False,
+        is_deciding=True,
+    )
+
 
 _MEMBER_FIELDS = (
     _build_field(
@@ -628,7 +671,7 @@ _MEMBER_FIELDS = (
         proof=cells.is_iban,
         write=locale_formatting.format_iban,
     ),
-    _build_field(
+    _build_deciding_field(
         "accepts_newsletter",
         N_("Accepts the newsletter"),
         OTHER,
@@ -641,9 +684,8 @@ _MEMBER_FIELDS = (
         keywords=("newsletter", "infolettre"),
         excluded_words=NEGATIVE_WORDS,
         choices=deciding_values.NEWSLETTER_CHOICES,
-        **_DECIDING,
     ),
-    _build_field(
+    _build_deciding_field(
         "unsubscribed",
         N_("Unsubscribed from the newsletter"),
         OTHER,
@@ -658,9 +700,8 @@ _MEMBER_FIELDS = (
         "blacklisted, email blacklisted, blocklisted, do not contact, unsubscribed from the newsletter",
         keywords=("desinscri", "desabonn", "unsubscri"),
         choices=deciding_values.UNSUBSCRIBED_CHOICES,
-        **_DECIDING,
     ),
-    _build_field(
+    _build_deciding_field(
         "refuses_email",
         N_("Wants no e-mail"),
         OTHER,
@@ -669,9 +710,8 @@ _MEMBER_FIELDS = (
         "refus e mail, refus email, refuse les e mails, refuse les emails, do not email, do not e mail, no email,"
         "wants no e mail",
         choices=deciding_values.NO_EMAIL_CHOICES,
-        **_DECIDING,
     ),
-    _build_field(
+    _build_deciding_field(
         "accepts_image",
         N_("Image rights"),
         OTHER,
@@ -683,9 +723,9 @@ _MEMBER_FIELDS = (
         ),
         excluded_words=(*NEGATIVE_WORDS, *_NOT_IMAGE_CONSENT_WORDS),
         choices=deciding_values.IMAGE_CHOICES,
-        **_DECIDING | {"column_shape": None},
+        column_shape=None,
     ),
-    _build_field(
+    _build_deciding_field(
         "deceased",
         N_("Deceased (yes, or the date)"),
         MEMBERSHIP,
@@ -693,7 +733,6 @@ _MEMBER_FIELDS = (
         "decede e le, est decede, annee de deces, dcd, deceased, is deceased, deceased date, date of death,"
         "death date, died, died on, verstorben, sterbedatum, decede oui ou la date, deceased yes or the date",
         choices=deciding_values.DECEASED_CHOICES,
-        **_DECIDING,
     ),
     _build_field("former_names", N_("Former names"), OTHER, "", read=cell_parsers.parse_name_list),
     _build_field("consents", N_("Consents given and withdrawn"), OTHER, "", read=parse_consent_cell),
@@ -863,38 +902,3 @@ MATCHED_FIELDS = (
 def get_base_field(key: str) -> MemberImportField:
     """Return the general field behind a contact or address key: ``contact.2.email`` gives the e-mail field."""
     return BY_KEY.get(key.rpartition(".")[2]) or BY_KEY[key]
-
-
-def get_export_header(key: str) -> str:
-    """Return the translated header under which a field is exported."""
-    return BY_KEY[key].label
-
-
-@document_language()
-def get_mail_merge_headers() -> tuple[str, str]:
-    """Return the headers of the two derived mail merge columns of exports, which are never imported."""
-    return _("Mail merge salutation"), _("Mail merge address")
-
-
-@document_language()
-def get_season_headers() -> tuple[str, str]:
-    """Return the headers under which exports name the season and say who is enrolled."""
-    return _("Season"), _("Enrolled for the season")
-
-
-@document_language()
-def get_dues_headers() -> tuple[str, str, str]:
-    """Return the headers under which the full export gives a due's price, and what was paid and settled of it."""
-    return _("Amount due"), _("Amount paid"), _("Settled before the import")
-
-
-@document_language()
-def get_price_headers() -> tuple[str, str]:
-    """Return the headers under which the full export gives the price of a member's rate, and of her activities."""
-    return _("Price of the rate"), _("Prices of the activities")
-
-
-@document_language()
-def format_extra_header(title: str) -> str:
-    """Return the header under which an extra field is exported."""
-    return _("Field: {title}", title=title)

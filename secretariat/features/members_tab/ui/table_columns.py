@@ -13,7 +13,8 @@ from typing import Any
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
-from secretariat.features.members.fields.importable_fields import BY_KEY, get_season_headers
+from secretariat.features.members.fields.export_headers import get_season_headers
+from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rules.extra_fields import (
     ExtraField,
