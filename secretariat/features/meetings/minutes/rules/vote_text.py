@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format_list
 from secretariat.core.text_normalization import capitalise_first, is_same_name
+from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.minutes.rules.election_text import (
     format_candidates_sentence,
 )
