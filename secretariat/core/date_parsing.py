@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import calendar
 import enum
 import re
 from collections.abc import Sequence
-from datetime import MAXYEAR, MINYEAR, date, datetime, time, timedelta
-from functools import lru_cache
+from datetime import date, time, timedelta
 
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
@@ -231,30 +230,6 @@ def check_not_far_future(day: date, today: date) -> None:
     """Raise ``InvalidDateError`` for a date more than two years ahead, which is probably a typo."""
     if day > add_months(today, 24):
         raise InvalidDateError(N_("{date} is more than two years away: check the year."), date=_format_date(day))
-
-
-def compute_end_datetime(day: date, starts: time, ends: time) -> datetime:
-    """Combine a date with an end time, using the next day if ``ends`` is not after ``starts``."""
-    return datetime.combine(day if ends > starts else day + timedelta(days=1), ends)
-
-
-def find_nearest_datetime(hour: time, near: datetime) -> datetime:
-    """Return the datetime with this time of day that is closest to ``near``; ``near`` if in the same minute."""
-    if (hour.hour, hour.minute) == (near.hour, near.minute):
-        return near
-    days = (near.date() + timedelta(days=step) for step in (0, 1, -1))
-    return min((datetime.combine(day, hour, near.tzinfo) for day in days), key=lambda candidate: abs(candidate - near))
-
-
-@lru_cache(maxsize=256)
-def add_months(date: date, n: int) -> date:
-    """Add ``n`` months (possibly negative) to a date, clamping the day to the end of the month.
-
-    The year is clamped to the range of ``datetime.date``.
-    """
-    years, month = divmod(date.month - 1 + n, 12)
-    year = min(max(date.year + years, MINYEAR), MAXYEAR)
-    return date.replace(year=year, month=month + 1, day=min(date.day, calendar.monthrange(year, month + 1)[1]))
 
 
 def _check_year(digits: str | None, require_year: bool, typed: str) -> None:

@@ -35,6 +35,8 @@ ENCRYPTION_UNAVAILABLE = N_(
     " Secrétariat with Python 3.11 to 3.14."
 )
 
+_keys: dict[bytes, EncryptionKey] = {}  # by identifier
+
 
 def is_encryption_available() -> bool:
     """Return whether SQLCipher is installed; it has no wheel for the newest Python."""
@@ -115,9 +117,6 @@ class EncryptionKey:
 def normalize_key_text(text: str) -> str:
     """Return the symbols of a key or of a part of it, whatever the case, separators and lookalike letters typed."""
     return re.sub(r"[\W_]", "", text).upper().translate(_LOOKALIKES)
-
-
-_keys: dict[bytes, EncryptionKey] = {}
 
 
 def register_key(key: EncryptionKey) -> None:

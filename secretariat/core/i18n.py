@@ -30,6 +30,9 @@ DOCUMENT_LANGUAGE = "fr"
 
 P = ParamSpec("P")
 T = TypeVar("T")
+W = TypeVar("W", bound="TextChoices")
+
+_BEFORE_NAME = re.compile(r"\b(de|le|que) {(\w+)}")
 
 _screen_language = DEFAULT_LANGUAGE
 # Each thread has its own value, so the window keeps its language while a worker writes a document.
@@ -52,9 +55,6 @@ class TextChoices(enum.StrEnum):
         member._value_ = value
         member.label = label
         return member
-
-
-W = TypeVar("W", bound=TextChoices)
 
 
 def get_choice_labels(choices: type[W]) -> dict[W, str]:
@@ -175,9 +175,6 @@ def pgettext(context: str, message: str, **values: object) -> str:
     return _fill_in(text, values) if values else text
 
 
-_BEFORE_NAME = re.compile(r"\b(de|le|que) {(\w+)}")
-
-
 @lru_cache(maxsize=4096)
 def _prepare_elisions(text: str) -> tuple[str, tuple[tuple[str, str], ...]]:
     """Rewrite « de {name} » as « {de_name} »; return the text and the ``(word, name)`` pairs found."""
@@ -219,7 +216,8 @@ def _folder() -> Path:
     return resource_path("locale")
 
 
-def _get_catalogue(code: str = "") -> _gettext.NullTranslations:
+def _get_catalogue(code: str | None = None) -> _gettext.NullTranslations:
+    """Return the catalogue of a language, by default the current one, loading it on first use."""
     code = code or get_language()
     catalogue = _catalogues.get(code)
     if catalogue is None:

@@ -1,29 +1,29 @@
-"""Validate and normalise company numbers, bank details, e-mail addresses and phone numbers."""
+"""Validate and normalise the identifiers of organisations and of bank accounts."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.postcode_lookup import Territory
-from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.core.text_normalization import collapse_spaces
 
-
-class InvalidIdentifierError(UserError):
-    """Raised for an invalid identifier, e-mail address or phone number."""
-
-
-_SEPARATORS = dict.fromkeys(map(ord, " \t\n.-/\u00a0\u202f\u2009\u2011\u2013()"))
+SEPARATOR_REMOVAL = dict.fromkeys(map(ord, " \t\n.-/\u00a0\u202f\u2009\u2011\u2013()"))  # for ``str.translate``
 _WRONG_KEY = N_("This number is not valid. Check each digit.")
-
 
 _LA_POSTE = "356000000"
 _DIGITS = bytes.maketrans(b"0123456789", bytes(range(10)))
 _DOUBLED = bytes.maketrans(b"0123456789", bytes((0, 2, 4, 6, 8, 1, 3, 5, 7, 9)))
 _TENS = bytes(range(0, 256, 10))
+
+# French and Monegasque accounts written in digits. Their national key (RIB) makes the account a multiple of 97,
+# so the two check digits after the country code are constant.
+_PLAIN_IBAN = re.compile(r"(?:FR76|MC58)\d{23}", re.ASCII)
+
+
+class InvalidIdentifierError(UserError):
+    """Raised for an invalid identifier, e-mail address or phone number."""
 
 
 def are_sirets(texts: Sequence[str]) -> bool:
@@ -86,7 +86,7 @@ def check_vat(text: str) -> str:
     from stdnum.eu import vat
     from stdnum.exceptions import ValidationError
 
-    number = text.translate(_SEPARATORS).upper()
+    number = text.translate(SEPARATOR_REMOVAL).upper()
     if not re.match(r"[A-Z]{2}", number):
         raise InvalidIdentifierError(N_("A VAT number begins with the country, for example FR11123456782."))
     if number.startswith("FR") and len(number) != 13:
@@ -106,7 +106,7 @@ def check_ape(text: str) -> str:
 
     Raises ``InvalidIdentifierError``.
     """
-    code = text.translate(_SEPARATORS).upper()
+    code = text.translate(SEPARATOR_REMOVAL).upper()
     if not re.fullmatch(r"\d{4}[A-Z]", code, re.ASCII):
         raise InvalidIdentifierError(N_("An APE code has four digits and a letter, for example 62.01Z."))
     return code
@@ -117,7 +117,7 @@ def check_rna(text: str) -> tuple[str, str | None]:
 
     Numbers with letters, used in Corsica and overseas, get a warning. Raises ``InvalidIdentifierError``.
     """
-    number = text.translate(_SEPARATORS).upper()
+    number = text.translate(SEPARATOR_REMOVAL).upper()
     if re.fullmatch(r"W\d{9}", number, re.ASCII):
         return number, None
     if re.fullmatch(r"W\d[0-9A-Z]{2}\d{6}", number, re.ASCII):
@@ -130,15 +130,10 @@ def check_ridet(text: str) -> str:
 
     Raises ``InvalidIdentifierError``.
     """
-    match = re.fullmatch(r"(?P<rid>\d{6,7})(?P<establishment>\d{3})", text.translate(_SEPARATORS), re.ASCII)
+    match = re.fullmatch(r"(?P<rid>\d{6,7})(?P<establishment>\d{3})", text.translate(SEPARATOR_REMOVAL), re.ASCII)
     if not match:
         raise InvalidIdentifierError(N_("A RIDET has six or seven digits, then three, for example 0 123 456.001."))
     return match["rid"].zfill(7) + match["establishment"]
-
-
-# French and Monegasque accounts written in digits. Their national key (RIB) makes the account a multiple of 97,
-# so the two check digits after the country code are constant.
-_PLAIN_IBAN = re.compile(r"(?:FR76|MC58)\d{23}", re.ASCII)
 
 
 def _is_plain_iban(number: str) -> bool:
@@ -157,7 +152,7 @@ def check_iban(text: str) -> str:
     """
     if _is_plain_iban(number := text.replace(" ", "")):
         return number
-    number = text.translate(_SEPARATORS).upper().removeprefix("IBAN").lstrip(":")
+    number = text.translate(SEPARATOR_REMOVAL).upper().removeprefix("IBAN").lstrip(":")
     return number if _is_plain_iban(number) else check_iban_fully(number)
 
 
@@ -186,165 +181,14 @@ def check_iban_fully(number: str) -> str:
 
 def check_bic(text: str) -> str:
     """Validate and normalise a BIC of 8 or 11 characters. Raises ``InvalidIdentifierError``."""
-    code = text.translate(_SEPARATORS).upper()
+    code = text.translate(SEPARATOR_REMOVAL).upper()
     if not re.fullmatch(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?", code, re.ASCII):
         raise InvalidIdentifierError(N_("A BIC has eight or eleven characters, for example PSSTFRPPXXX."))
     return code
 
 
-_PLAIN_LOCAL_PART = re.compile(r"[a-z0-9]+(?:[._+-][a-z0-9]+)*", re.ASCII | re.IGNORECASE)
-_MAX_PLAIN_ADDRESS_LENGTH = 64
-
-
-def check_email(text: str) -> str:
-    """Validate an e-mail address offline and return it with a lower-case domain.
-
-    Raises ``InvalidIdentifierError``.
-    """
-    address = text.strip()
-    local, at_sign, domain = address.partition("@")
-    if not has_ascii_local_part(address):
-        raise InvalidIdentifierError(
-            N_("An e-mail address has no accent before the @. Did you mean “{offer}”?"),
-            offer=f"{normalize(local)}@{domain}",
-        )
-
-    # A plain address needs only its domain checked, and domains are cached.
-    if at_sign and len(address) <= _MAX_PLAIN_ADDRESS_LENGTH and _PLAIN_LOCAL_PART.fullmatch(local):
-        normalized_domain = _normalize_domain(domain)
-        if normalized_domain:
-            return f"{local}@{normalized_domain}"
-    return check_email_fully(address)
-
-
-def has_ascii_local_part(address: str) -> bool:
-    """Return whether the part before the @ is ASCII, as mail programs require; domains can be encoded."""
-    return address.partition("@")[0].isascii()
-
-
-@lru_cache(maxsize=4_096)
-def _normalize_domain(domain: str) -> str:
-    """Return the normalised form of an e-mail domain, or an empty string if it is invalid."""
-    try:
-        return check_email_fully(f"a@{domain}").removeprefix("a@")
-    except InvalidIdentifierError:
-        return ""
-
-
-def check_email_fully(address: str) -> str:
-    """Validate an e-mail address, as the slow path of ``check_email``. Raises ``InvalidIdentifierError``."""
-    from email_validator import EmailNotValidError, validate_email
-
-    if "@" not in address:
-        raise InvalidIdentifierError(N_("An e-mail address contains an @, for example name@example.fr."))
-    try:
-        return validate_email(address, check_deliverability=False).normalized
-    except EmailNotValidError:
-        raise InvalidIdentifierError(N_("“{text}” is not a valid e-mail address. Check it."), text=address) from None
-
-
-# Ten-digit numbers of metropolitan France; similar overseas numbers take the slow path.
-_PLAIN_PHONE = re.compile(r"0(?:[13]\d\d|2[1-57-9]\d|4[1-9]\d|5[1-8]\d|6[0-24-8][0-8]|7[4-8]\d)\d{6}", re.ASCII)
-_OVERSEAS = {
-    "0262": "RE",
-    "0263": "RE",
-    "0692": "RE",
-    "0693": "RE",
-    "0590": "GP",
-    "0690": "GP",
-    "0691": "GP",
-    "0594": "GF",
-    "0694": "GF",
-    "0596": "MQ",
-    "0696": "MQ",
-    "0697": "MQ",
-    "0269": "YT",
-    "0639": "YT",
-    "0508": "PM",
-}
-_OVERSEAS_OF_POSTCODE = {"975": "PM", "986": "WF", "987": "PF", "988": "NC"}
-# Numbers that the regulator keeps for works of fiction; examples and demonstrations use them.
-_FICTION = re.compile(r"0(?:19900|26191|35301|46571|53649|63998)\d{4}", re.ASCII)
-
-
-def parse_mainland_phone(text: str) -> str:
-    """Convert a ten-digit mainland French number to E.164; return an empty string for any other text."""
-    digits = text.replace(" ", "")
-    return f"+33{digits[1:]}" if _PLAIN_PHONE.fullmatch(digits) else ""
-
-
-def check_phone(text: str, territory: Territory = "metropole", postcode: str = "") -> str:
-    """Validate a phone number and return it in E.164 form, e.g. ``+33549000000``.
-
-    Six digits are read as New Caledonian if the territory or postcode (988…) indicates it. Foreign numbers start with +
-    or 00. Raises ``InvalidIdentifierError``.
-    """
-    if plain := parse_mainland_phone(text):
-        return plain
-    digits = text.translate(_SEPARATORS)
-    if _PLAIN_PHONE.fullmatch(digits) and "(" not in text:
-        return "+33" + digits[1:]
-
-    # Keep the trunk prefix in « (0)5 49… », but drop it in « +33 (0)5 49… ».
-    spelled = digits if text.lstrip().startswith("(0)") else text.replace("(0)", "").translate(_SEPARATORS)
-    number = re.sub(r"^(\+33|0033)0", r"\1", spelled)
-    if number.startswith("00"):
-        number = "+" + number[2:]
-
-    national = "0" + number[3:] if number.startswith("+33") else number
-    if _PLAIN_PHONE.fullmatch(national) or _FICTION.fullmatch(national):
-        return "+33" + national[1:]
-    return check_phone_fully(national, territory, postcode)
-
-
-def check_phone_fully(number: str, territory: Territory = "metropole", postcode: str = "") -> str:
-    """Validate a phone number without separators, as the slow path of ``check_phone``.
-
-    Raises ``InvalidIdentifierError``.
-    """
-    import phonenumbers
-
-    region = _guess_phone_region(number, territory, postcode)
-    if region == "PM" and number.startswith("0508"):
-        number = number[4:]
-
-    try:
-        parsed = phonenumbers.parse(number, region)
-    except phonenumbers.NumberParseException:
-        parsed = None
-
-    # Reject extensions, which E.164 would drop silently.
-    if parsed is None or parsed.extension or not phonenumbers.is_valid_number(parsed):
-        raise _build_phone_error(number, region)
-    return str(phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164))
-
-
-def _guess_phone_region(number: str, territory: Territory, postcode: str) -> str:
-    if len(number) == 10 and number.startswith("0"):
-        return _OVERSEAS.get(number[:4], "FR")
-    if number.startswith("+"):
-        return "FR"
-    home = "NC" if territory == "caledonie" else "FR"
-    return _OVERSEAS_OF_POSTCODE.get(postcode[:3], home)
-
-
-def _build_phone_error(number: str, region: str) -> InvalidIdentifierError:
-    digit_count = sum(character.isdigit() for character in number)
-    if region == "NC":
-        return InvalidIdentifierError(
-            N_("This telephone number is not valid ({count} digits entered). Enter six digits, for example 26.12.34."),
-            count=digit_count,
-        )
-    if digit_count > 9 and any(map(str.isalpha, number)):
-        return InvalidIdentifierError(N_("Enter only the ten digits. Put any details in the notes."))
-    return InvalidIdentifierError(
-        N_("This telephone number is not valid ({count} digits entered). Enter ten digits, or + and the country code."),
-        count=digit_count,
-    )
-
-
 def _parse_digits(text: str, length: int, wrong_length: str) -> str:
-    digits = text.translate(_SEPARATORS)
+    digits = text.translate(SEPARATOR_REMOVAL)
     if re.fullmatch(r"\d([.,]\d+)?E\+?\d+", text.strip(), re.IGNORECASE):
         message = N_(
             "The spreadsheet shortened this number to “{text}”. Format its column as “Text”, then enter it again."
@@ -360,20 +204,3 @@ def _parse_digits(text: str, length: int, wrong_length: str) -> str:
     if not int(digits):
         raise InvalidIdentifierError(_WRONG_KEY)
     return digits
-
-
-_WEB_LINK = re.compile(r"https?://[\w-]+(\.[\w-]+)+(:\d+)?([/?#][^\s<>\"]*)?", re.IGNORECASE)
-_MAX_LINK_LENGTH = 250  # beyond this, the QR code of a letter is too dense to scan
-
-
-def check_web_link(text: str) -> str:
-    """Return the address of a web page, with ``https://`` if it was left out. Raises ``UserError`` if it is not one."""
-    link = text.strip()
-    if "://" not in link:
-        link = f"https://{link}"
-
-    if not _WEB_LINK.fullmatch(link):
-        raise UserError(N_("This is not the address of a web page. Copy it from your browser’s address bar."))
-    if len(link) > _MAX_LINK_LENGTH:
-        raise UserError(N_("This link is too long for a QR code. Use the short link that your form offers."))
-    return link

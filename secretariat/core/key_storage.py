@@ -1,7 +1,8 @@
 """Keep the keys of protected associations on this computer, in one small file per key identifier (decision 073).
 
 An entry may hold the key wrapped by the user's password (``salt`` and ``wrapped``), say that the system keyring has it
-too (``is_remembered``), and hold it encrypted with the key that replaced it (``under_newer_key``).
+too (``is_remembered``), and hold it encrypted with the key that replaced it (``under_newer_key``). It also names the
+``association`` that uses the key, and says whether the older copies were converted to it (``was_opened``).
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ import logging
 import os
 import unicodedata
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.encryption import (
@@ -30,6 +31,10 @@ from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_
 from secretariat.core.user_dirs import keys_folder
 
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+    from keyring.backend import KeyringBackend
+
 logger = logging.getLogger(__name__)
 
 
@@ -44,15 +49,19 @@ _Entry = dict[str, Any]
 
 
 class _Holder(NamedTuple):
-    """Name a key that is stored under a password, with its entry."""
+    """Name a key that is stored under a password, with its entry. The entry is empty if no password opens the key."""
 
     identifier: bytes
     entry: _Entry
 
+    @property
+    def has_password(self) -> bool:
+        return bool(self.entry)
+
 
 def has_password(identifier: bytes) -> bool:
     """Return whether a password of this computer opens a key, directly or through a newer key."""
-    return bool(_find_holder(identifier).entry)
+    return _find_holder(identifier).has_password
 
 
 def save_key(key: EncryptionKey, password: str, *, replaces: EncryptionKey | None = None) -> None:
@@ -81,7 +90,7 @@ def unlock_with_password(identifier: bytes, password: str) -> None:
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
     holder = _find_holder(identifier)
-    keys = _unwrap_keys(AESGCM(_derive(password, holder.entry["salt"]))) if holder.entry else {}
+    keys = _unwrap_keys(AESGCM(_derive(password, holder.entry["salt"]))) if holder.has_password else {}
     if holder.identifier not in keys:
         raise UserError(N_("Incorrect password. Check the Caps Lock key, then try again."))
 
@@ -165,7 +174,7 @@ def set_key_remembered(key: EncryptionKey, is_remembered: bool) -> None:
     _update_entry(holder, is_remembered=True)
 
 
-def find_keyring() -> Any:
+def find_keyring() -> KeyringBackend:
     """Return the system's keyring. Raises ``UserError`` if there is none, or only one that writes a plain file."""
     import keyring
 
@@ -209,7 +218,7 @@ def mark_conversion_done(identifier: bytes) -> None:
     _update_entry(identifier, was_opened=True)
 
 
-def _unwrap_keys(cipher: Any) -> dict[bytes, EncryptionKey]:
+def _unwrap_keys(cipher: AESGCM) -> dict[bytes, EncryptionKey]:
     """Return, by identifier, the stored keys that the cipher of a password opens."""
     from cryptography.exceptions import InvalidTag
 
@@ -231,18 +240,19 @@ def _derive(password: str, salt: str) -> bytes:
 def _find_holder(identifier: bytes) -> _Holder:
     """Return the key, itself or a newer one, whose password opens a key; the entry is empty if there is none."""
     entries = _read_entries()
-    holder = identifier
-    while entry := entries.pop(holder, None):
+    holder: bytes | None = identifier
+    while holder is not None and (entry := entries.pop(holder, None)):
         if "wrapped" in entry and "salt" in entry:
             return _Holder(holder, entry)
         holder = _get_newer_identifier(entry)
     return _Holder(identifier, {})
 
 
-def _get_newer_identifier(entry: _Entry) -> bytes:
+def _get_newer_identifier(entry: _Entry) -> bytes | None:
+    """Return the identifier of the key that replaced an entry's, or None."""
     with suppress(ValueError):
-        return bytes.fromhex(entry.get("under_newer_key", ""))[:IDENTIFIER_SIZE]
-    return b""
+        return bytes.fromhex(entry.get("under_newer_key", ""))[:IDENTIFIER_SIZE] or None
+    return None
 
 
 def _read_entries() -> dict[bytes, _Entry]:

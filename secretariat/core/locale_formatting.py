@@ -133,6 +133,7 @@ def format_month_year(date: date) -> str:
 
 @lru_cache
 def _translate_names(message: str, _language: str) -> tuple[str, ...]:
+    """Translate a list of names into the current language; ``_language`` only keys the cache."""
     return tuple(_(message).split())
 
 

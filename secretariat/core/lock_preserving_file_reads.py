@@ -145,4 +145,4 @@ def _iter_file_chunks(file: Path, progress: Progress | None, max_bytes: int) -> 
             yield chunk
             max_bytes -= len(chunk)
             if progress is not None:
-                progress.update(0, 0)
+                progress.update(0, 0)  # only to let the user cancel

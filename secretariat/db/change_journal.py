@@ -242,7 +242,7 @@ def _load_latest_times(session: Session, table: str, ids: Collection[int], *oper
 
 
 def load_journal_history(
-    session: Session, *, table: str = "", row_id: int = 0, limit: int = 50, before_id: int = 0
+    session: Session, *, table: str = "", row_id: int | None = None, limit: int = 50, before_id: int | None = None
 ) -> list[HistoryRow]:
     """Load the latest journal entries, newest first, except unlabelled automatic ones.
 

@@ -216,14 +216,14 @@ def _check_libraries(_state: dict[str, Any]) -> str:
     import msal  # type: ignore[import-untyped]
     import psycopg
 
+    from secretariat.core.email_validation import check_email_fully
     from secretariat.core.identifier_validation import (
         InvalidIdentifierError,
-        check_email_fully,
         check_iban_fully,
-        check_phone_fully,
         check_siret_fully,
         check_vat,
     )
+    from secretariat.core.phone_validation import check_phone_fully
     from secretariat.core.working_days import compute_public_holidays
     from secretariat.net.https_session import create_https_session
     from secretariat.net.tls import create_tls_context

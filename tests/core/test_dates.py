@@ -10,13 +10,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.date_parsing import (
     FIRST_DAY,
     LAST_DAY,
     DateTense,
     InvalidDateError,
     InvalidTimeError,
-    add_months,
     find_year_errors,
     parse_date,
     parse_time,

@@ -11,14 +11,10 @@ from email_validator import validate_email
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from secretariat.core import identifier_validation
-from secretariat.core.identifier_validation import (
-    InvalidIdentifierError,
-    check_email,
-    check_email_fully,
-    check_phone,
-    check_phone_fully,
-)
+from secretariat.core import phone_validation
+from secretariat.core.email_validation import check_email, check_email_fully
+from secretariat.core.identifier_validation import InvalidIdentifierError
+from secretariat.core.phone_validation import check_phone, check_phone_fully
 from secretariat.core.postcode_lookup import Territory
 
 pytestmark = pytest.mark.quick
@@ -114,7 +110,7 @@ def test_a_french_number_is_kept_in_its_international_form(typed: str) -> None:
 
 
 @settings(max_examples=600)
-@given(st.from_regex(identifier_validation._PLAIN_PHONE, fullmatch=True))
+@given(st.from_regex(phone_validation._PLAIN_PHONE, fullmatch=True))
 def test_plain_numbers_are_valid_for_the_library(number: str) -> None:
     parsed = phonenumbers.parse(number, "FR")
     assert phonenumbers.is_valid_number(parsed)
@@ -123,8 +119,8 @@ def test_plain_numbers_are_valid_for_the_library(number: str) -> None:
 
 
 def test_fast_phone_pattern_matches_no_overseas_number() -> None:
-    for prefix in identifier_validation._OVERSEAS:
-        assert not identifier_validation._PLAIN_PHONE.fullmatch(prefix + "123456")
+    for prefix in phone_validation._OVERSEAS:
+        assert not phone_validation._PLAIN_PHONE.fullmatch(prefix + "123456")
 
 
 @pytest.mark.parametrize(

@@ -9,23 +9,17 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import UNCHANGED, Unchanged, with_optional_fields
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import (
-    check_bic,
-    check_email,
-    check_iban,
-    check_phone,
-    check_ridet,
-    check_rna,
-    check_siret,
-    check_web_link,
-)
+from secretariat.core.identifier_validation import check_bic, check_iban, check_ridet, check_rna, check_siret
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
+from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import check_postcode
+from secretariat.core.web_link_validation import check_web_link
 from secretariat.features.association.rules import (
     PARAMETERS_BY_NAME,
     MeetingKind,

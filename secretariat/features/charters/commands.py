@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, fields
 from datetime import date
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email
 from secretariat.features.charters.rules import LONGEST_TEXT, CharterKind, SigningMethod
 
 _LONGEST_TITLE = 200

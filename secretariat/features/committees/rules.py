@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize

@@ -8,7 +8,7 @@ from itertools import groupby
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import (

@@ -6,10 +6,11 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email, check_rna
+from secretariat.core.identifier_validation import check_rna
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.gifts.rows import DonorDetails

@@ -11,7 +11,7 @@ from fractions import Fraction
 from itertools import pairwise
 from typing import NamedTuple
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import EUR, Currency, round_half_up
 from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears

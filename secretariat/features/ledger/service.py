@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _, document_language, for_document, for_screen

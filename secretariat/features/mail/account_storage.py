@@ -18,8 +18,9 @@ from sqlalchemy import insert, inspect, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.credentials import forget_password, save_password
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
+from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
 from secretariat.db.store import Store

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.date_arithmetic import compute_end_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from datetime import date, timedelta
 
-from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import DateTense, InvalidDateError, parse_date
 from secretariat.core.i18n import N_
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,

@@ -9,8 +9,9 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
-from secretariat.core.identifier_validation import check_email, check_phone
+from secretariat.core.phone_validation import check_phone
 from secretariat.core.text_normalization import normalize, split_words
 from secretariat.features.association.queries import load_territory
 from secretariat.features.member_import.club_columns import ColumnRole

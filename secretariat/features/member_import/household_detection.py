@@ -8,7 +8,7 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 

@@ -6,7 +6,8 @@ from datetime import date
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.identifier_validation import check_siret, parse_mainland_phone
+from secretariat.core.identifier_validation import check_siret
+from secretariat.core.phone_validation import parse_mainland_phone
 from secretariat.core.postcode_lookup import Territory, normalize_town_name
 from secretariat.features.member_import.address_parsing import (
     FRENCH_COUNTRY_CODES,

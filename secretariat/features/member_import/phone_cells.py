@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.identifier_validation import check_phone
+from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import Territory
 from secretariat.features.member_import.address_parsing import (
     FRENCH_COUNTRY_CODES,

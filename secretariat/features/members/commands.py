@@ -11,18 +11,12 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.field_copying import UNCHANGED, Unchanged, with_optional_fields
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import (
-    check_ape,
-    check_email,
-    check_iban,
-    check_phone,
-    check_ridet,
-    check_siret,
-    check_vat,
-)
+from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret, check_vat
+from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.association.rules import Territory

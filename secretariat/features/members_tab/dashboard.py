@@ -9,7 +9,7 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import MembersRoute
 from secretariat.features.members.rows import DuplicatePairRow

@@ -16,7 +16,7 @@ from functools import partial
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date

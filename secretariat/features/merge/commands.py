@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

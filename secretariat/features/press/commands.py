@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, time
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email
 from secretariat.features.press.rules import ContactKind, clean_web_address
 
 MAX_RELEASE_TEXT_LENGTH = 10_000

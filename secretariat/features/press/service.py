@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_phone
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.phone_validation import check_phone
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_association_detail, load_time_zone
 from secretariat.features.mail.models import Mailing

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email
 from secretariat.features.privacy.rules.data_rights import MAX_RETENTION_YEARS, DataSubjectRight, RetentionCategory
 
 

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.date_arithmetic import compute_end_datetime
 from secretariat.features.association.queries import load_time_zone, load_year_starting_in
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod
 from secretariat.features.committees.models import Committee

@@ -10,7 +10,8 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCalendarWidget, QFrame, QLineEdit, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing import FIRST_DAY, LAST_DAY, DateTense, add_months, clamp_date, parse_date, parse_time
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import FIRST_DAY, LAST_DAY, DateTense, clamp_date, parse_date, parse_time
 from secretariat.core.i18n import _, get_language
 from secretariat.ui import theme
 from secretariat.ui.icons import FieldIcon

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.date_parsing import find_nearest_datetime
+from secretariat.core.date_arithmetic import find_nearest_datetime
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     expand_fact_references,

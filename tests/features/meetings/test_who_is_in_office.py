@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import answering

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.working_days import previous_working_day
 from secretariat.features.association.rules.enums import MembershipYearKind, NoticeMode, Territory
 

@@ -7,21 +7,15 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core import locale_formatting
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.identifier_validation import (
-    check_bic,
-    check_email,
-    check_iban,
-    check_phone,
-    check_ridet,
-    check_rna,
-    check_siret,
-    check_web_link,
-)
+from secretariat.core.identifier_validation import check_bic, check_iban, check_ridet, check_rna, check_siret
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement, list_departements
 from secretariat.core.roles import Permission
 from secretariat.core.routes import DeleteDemonstrationRoute
+from secretariat.core.web_link_validation import check_web_link
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 

@@ -7,20 +7,14 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.features.association.queries import load_statute_rows
 from secretariat.features.association.rows import StatuteRow
 from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
 from secretariat.features.committees.mandate_warnings import build_committee_warnings, get_payer_id
 from secretariat.features.committees.queries.mandates import load_committee_rows, load_mandate_rows, select_seats
-from secretariat.features.committees.rows import (
-    CommitteeDetail,
-    MandateRow,
-)
-from secretariat.features.committees.rules import (
-    GOVERNING_KINDS,
-    CommitteeKind,
-)
+from secretariat.features.committees.rows import CommitteeDetail, MandateRow
+from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.members.queries.company_groups import load_company_groups
 

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.field_copying import copy_fields
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.committees.models import Mandate

@@ -4,7 +4,8 @@ import re
 from dataclasses import replace
 from datetime import date
 
-from secretariat.core.date_parsing import DateTense, add_months, parse_date
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import ROUND_DOWN, Decimal
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules.settlement import Charge, DuesOrigin
 from secretariat.features.ledger.rules.kinds import ZERO

@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.dues.rules.reductions import apply_discount
 from secretariat.features.dues.rules.settlement import Prorata

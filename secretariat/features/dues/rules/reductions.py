@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_percent
 from secretariat.features.ledger.rules.kinds import ZERO

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.statement_cache import find_record_by

@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money

@@ -9,7 +9,8 @@ from decimal import Decimal
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.date_parsing import DateTense, add_months
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.features.dues.commands import Cheque

@@ -6,10 +6,11 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
+from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.features.events.rules.events import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours
 from secretariat.features.events.rules.repetition import Frequency, list_series_dates

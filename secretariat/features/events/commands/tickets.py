@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers

@@ -10,7 +10,7 @@ from enum import StrEnum
 from itertools import count, pairwise, takewhile
 from statistics import median_high
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date, format_weekday

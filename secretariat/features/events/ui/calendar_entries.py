@@ -10,7 +10,7 @@ from itertools import pairwise
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import MembershipPeriod

@@ -24,7 +24,8 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QToolTip, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing import add_months, clamp_date
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import clamp_date
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.events.ui.calendar_entries import group_entries_by_date, shorten_similar_titles

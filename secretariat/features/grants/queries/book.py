@@ -13,7 +13,7 @@ from typing import NamedTuple
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.money import round_half_up
 from secretariat.db.column_types import Cents
 from secretariat.features.association.rules.financial_years import FinancialYear

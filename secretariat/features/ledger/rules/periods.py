@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.working_days import next_working_day
 from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears
 

@@ -94,7 +94,7 @@ def _choose_bounce_detection(arguments: Namespace) -> BounceDetection:
 
 def _build_account(context: CommandContext, arguments: Namespace) -> MailAccount:
     """Build the account that the arguments describe, or print how to get what is missing and raise ``UserError``."""
-    from secretariat.core.identifier_validation import check_email
+    from secretariat.core.email_validation import check_email
     from secretariat.features.mail import account_advice, account_discovery, accounts
 
     address = arguments.address

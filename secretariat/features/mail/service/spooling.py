@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
+from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.progress import Progress
 from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob_pieces
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE

@@ -12,9 +12,9 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from shiboken6 import delete
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.progress import Progress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.account_advice import (

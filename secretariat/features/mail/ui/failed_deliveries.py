@@ -11,9 +11,9 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QSizePolicy, QWidget
 
 from secretariat.application import Application
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.mail.rows import MessageRow, format_shortened_names

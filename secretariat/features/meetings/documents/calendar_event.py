@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
-from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.date_arithmetic import compute_end_datetime
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import MeetingState

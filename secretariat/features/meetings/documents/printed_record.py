@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import time
 
-from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.date_arithmetic import compute_end_datetime
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import N_, Reason
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_member_kind

@@ -7,9 +7,10 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import are_ibans, are_sirets, check_email, check_iban, check_siret
+from secretariat.core.identifier_validation import are_ibans, are_sirets, check_iban, check_siret
 from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.members.commands import LARGEST_HEADCOUNT

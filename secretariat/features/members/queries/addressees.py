@@ -13,9 +13,9 @@ from typing import Any, NamedTuple
 from sqlalchemy import Select, and_, or_, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.email_validation import has_ascii_local_part
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.identifier_validation import has_ascii_local_part
 from secretariat.core.postal_addresses import (
     PostalAddress,
     find_address_error,

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 
 AGE_OF_MAJORITY = 18  # Code civil, article 414
 

@@ -9,9 +9,9 @@ from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.date_parsing import DateTense
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _
-from secretariat.core.identifier_validation import check_email
 from secretariat.features.members.commands import AddContact, EditContact, NewContact
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.members import ROLE_LABELS, ContactRoleKind

@@ -11,14 +11,9 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.identifier_validation import (
-    check_ape,
-    check_email,
-    check_iban,
-    check_ridet,
-    check_siret,
-)
+from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces

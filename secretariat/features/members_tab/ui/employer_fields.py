@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from secretariat.core.date_parsing import DateTense
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import N_, _
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.locale_formatting import join_details
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit

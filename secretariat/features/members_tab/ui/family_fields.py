@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QLineEdit
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.commands import EditMember

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import N_, TextChoices
 
 

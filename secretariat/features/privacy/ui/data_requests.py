@@ -10,8 +10,8 @@ from PySide6.QtCore import QSize, Qt
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _, get_choice_labels
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from sqlalchemy import select
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import alias

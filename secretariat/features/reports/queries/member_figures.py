@@ -7,7 +7,7 @@ from datetime import date
 
 from sqlalchemy import select
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import is_due_active

@@ -12,7 +12,7 @@ from datetime import UTC, date, datetime, time
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, for_document
 from secretariat.features.association.queries import (

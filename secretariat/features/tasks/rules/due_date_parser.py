@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import DateTense, InvalidDateError, parse_date
 from secretariat.core.working_days import is_working_day
 
 _WEEKDAY = r"(?:lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|(?:mon|tues|wednes|thurs|fri|satur|sun)day)"

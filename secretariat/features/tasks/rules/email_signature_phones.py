@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 
-from secretariat.core.identifier_validation import InvalidIdentifierError, check_phone
+from secretariat.core.identifier_validation import InvalidIdentifierError
+from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import Territory
 
 _SIGNATURE_LINES = 12  # number of final lines searched, quoted text excluded

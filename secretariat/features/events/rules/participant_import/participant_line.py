@@ -9,9 +9,9 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.identifier_validation import check_email
 from secretariat.core.name_recognition import is_civility
 from secretariat.core.text_normalization import collapse_spaces, split_words, tidy_name_case
 from secretariat.core.total_row_detection import is_total_label

@@ -9,8 +9,9 @@ from PySide6.QtCore import QModelIndex, QPoint, QTimer, Signal
 from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QFrame
 
+from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
+from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.name_matching import NameChoice, NameMatches
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import add_months
+from secretariat.core.date_arithmetic import add_months
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import (

@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
-from secretariat.core.date_parsing import DateTense, add_months
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
 from secretariat.core.roles import Permission

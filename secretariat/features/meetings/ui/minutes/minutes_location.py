@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.core.date_parsing import find_nearest_datetime
+from secretariat.core.date_arithmetic import find_nearest_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import name_key

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from secretariat.core.date_parsing import DateTense, add_months
+from secretariat.core.date_arithmetic import add_months
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.features.meetings.rows import MeetingDetail

@@ -11,9 +11,9 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.identifier_validation import check_phone
 from secretariat.core.locale_formatting import format_phone
 from secretariat.core.name_matching import NameChoice
+from secretariat.core.phone_validation import check_phone
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
 from secretariat.ui.widgets.date_time_fields import DateEdit
