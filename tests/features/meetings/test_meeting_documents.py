@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
-from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
+from secretariat.features.meetings.minutes.service.printing import NoSuchResolutionError
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.proxies.commands import RecordProxy

@@ -32,8 +32,8 @@ NEEDS_COLLEGES_MESSAGE = N_("Votes are weighted by college. Enter the votes of e
 
 
 def load_electorate_at(session: Session, meeting: Meeting, at: datetime) -> Electorate:
-    moment = load_attendance_at(session, meeting, AssemblyPart.ORDINARY, at, meeting.held_on, from_list=True)
-    return load_electorate(session, meeting, moment)
+    attendance = load_attendance_at(session, meeting, AssemblyPart.ORDINARY, at, meeting.held_on, from_list=True)
+    return load_electorate(session, meeting, attendance)
 
 
 def load_list_rules(session: Session, meeting: Meeting, election: Election, voters: Electorate) -> CountingRules:
@@ -54,7 +54,7 @@ def check_against_attendance(session: Session, meeting: Meeting, count: int, at:
         if row.presence is AttendanceStatus.PRESENT and row.party_id not in voters.channels:
             present += row.votes
 
-    if 0 < present < count:
+    if 0 < present < count:  # With nobody recorded as present, there is nothing to check against.
         raise InconsistentCountsError(
             N_(
                 "You entered {count} votes, but those present have only {present}. Correct the figures or the"

@@ -24,7 +24,7 @@ from secretariat.features.meetings.finished_minutes.queries.last_version import 
 from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.models.proxies import Proxy
-from secretariat.features.meetings.offices.queries import load_election_statements
+from secretariat.features.meetings.offices.statements import load_election_statements
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.queries.meetings import (
     has_short_minutes,

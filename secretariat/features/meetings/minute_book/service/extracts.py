@@ -14,7 +14,7 @@ from secretariat.features.meetings.minute_book.queries.quoted_text import load_q
 from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.minutes.rules.signing_line import format_signing_line
-from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
+from secretariat.features.meetings.minutes.service.printing import NoSuchResolutionError
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft

@@ -40,7 +40,7 @@ from secretariat.features.meetings.models.voting import (
     Resolution,
 )
 from secretariat.features.meetings.offices.count_checks import find_count_problem
-from secretariat.features.meetings.offices.queries import (
+from secretariat.features.meetings.offices.statements import (
     build_election_key,
     load_departures,
     load_remarks,

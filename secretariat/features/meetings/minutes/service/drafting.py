@@ -7,26 +7,25 @@ from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.minutes.commands import AddAnnex
-from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting, place_fact
+from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     convert_to_linked_minutes,
     has_references,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
-from secretariat.features.meetings.models.meetings import Annex, Meeting
-from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition, build_entry_key
-from secretariat.features.meetings.service_base import MeetingsServiceBase
+from secretariat.features.meetings.minutes.service.service_base import MinutesServiceBase
+from secretariat.features.meetings.models.meetings import Annex
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 
 
 class DuplicateAnnexError(UserError):
     """Raised when the same file is attached to the minutes twice."""
 
 
-class MinutesTextActions(MeetingsServiceBase):
+class MinutesTextActions(MinutesServiceBase):
     """Edit the minutes' text and annexes. Methods raise ``MinutesLockedError`` once the minutes are finished."""
 
     def save_text(self, meeting_id: int, before: str | None, text: str) -> None:
@@ -90,12 +89,3 @@ class MinutesTextActions(MeetingsServiceBase):
             unit.label(N_("Annex “{title}” removed"), title=annex.title)
             unit.delete(annex)
             self._touch_minutes(unit, meeting)
-
-    def _touch_minutes(
-        self, unit: WriteUnit, meeting: Meeting, key: str = "", spot: MinutesPosition | None = None
-    ) -> None:
-        """Mark a correction as a change of the minutes, and place a new fact at ``spot``. Call it last."""
-        minutes = get_or_create_minutes(unit, meeting)
-        if spot is not None:
-            place_fact(unit, meeting, key, spot, self._today(unit))
-        unit.touch(minutes)

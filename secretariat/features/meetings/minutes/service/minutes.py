@@ -1,58 +1,39 @@
-"""Generate, check and correct a meeting's minutes, and print the related documents."""
+"""Define the service through which a meeting's minutes are loaded, checked and corrected."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, Reason, _, document_language
-from secretariat.core.progress import Progress
+from secretariat.core.i18n import Reason
 from secretariat.core.text_normalization import build_full_text_key
-from secretariat.db.unit_of_work import ReadUnit
-from secretariat.features.meetings.minutes.documents.attendance_sheet import build_attendance_sheet
-from secretariat.features.meetings.minutes.documents.ballot_papers import (
-    build_election_ballots,
-    build_resolution_ballots,
-)
-from secretariat.features.meetings.minutes.documents.decisions_list import build_decisions_listing
-from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
-from secretariat.features.meetings.minutes.queries.ballot_choices import load_ballot_choices
 from secretariat.features.meetings.minutes.queries.checks import load_minutes_checks
 from secretariat.features.meetings.minutes.queries.editor_data import load_minutes_page
-from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
-from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.features.meetings.minutes.queries.searchable_texts import iter_meeting_texts
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, find_missing_content
-from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts, ResolutionFact
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service.convocation_corrections import ConvocationCorrectionActions
+from secretariat.features.meetings.minutes.service.drafting import MinutesTextActions
+from secretariat.features.meetings.minutes.service.opening_corrections import OpeningCorrectionActions
+from secretariat.features.meetings.minutes.service.printing import MeetingPrintingActions
 from secretariat.features.meetings.minutes.service.proceedings_corrections import ProceedingsCorrectionActions
+from secretariat.features.meetings.minutes.service.recounts import RecountActions
+from secretariat.features.meetings.minutes.service.topics import MinutesTopicActions
 from secretariat.features.meetings.minutes.service.typing_up import TypedUpActions
-from secretariat.features.meetings.minutes.service.vote_corrections import RecountActions, VoteCorrectionActions
+from secretariat.features.meetings.minutes.service.vote_corrections import VoteCorrectionActions
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.models.voting import Election
-from secretariat.features.meetings.pdf.printed_ballots import write_ballots_pdf
-from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
-from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
-from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.attendance_sheet import AttendanceSheetContent, write_attendance_sheet
-from secretariat.pdf.printed_list import write_listing
-
-_TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
-
-
-class NoSuchResolutionError(UserError):
-    """Raised when a meeting has no resolution with a given number."""
 
 
 class MinutesService(
-    ProceedingsCorrectionActions, VoteCorrectionActions, RecountActions, TypedUpActions, ConvocationCorrectionActions
+    MinutesTextActions,
+    MinutesTopicActions,
+    ConvocationCorrectionActions,
+    OpeningCorrectionActions,
+    ProceedingsCorrectionActions,
+    VoteCorrectionActions,
+    RecountActions,
+    TypedUpActions,
+    MeetingPrintingActions,
 ):
-    """Load minutes and print a meeting's documents. The editing actions come from the base classes."""
+    """Load and check minutes. The actions that edit and print come from the base classes."""
 
     def load_search_texts(self) -> dict[int, str]:
         """Load, by meeting id, the normalised search text of its minutes, items, resolutions and decisions."""
@@ -84,101 +65,3 @@ class MinutesService(
         with self._store.read() as unit:
             body = self._load_detail(unit, meeting_id).minutes.body
             return find_missing_content(self._load_facts(unit, meeting_id), body)
-
-    def attendance_sheet(self, meeting_id: int) -> AttendanceSheetContent:
-        """Load a meeting's attendance sheet: blank for signing, or filled in once it was held (AG-32)."""
-        with self._store.read() as unit:
-            meeting = unit.get(Meeting, meeting_id)
-            today = self._today(unit)
-            detail = live_meeting_queries.load_live_meeting_detail(
-                unit.session, meeting, now=self._store.clock.now(), today=today
-            )
-            draft = load_minutes_draft(unit.session, meeting, today)
-            timeline = AttendanceTimeline(detail, ParticipantNames(unit.session, detail))
-            return build_attendance_sheet(draft, detail, self._load_facts(unit, meeting_id), timeline)
-
-    @document_language()
-    def print_attendance_sheet(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
-        """Print a meeting's attendance sheet and return the number of pages."""
-        return write_attendance_sheet(target, self.attendance_sheet(meeting_id), progress=progress)
-
-    @document_language()
-    def print_decisions(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
-        """Print a meeting's list of decisions (CA-7) and return the number of pages."""
-        draft, facts = self._load_draft_and_facts(meeting_id)
-        return write_listing(target, build_decisions_listing(draft, facts), progress=progress)
-
-    @document_language()
-    def print_resolution_ballots(
-        self, meeting_id: int, target: Target, numbers: Sequence[int] = (), progress: Progress | None = None
-    ) -> int:
-        """Print one ballot per voter for the given resolutions, or all undecided ones; return the page count.
-
-        Raises ``NoSuchResolutionError`` for an unknown number.
-        """
-        draft, facts = self._load_draft_and_facts(meeting_id)
-        resolutions = select_resolutions(facts, numbers)
-        if not resolutions:
-            resolutions = [resolution for resolution in facts.resolutions if resolution.state in _TO_VOTE]
-
-        documents = build_resolution_ballots(draft, resolutions, self._load_voter_weights(meeting_id))
-        return write_ballots_pdf(
-            target, documents, title=_("Voting papers"), author=draft.association.name, progress=progress
-        )
-
-    @document_language()
-    def print_ballots(self, election_id: int, target: Target, progress: Progress | None = None) -> int:
-        """Print one ballot per voter for an election's next round and return the number of pages."""
-        with self._store.read() as unit:
-            election = unit.get(Election, election_id)
-            names, seats, name_limit = load_ballot_choices(unit.session, election)
-            title = election.title
-            meeting_id = election.meeting_id
-            kind = election.kind
-            vote = find_slate_resolution(unit.session, election_id)
-            numbers = () if vote is None else (vote.number,)
-
-        if numbers:  # A slate is voted on as a resolution.
-            return self.print_resolution_ballots(meeting_id, target, numbers, progress)
-
-        draft, _facts = self._load_draft_and_facts(meeting_id)
-        documents = build_election_ballots(
-            draft, title, names, seats, self._load_voter_weights(meeting_id), name_limit=name_limit, kind=kind
-        )
-        return write_ballots_pdf(target, documents, title=title, author=draft.association.name, progress=progress)
-
-    def _load_voter_weights(self, meeting_id: int) -> list[int]:
-        """Load each voter's number of votes, ascending: of the attendees if in session, else of the roll."""
-        with self._store.read() as unit:
-            meeting = unit.get(Meeting, meeting_id)
-            if meeting.state is MeetingState.OPEN:
-                now = self._store.clock.now()
-                today = self._today(unit)
-                detail = live_meeting_queries.load_live_meeting_detail(unit.session, meeting, now=now, today=today)
-                snapshot = detail.snapshot()
-                if voters := snapshot.voters():
-                    return sorted(snapshot.electors[party_id].votes for party_id in voters)
-
-            roll = self._load_roll(unit, meeting)
-            return sorted(entry.votes for entry in roll.entries if entry.may_vote)
-
-    def _load_draft_and_facts(self, meeting_id: int) -> tuple[MinutesDraft, MeetingFacts]:
-        with self._store.read() as unit:
-            draft = load_minutes_draft(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
-            return draft, self._load_facts(unit, meeting_id)
-
-    def _load_facts(self, unit: ReadUnit, meeting_id: int) -> MeetingFacts:
-        meeting = unit.get(Meeting, meeting_id)
-        return load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
-
-
-def select_resolutions(facts: MeetingFacts, numbers: Sequence[int]) -> list[ResolutionFact]:
-    """Return the resolutions with the given numbers, in order.
-
-    Raises ``NoSuchResolutionError`` for an unknown number.
-    """
-    by_number = {resolution.number: resolution for resolution in facts.resolutions}
-    for number in numbers:
-        if number not in by_number:
-            raise NoSuchResolutionError(N_("This meeting has no resolution no. {number}."), number=number)
-    return [by_number[number] for number in sorted(set(numbers))]

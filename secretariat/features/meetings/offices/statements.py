@@ -1,0 +1,163 @@
+"""Load the sentences by which minutes state the result of an election."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, document_language, ngettext
+from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.db.statement_cache import load_records_by
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Candidate, Election
+from secretariat.features.meetings.offices.text import (
+    ListCounts,
+    describe_list_vote,
+    format_board,
+    format_elected_to,
+    format_election_statement,
+    format_rejected_list,
+    format_winner,
+    needs_neutral_office,
+)
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.text.name_formatting import build_formatted_name, format_deciding_committee
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.list_vote import ListVote
+from secretariat.features.members.models import Party
+
+
+def build_election_key(election: Election) -> str:
+    """Return the key under which the minutes refer to an election."""
+    if election.former_ids:
+        return build_entry_key(MinutesEntryKind.OFFICES, election.former_ids["election"])
+    return build_entry_key(MinutesEntryKind.ELECTION, election.id)
+
+
+@document_language()
+def load_election_statements(session: Session, meeting_id: int) -> dict[int, str]:
+    """State in plain text each election of a meeting that was entered as a result, by id."""
+    return {
+        election.id: _load_result_text(session, election)
+        for election in load_records_by(session, Election.meeting_id, meeting_id)
+        if election.stated is not None
+    }
+
+
+def _load_result_text(session: Session, election: Election) -> str:
+    """State a whole result in one paragraph, or in several if the winners are listed."""
+    statement = load_statement(session, election)
+    details = " ".join((*_load_figures(session, election), load_remarks(session, election))).strip()
+    separator = "\n\n" if "\n" in statement else " "
+    return separator.join(filter(None, (statement, details, load_departures(session, election))))
+
+
+def _load_figures(session: Session, election: Election) -> Iterator[str]:
+    """State the scores and the end date, which formal minutes lay out by themselves."""
+    candidates = election_queries.load_candidates(session, election.id)
+    for round_ in election_queries.load_round_rows(session, election.id):
+        if scores := [f"{row.name} ({round_.votes[row.id]})" for row in candidates if row.id in round_.votes]:
+            yield _(
+                "{label}: {names}.",
+                label=_("Votes") if round_.number == 1 else _("Second round"),
+                names=format_list(scores),
+            )
+
+    winner_count = sum(keeps_seat(candidate) for candidate in candidates)
+    if election.mandate_ends_on and winner_count:
+        until = format_date(election.mandate_ends_on)
+        yield ngettext("The mandate ends on {date}.", "The mandates end on {date}.", winner_count, date=until)
+
+
+@document_language()
+def load_statement(session: Session, election: Election) -> str:
+    """State who elects whom, and by what vote: « Le bureau élit Mme Allain comme présidente, à l’unanimité. »"""
+    rejected_ids = ListVote.from_json(election.stated).rejected_ids
+    named = _load_winners(session, election, rejected_ids)
+    if not named:
+        return ""
+
+    body = session.get_one(Committee, election.body_id)
+    # Offices already imply the bureau.
+    is_implied = body.kind is CommitteeKind.BUREAU and all(row.offices or row.title for row, _text in named)
+    elected_to = "" if is_implied else format_elected_to(body.kind, body.name)
+
+    kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, election.meeting_id).kind
+    board_query = select(Committee.name).where(Committee.kind == CommitteeKind.BOARD)
+    board_name = session.scalar(board_query) if kind is MeetingKind.BOARD else None
+    voters = format_board(board_name) if board_name else format_deciding_committee(kind, "")
+
+    counts = ListCounts(election.for_count, election.against_count, election.abstention_count)
+    if rejected_ids:
+        return format_rejected_list(voters, elected_to, [text for _row, text in named], counts)
+    return format_election_statement(
+        voters=voters,
+        is_feminine=kind not in (MeetingKind.BOARD, MeetingKind.BUREAU),
+        elected_to=elected_to,
+        reelected=[text for row, text in named if row.is_reelected],
+        elected=[text for row, text in named if not row.is_reelected],
+        counts=counts,
+        is_unanimous=bool(election.stated and election.stated["is_unanimous"]),
+    )
+
+
+def load_remarks(session: Session, election: Election) -> str:
+    """State what was entered beside the vote: offices after a live count, acceptance and term."""
+    if election.leaving_ids is None:
+        return ""
+
+    winners = _load_winners(session, election)
+    sentences = list(describe_list_vote(ListVote.from_json(election.stated)))
+    officers = [text for row, text in winners if row.offices or row.title]
+    if officers and election.stated is None:
+        sentences.append(_("The offices are given to {names}.", names=format_list(officers)))
+    if winners and election.is_accepted and election.stated is not None:
+        sentences.append(
+            ngettext("The person elected accepts the office.", "The people elected accept their offices.", len(winners))
+        )
+    if winners and election.ends_at_next_assembly:
+        sentences.append(
+            ngettext(
+                "The mandate runs until the next assembly.", "The mandates run until the next assembly.", len(winners)
+            )
+        )
+    return " ".join(sentences)
+
+
+def load_departures(session: Session, election: Election) -> str:
+    """State who leaves office at an election; empty if nobody does."""
+    if election.leaving_ids is None or election.former_ids:
+        return ""
+
+    leaving_ids = election_queries.load_leaving_ids(session, election)
+    leaving = session.scalars(select(Party).where(Party.id.in_(leaving_ids)).order_by(Party.sort_key))
+    names = [build_formatted_name(person.name, person.civility).text for person in leaving]
+    if not names:
+        return ""
+    return ngettext("{names} leaves office.", "{names} leave office.", len(names), names=format_list(names))
+
+
+def _load_winners(
+    session: Session, election: Election, rejected_ids: tuple[int, ...] = ()
+) -> list[tuple[Candidate, str]]:
+    """Load the winners, or a rejected list, by rank and family name, each with the words for person and office."""
+    candidates = election_queries.load_candidates(session, election.id)
+    winners = [row for row in candidates if keeps_seat(row) or row.id in rejected_ids]
+    winners.sort(key=lambda row: PROTOCOL_ORDER[row.offices[0] if row.offices else MandateFunction.MEMBER])
+
+    # One election words all its offices the same way.
+    civilities = {row.id: session.get_one(Party, row.person_id).civility for row in winners}
+    is_neutral = any(needs_neutral_office(civilities[row.id], row.offices, row.title) for row in winners)
+
+    named = []
+    for row in winners:
+        civility = civilities[row.id]
+        text = format_winner(row.name, civility, row.organisation, row.offices, row.title, is_neutral=is_neutral)
+        named.append((row, text))
+    return named
