@@ -42,6 +42,9 @@ from secretariat.features.ledger.queries.allocations import is_booked, select_sp
 from secretariat.features.ledger.rules.kinds import AccountKind, ReceivableKind, TransactionKind
 from secretariat.features.ledger.rules.periods import DAY
 
+_RowValues = SimpleNamespace
+"""The columns of a row as attributes, before or after a change; the earlier state has no ORM object."""
+
 _DATE_FIELDS = {TransactionKind.REVERSAL: "ended_on", TransactionKind.REFUND: "refunded_on"}
 
 
@@ -61,11 +64,11 @@ class _FactExtractor:
         self._until = until
         self._booking_dates: dict[int, date | None] = {}
 
-    def iter_account_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_account_facts(self, row: _RowValues) -> Iterator[_Fact]:
         if row.opened_on is not None:  # earlier balances are computed backwards from it, whatever its date
             yield _Fact(row.opening_counts_from or date.min, (row.id, row.opening_balance, row.opened_on))
 
-    def iter_category_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_category_facts(self, row: _RowValues) -> Iterator[_Fact]:
         receivables = select(Receivable.id).where(Receivable.finance_category_id == row.id)
         is_in_category = (Split.category_id == row.id) | Split.receivable_id.in_(receivables)
         first_dates = (
@@ -75,10 +78,10 @@ class _FactExtractor:
         for query in first_dates:
             yield _Fact(self._session.scalar(query), (row.id, row.kind))
 
-    def iter_campaign_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_campaign_facts(self, row: _RowValues) -> Iterator[_Fact]:
         yield _Fact(row.called_on, (row.year, row.starts_on), "called_on")
 
-    def iter_receivable_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_receivable_facts(self, row: _RowValues) -> Iterator[_Fact]:
         if row.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):  # these have no amount of their own
             return
         subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id, row.is_accrued)
@@ -93,25 +96,25 @@ class _FactExtractor:
             if row.kind == ReceivableKind.DUE and row.id in self._prepayment_dates:  # its advance ends on that day
                 yield _Fact(row.earned_on or row.starts_on, row.id)
 
-    def iter_adjustment_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_adjustment_facts(self, row: _RowValues) -> Iterator[_Fact]:
         yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount, row.is_automatic, row.is_waiver))
 
-    def iter_instalment_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_instalment_facts(self, row: _RowValues) -> Iterator[_Fact]:
         yield _Fact(row.agreed_on, (row.due_id, row.due_on, row.amount))
         yield _Fact(row.ended_on, row.id)
 
-    def iter_invoice_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_invoice_facts(self, row: _RowValues) -> Iterator[_Fact]:
         yield _Fact(row.issued_on, (row.number, row.cancels_id, row.net, row.tax))
 
-    def iter_invoice_item_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_invoice_item_facts(self, row: _RowValues) -> Iterator[_Fact]:
         issued_on = self._session.scalar(select(Invoice.issued_on).where(Invoice.id == row.invoice_id))
         yield _Fact(issued_on, (row.invoice_id, row.receivable_id, row.net, row.tax))
 
-    def iter_transaction_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_transaction_facts(self, row: _RowValues) -> Iterator[_Fact]:
         value = (row.id, row.kind, row.number, row.account_id, row.booked_to or row.party_id, row.amount)
         yield _Fact(row.booked_on, value, _DATE_FIELDS.get(row.kind, "paid_on"))
 
-    def iter_split_facts(self, row: Any) -> Iterator[_Fact]:
+    def iter_split_facts(self, row: _RowValues) -> Iterator[_Fact]:
         """Yield a fact without the split's id, since saving a transaction again replaces its splits."""
         if row.transaction_id not in self._booking_dates:
             query = select(Transaction.booked_on).where(Transaction.id == row.transaction_id)
@@ -128,7 +131,7 @@ class _FactExtractor:
         return dict(self._session.execute(query).all())
 
 
-LOCKED_TABLES: Mapping[type[Record], Callable[[_FactExtractor, Any], Iterator[_Fact]]] = {
+LOCKED_TABLES: Mapping[type[Record], Callable[[_FactExtractor, _RowValues], Iterator[_Fact]]] = {
     Transaction: _FactExtractor.iter_transaction_facts,
     Campaign: _FactExtractor.iter_campaign_facts,
     Receivable: _FactExtractor.iter_receivable_facts,
@@ -161,7 +164,7 @@ def check_period_unlocked(unit: WriteUnit) -> None:
 def _check_table_unchanged(unit: WriteUnit, kind: type[Record], extractor: _FactExtractor, until: date) -> None:
     """Raise ``PeriodLockedError`` if the changed rows of a table gain or lose a fact dated up to ``until``."""
     differences = Counter[_Fact]()
-    rows = dict[_Fact, Any]()
+    rows = dict[_Fact, _RowValues]()
     for before, after in _iter_changed_rows(unit, kind):
         for row, sign in ((before, -1), (after, 1)):
             if not row:
@@ -191,6 +194,9 @@ def check_locked_years_unmoved(unit: WriteUnit) -> None:
         return
 
     for former_row, new_row in _iter_changed_rows(unit, Association):
+        # An association that has locks is neither being created nor deleted.
+        assert former_row is not None
+        assert new_row is not None
         before = _build_financial_years(former_row)
         after = _build_financial_years(new_row)
         if before != after and moves_locked_year(before, after, locks[-1].until):
@@ -198,7 +204,7 @@ def check_locked_years_unmoved(unit: WriteUnit) -> None:
             raise _add_unlocking_advice(unit, error)
 
 
-def _build_financial_years(association: Any) -> FinancialYears:
+def _build_financial_years(association: _RowValues) -> FinancialYears:
     year_kind = MembershipYearKind(association.year_kind)
     return FinancialYears.from_settings(year_kind, association.year_start_month, association.financial_year_starts)
 
@@ -222,7 +228,7 @@ def _build_locked_date_error(unit: WriteUnit, field: str, until: date) -> Locked
     return LockedDateError({field: _add_unlocking_advice(unit, error)})
 
 
-def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedError:
+def _build_lock_error(kind: type[Record], row: _RowValues, on: date) -> PeriodLockedError:
     if kind is Account:
         return PeriodLockedError(
             N_(
@@ -243,7 +249,7 @@ def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedErr
     return error
 
 
-def _iter_changed_rows(unit: WriteUnit, kind: type[Record]) -> Iterator[tuple[Any, Any]]:
+def _iter_changed_rows(unit: WriteUnit, kind: type[Record]) -> Iterator[tuple[_RowValues | None, _RowValues | None]]:
     """Yield ``(before, after)`` for each row of a table that a unit changed; None for an absent row."""
     table: Table = kind.__table__  # type: ignore[assignment]
     # A row that was merely touched has an empty ``after``.
@@ -286,5 +292,5 @@ def _get_previous_values(table: Table, change: RowChange) -> dict[int, dict[str,
     return previous
 
 
-def _as_namespace(values: dict[str, Any] | None) -> SimpleNamespace | None:
+def _as_namespace(values: dict[str, Any] | None) -> _RowValues | None:
     return None if values is None else SimpleNamespace(**values)

@@ -48,15 +48,15 @@ SETTINGS_SECTIONS.add(
 
 
 def _add_commands(commands: Subparsers) -> None:
-    from secretariat.features.closing import cli
+    from secretariat.features.closing.cli import accounts
 
-    cli.add_commands(commands)
+    accounts.add_commands(commands)
 
 
 def _add_report_command(commands: Subparsers) -> None:
-    from secretariat.features.closing import cli
+    from secretariat.features.closing.cli import financial_report
 
-    cli.add_report_command(commands)
+    financial_report.add_report_command(commands)
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands, Tab.ACCOUNTS))

@@ -27,8 +27,8 @@ from secretariat.features.accounts_tab.ui.period_field import PeriodField
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
-from secretariat.features.closing.documents.accountant_archive import write_accounting_table
 from secretariat.features.closing.documents.export_tables import AccountingTable, build_accounting_tables
+from secretariat.features.closing.documents.table_pdf import write_accounting_table
 from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.closing.text import build_archive_name, format_accounting_period

@@ -7,6 +7,7 @@ from collections.abc import Collection
 from secretariat.core.i18n import N_
 from secretariat.formats.statements import bank_keywords as words
 from secretariat.formats.statements.cell_parsing import is_date_cell
+from secretariat.formats.statements.order_texts import TICKET
 from secretariat.importing.cells import is_amount, is_email, is_iban
 from secretariat.importing.fields import ImportField
 
@@ -48,7 +49,7 @@ STATEMENT_HINTS = (
     ImportField(
         key="ticket",
         title=N_("Ticket number"),
-        headers=tuple(f"{words.TICKET} {word}" for word in ("n", *_sort(words.REFERENCE))),
+        headers=tuple(f"{TICKET} {word}" for word in ("n", *_sort(words.REFERENCE))),
     ),
     ImportField(key="campaign_type", title=N_("Type of campaign"), headers=("type de campagne",)),
     ImportField(key="extra_gift", title=N_("Extra gift"), headers=("don supplementaire",)),

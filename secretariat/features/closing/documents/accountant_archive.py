@@ -7,35 +7,28 @@ import io
 import zipfile
 from collections.abc import Collection, Iterable
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _, document_language, ngettext
-from secretariat.core.locale_formatting import format_date, format_money, format_short_date
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
-from secretariat.features.closing.documents.export_tables import (
-    AccountingTable,
-    Cell,
-    build_accounting_tables,
-    iter_fec_lines,
-)
+from secretariat.features.closing.documents.export_tables import AccountingTable, build_accounting_tables
+from secretariat.features.closing.documents.fec_lines import iter_fec_lines
+from secretariat.features.closing.documents.table_pdf import build_header_notes, write_accounting_table
 from secretariat.features.closing.rows import AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.text import (
-    format_accounting_period,
     format_basis,
     format_closing_issue,
     format_gift_declaration_reminder,
-    format_lock_status,
     list_result_lines,
 )
 from secretariat.formats.fec_writer import build_fec_bytes, build_fec_file_name
 from secretariat.formats.table_writer import write_table
-from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
+from secretariat.pdf.printed_list import Align, PdfColumn
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 
 _RULES = (
@@ -46,7 +39,7 @@ _RULES = (
     ),
     N_("Every balance is brought forward. The earlier results and the opening balances are in account 110 or 119."),
 )
-_LANDSCAPE_FROM = 7  # columns
+_FEC_EXTENSION = ".txt"
 _SIREN_LENGTH = 9
 _FILE_ATTRIBUTES = 0o644 << 16  # a ZIP entry keeps its Unix permissions in the upper 16 bits
 
@@ -54,7 +47,7 @@ _FILE_ATTRIBUTES = 0o644 << 16  # a ZIP entry keeps its Unix permissions in the 
 def get_export_extension(accounts: PeriodAccounts, document: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file extension: ``.txt`` (FEC), ``.pdf`` or ``.xlsx``."""
     if document is AccountingDocumentKind.JOURNAL and accounts.has_fec:
-        return ".txt"
+        return _FEC_EXTENSION
     if table.is_pdf:
         return ".pdf"
     return ".xlsx"
@@ -63,37 +56,9 @@ def get_export_extension(accounts: PeriodAccounts, document: AccountingDocumentK
 def get_export_file_name(accounts: PeriodAccounts, document: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file name within the archive."""
     extension = get_export_extension(accounts, document, table)
-    if extension == ".txt":
+    if extension == _FEC_EXTENSION:
         return build_fec_file_name(accounts.association.siret[:_SIREN_LENGTH], accounts.span.last_on)
     return safe_file_name(table.title + extension)
-
-
-@document_language()
-def write_accounting_table(
-    target: Target,
-    accounts: PeriodAccounts,
-    table: AccountingTable,
-    letterhead: Letterhead,
-    progress: Progress | None = None,
-) -> int:
-    """Write an accounting table as a PDF with its period, date and totals; return the number of pages."""
-    currency = accounts.association.currency
-    rows = [*table.rows, table.build_totals_row()]
-    numeric_columns = {index for row in rows for index, cell in enumerate(row) if isinstance(cell, (int, Decimal))}
-    columns = (
-        PdfColumn(title=title, width=width, align=Align.RIGHT if index in numeric_columns else Align.LEFT)
-        for index, (title, width) in enumerate(table.headers)
-    )
-
-    listing = PrintedList(
-        letterhead=letterhead,
-        title=table.title,
-        notes=_build_header_notes(accounts),
-        columns=tuple(columns),
-        rows=[[_format_cell(cell, currency) for cell in row] for row in rows],
-        is_landscape=len(table.headers) >= _LANDSCAPE_FROM,
-    )
-    return write_listing(target, listing, progress=progress)
 
 
 class AccountantArchive:
@@ -114,24 +79,30 @@ class AccountantArchive:
         self._accounts = accounts
         self._letterhead = letterhead
 
-        self._folder = safe_file_name(_("Original statements"))
-        self._originals = {
-            f"{self._folder}/{safe_file_name(f'{rank:02} {name}')}": content
+        self._statements_folder = safe_file_name(_("Original statements"))
+        self._attachments = {
+            f"{self._statements_folder}/{safe_file_name(f'{rank:02} {name}')}": content
             for rank, (name, content) in enumerate(originals, start=1)
         }
-        self._statement_count = len(self._originals)
+        self._statement_count = len(self._attachments)
         receipts_folder = safe_file_name(_("Supporting documents"))
-        self._originals |= {f"{receipts_folder}/{safe_file_name(name)}": content for name, content in receipts}
+        self._attachments |= {f"{receipts_folder}/{safe_file_name(name)}": content for name, content in receipts}
 
         chosen = {
             document: table for document, table in build_accounting_tables(accounts).items() if document in documents
         }
         self._tables = {get_export_file_name(accounts, document, table): table for document, table in chosen.items()}
-        self.names = (safe_file_name("0 " + _("Overview") + ".pdf"), *self._tables)
+        self._cover_name = safe_file_name("0 " + _("Overview") + ".pdf")  # the digit sorts it first
+        self.names = (self._cover_name, *self._tables)
 
     def compute_fingerprint(self) -> str:
         """Return a hash of the archive's content, excluding its creation date."""
-        content = (replace(self._build_cover_page(), notes=()), self._accounts.is_over, self._tables, *self._originals)
+        content = (
+            replace(self._build_cover_page(), notes=()),
+            self._accounts.is_over,
+            self._tables,
+            *self._attachments,
+        )
         return hashlib.sha256(repr(content).encode()).hexdigest()
 
     def build_zip(self, folder: Path, progress: Progress) -> bytes:
@@ -142,7 +113,7 @@ class AccountantArchive:
         buffer = io.BytesIO()
         today = self._accounts.today
         stamp = (today.year, today.month, today.day, 12, 0, 0)
-        names = (*self.names, *self._originals)
+        names = (*self.names, *self._attachments)
 
         with zipfile.ZipFile(buffer, "w") as archive:
             for done, name in enumerate(names):
@@ -158,15 +129,16 @@ class AccountantArchive:
         target.write_bytes(self._render_file(name, target.parent, progress))
 
     def _render_file(self, name: str, folder: Path, progress: Progress) -> bytes:
-        if name in self._originals:
-            return self._originals[name]
+        if name in self._attachments:
+            return self._attachments[name]
 
-        table = self._tables.get(name)
         pdf = io.BytesIO()
-        if table is None:
+        if name == self._cover_name:
             write_summary(pdf, self._build_cover_page())
             return pdf.getvalue()
-        if name.endswith(".txt"):
+
+        table = self._tables[name]
+        if name.endswith(_FEC_EXTENSION):
             return build_fec_bytes(iter_fec_lines(self._accounts))
         if table.is_pdf:
             write_accounting_table(pdf, self._accounts, table, self._letterhead, progress)
@@ -175,7 +147,7 @@ class AccountantArchive:
 
     def _render_workbook(self, table: AccountingTable, path: Path, progress: Progress) -> bytes:
         """Write a table with its totals and notes to a temporary workbook, and return its bytes."""
-        notes = [(note,) for note in (self._letterhead.name, *_build_header_notes(self._accounts))]
+        notes = [(note,) for note in (self._letterhead.name, *build_header_notes(self._accounts))]
         rows = [*table.rows, table.build_totals_row(), (), *notes]
         is_whole = not get_currency(self._accounts.association.currency).decimals
         cells = [[int(cell) if is_whole and isinstance(cell, Decimal) else cell for cell in row] for row in rows]
@@ -193,7 +165,7 @@ class AccountantArchive:
         ]
         if files := self._statement_count:
             sent = ngettext("{count} file, as the bank sent it", "{count} files, as the bank sent them", files)
-            content_rows.append((self._folder, sent, ""))
+            content_rows.append((self._statements_folder, sent, ""))
 
         rules = [format_basis(accounts), *(_(rule) for rule in _RULES)]
         if reminder := format_gift_declaration_reminder(accounts):
@@ -218,25 +190,5 @@ class AccountantArchive:
             SummarySection(title=_("How the entries are made"), texts=tuple(rules)),
         )
         return SectionedSummaryContent(
-            letterhead=self._letterhead, title=_("Accountant’s file"), notes=_build_header_notes(accounts), parts=parts
+            letterhead=self._letterhead, title=_("Accountant’s file"), notes=build_header_notes(accounts), parts=parts
         )
-
-
-def _build_header_notes(accounts: PeriodAccounts) -> tuple[str, ...]:
-    period_note = _(
-        "Period {span}. Prepared on {date}.",
-        span=format_accounting_period(accounts.span),
-        date=format_date(accounts.today),
-    )
-    lock_status = format_lock_status(accounts)
-    return (period_note, lock_status) if lock_status else (period_note,)
-
-
-def _format_cell(cell: Cell, currency: str) -> str:
-    if isinstance(cell, Decimal):
-        return format_money(cell, currency)
-    if isinstance(cell, date):
-        return format_short_date(cell)
-    if cell is None:
-        return ""
-    return str(cell)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -13,11 +13,11 @@ from typing import NamedTuple
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.features.closing.documents.fec_lines import iter_fec_lines
 from secretariat.features.closing.rows import AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode
 from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.formats.fec_writer import FecLine
 
 Cell = str | int | Decimal | date | None
 
@@ -75,37 +75,6 @@ def build_accounting_tables(accounts: PeriodAccounts) -> dict[AccountingDocument
         if table.rows:
             tables[document] = table
     return tables
-
-
-def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
-    """Yield one FEC line per debit or credit, numbering the entries from 1.
-
-    Entries are derived from recorded data, so their validation date is their own date.
-    """
-    for number, entry in enumerate(accounts.entries, start=1):
-        for line in entry.lines:
-            party_code = ""
-            name = ""
-            if line.party_id:
-                member_number, name = accounts.members[line.party_id]
-                party_code = f"M{member_number}" if member_number else f"P{line.party_id}"
-
-            yield FecLine(
-                book=entry.book.value,
-                book_name=_(entry.book.label),
-                number=number,
-                on=entry.on,
-                account=line.account,
-                account_name=line.account_name,
-                party=party_code,
-                party_name=name,
-                piece=entry.piece,
-                piece_on=entry.on,
-                label=entry.label,
-                debit=max(line.amount, ZERO),
-                credit=max(-line.amount, ZERO),
-                valid_on=entry.on,
-            )
 
 
 def _build_table(

@@ -147,7 +147,7 @@ class JournalBuilder:
         invoice_numbers = []
         name = self._members[entry.party_id].name if entry.party_id else entry.name
         for posting in entry.postings:
-            receivable_id = posting.receivable_id or 0
+            receivable_id = posting.receivable_id
             receivable = self._other_receivables.get(receivable_id)
             if receivable is not None:
                 subjects.append(receivable.description)
@@ -156,7 +156,8 @@ class JournalBuilder:
                 subjects.append(self._due_labels[receivable_id])
             elif posting.target.kind is TargetKind.CATEGORY or entry.cause in _BETWEEN_ACCOUNTS:
                 subjects.append(self._numbered_accounts[posting.target].name)
-            invoice_numbers += self._list_invoice_numbers(receivable_id, entry.on)
+            if receivable_id is not None:
+                invoice_numbers += self._list_invoice_numbers(receivable_id, entry.on)
 
         text = entry.description or ", ".join(filter(None, dict.fromkeys(subjects)))
         words = [text]

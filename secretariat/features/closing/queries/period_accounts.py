@@ -15,19 +15,19 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
 from secretariat.features.closing.hookspecs import PERIOD_DETAILS
 from secretariat.features.closing.models import AccountantExport, AccountNumber
+from secretariat.features.closing.queries.booked_parties import load_member_names
 from secretariat.features.closing.queries.closing_checks import find_closing_issues
 from secretariat.features.closing.queries.journal import JournalBuilder
 from secretariat.features.closing.queries.period_lists import (
-    compute_dues_totals,
     list_period_bank_lines,
     list_period_cheques,
     list_period_dues,
-    list_period_payments,
     list_period_receipts,
-    load_member_names,
 )
+from secretariat.features.closing.queries.period_payments import list_period_payments
 from secretariat.features.closing.rows import AccountantExportRow, AccountingEntry, PeriodAccounts, PeriodLockRow
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.closing.rules.dues_totals import compute_dues_totals
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account, Receivable, Transaction
 from secretariat.features.ledger.queries.entries import load_period_basis

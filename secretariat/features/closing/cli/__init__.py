@@ -1,0 +1,1 @@
+"""Define the accounting commands of the command line."""
