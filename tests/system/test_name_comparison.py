@@ -25,7 +25,7 @@ import secretariat.features.member_import.imported_lines
 import secretariat.features.member_import.line_names
 import secretariat.features.member_import.ui.import_columns_step
 import secretariat.features.members.mutations.bulk_insert
-import secretariat.features.members.mutations.edit_member
+import secretariat.features.members.mutations.domains
 import secretariat.features.members.service.bulk_changes
 import secretariat.features.members.service.categories
 import secretariat.features.members.service.custom_fields
@@ -77,8 +77,8 @@ ALLOWED = {
     secretariat.formats.worksheet_choice: 1,  # the name of a sheet
     secretariat.formats.worksheet_limits: 1,
     secretariat.features.association.export_archive: 1,  # the name of a file
-    secretariat.features.members.mutations.edit_member: 1,
-    secretariat.features.members.mutations.bulk_insert: 2,
+    secretariat.features.members.mutations.domains: 2,
+    secretariat.features.members.mutations.bulk_insert: 1,
     secretariat.features.members.service.bulk_changes: 3,
     secretariat.features.members.service.categories: 1,
     secretariat.features.members.service.custom_fields: 2,

@@ -75,7 +75,8 @@ from secretariat.features.mail.queries.messages import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, MessageRow
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.members.models import Activity, Membership, Party
-from secretariat.features.members.mutations.edit_member import set_departement, update_party_names
+from secretariat.features.members.mutations.edit_member import set_departement
+from secretariat.features.members.mutations.party_names import update_party_names
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import PartyKind

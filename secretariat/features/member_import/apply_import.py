@@ -17,21 +17,18 @@ from secretariat.features.member_import.imported_line_draft import MemberImportD
 from secretariat.features.member_import.member_update import MemberImportUpdate
 from secretariat.features.members.commands import EditMember, NewAddress, NewContact
 from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns
-from secretariat.features.members.mutations.edit_member import (
-    edit_party,
-    load_latest_membership,
-    set_headcount,
-    set_roles,
-    update_party_names,
-)
+from secretariat.features.members.mutations.bulk_insert import DEFAULTS, insert_member_columns
+from secretariat.features.members.mutations.contacts import set_roles
+from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person_key,
     build_person_values,
     find_existing_persons,
 )
+from secretariat.features.members.mutations.member_numbers import assign_member_numbers
 from secretariat.features.members.mutations.membership_states import change_membership_state
+from secretariat.features.members.mutations.party_names import update_party_names
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import AddressKind
 

@@ -18,15 +18,10 @@ from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWri
 T = TypeVar("T")
 
 CORNER_RADIUS = 3.18
-
 LINE_WEIGHT = 0.4
-
 _MARK_LENGTH = 6.0
-
 _MIN_MARK_LENGTH = 1.5
-
 _MARK_GAP = 3.0  # between the cards and a mark in the page margin
-
 _MIN_MARKED_GUTTER = 4.0
 
 

@@ -39,7 +39,10 @@ class PhotosService(BaseService):
     """Store one small portrait for each person. The original picture is never kept."""
 
     def set_photo(self, party_id: int, source: Path | bytes) -> None:
-        """Add or replace a person's photograph. Raises ``UserError`` unless the source is a PNG or JPEG."""
+        """Add or replace a person's photograph.
+
+        Raises ``UserError`` for an organisation, or unless the source is a PNG or JPEG.
+        """
         portrait = _read_portrait(source)
         with self._store.write() as unit:
             unit.label(N_("Photo saved: {name}"), name=unit.get(Party, party_id).name)

@@ -40,7 +40,7 @@ from secretariat.features.meetings.queries.convocation_send_log import select_cu
 from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.service.agenda_items import insert_agenda_item
 from secretariat.features.members.models import Consent, Contact, Membership, Party
-from secretariat.features.members.mutations.edit_member import end_contact, set_roles
+from secretariat.features.members.mutations.contacts import end_contact, set_roles
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.queries.members import (
     load_contacts,

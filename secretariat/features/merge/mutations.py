@@ -53,13 +53,13 @@ from secretariat.features.members.models import (
     PartyAddress,
     PartyMerge,
 )
-from secretariat.features.members.mutations.edit_member import (
-    end_role,
+from secretariat.features.members.mutations.contacts import end_role
+from secretariat.features.members.mutations.family_ties import merge_family_links
+from secretariat.features.members.mutations.party_names import (
     set_former_names,
     update_name_references,
     update_party_names,
 )
-from secretariat.features.members.mutations.households import merge_family_links
 from secretariat.features.members.queries.members import load_former_names
 from secretariat.features.members.rules.members import ENDED, AddressKind, ContactRoleKind, State
 from secretariat.features.merge.field_comparison_queries import (

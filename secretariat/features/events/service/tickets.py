@@ -65,7 +65,7 @@ from secretariat.features.ledger.queries.accounts import load_account_id_for
 from secretariat.features.ledger.receiving import get_online_account_id
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import Party
-from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
+from secretariat.features.members.mutations.party_names import record_rename, update_party_names
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 

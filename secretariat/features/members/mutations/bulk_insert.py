@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import MISSING, fields
 from datetime import date
 from functools import cache
@@ -12,13 +11,11 @@ from typing import Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import build_firm_key, normalize, sort_name_from_normalized
-from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewMemberData
 from secretariat.features.members.models import (
     Activity,
     Category,
-    CompetenceDomain,
     Consent,
     Contact,
     ContactRole,
@@ -34,21 +31,20 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.mutations.domains import get_or_create_domain_ids
 from secretariat.features.members.mutations.dues_options import build_discount_values, check_discount
 from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
+from secretariat.features.members.mutations.member_numbers import assign_member_numbers
 from secretariat.features.members.queries.company_groups import load_outside_groups
-from secretariat.features.members.queries.members import compute_next_member_number, load_latest_numbers
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
+from secretariat.features.members.rules.errors import NoCategoryError, TwoRepresentativesError
 from secretariat.features.members.rules.field_definitions import PARTY_FACTS
 from secretariat.features.members.rules.members import (
     ENDED,
-    NUMBER_SERIES,
     ContactRoleKind,
     PartyKind,
     State,
     build_party_sort_key,
-    compute_number_width,
     find_departement_or_province,
     format_party_name,
 )
@@ -85,7 +81,7 @@ def make_person_member(unit: WriteUnit, person: Party, member: NewMemberData, to
     columns["number"] = assign_member_numbers(unit, columns["number"])
     _check_categories(unit, columns)
 
-    _fill_party(unit, person, _build_party_columns(columns), 0)
+    _fill_party(unit, person, _build_party_columns(columns), position=0)
     _insert_member_details(unit, [person.id], columns, ContactPersonResolver(unit, []), today)
     return person.id
 
@@ -183,73 +179,10 @@ def _insert_member_details(
         unit.insert_rows(PartyName, [{"party_id": id_, "name": name} for id_, names in pairs for name in names])
 
 
-def get_or_create_domain_ids(unit: WriteUnit, names: Iterable[str]) -> dict[str, int]:
-    """Return the ids of domains of competence by normalized name, creating new ones in alphabetical order."""
-    wanted = {normalize(name): " ".join(name.split()) for name in names if name.strip()}
-    if not wanted:
-        return {}
-
-    existing = {
-        row.folded_name: row.id for row in unit.session.query(CompetenceDomain.id, CompetenceDomain.folded_name)
-    }
-    missing = sorted(folded for folded in wanted if folded not in existing)
-    ids = unit.insert_rows(CompetenceDomain, [{"name": wanted[folded], "folded_name": folded} for folded in missing])
-    return existing | dict(zip(missing, ids, strict=True))
-
-
-def check_number(unit: WriteUnit, number: str, party_id: int) -> None:
-    """Raise ``UserError`` if another party holds the membership number."""
-    taken = unit.session.query(Membership.id).filter(Membership.number == number, Membership.party_id != party_id)
-    if taken.first() is not None:
-        raise _build_number_taken_error(number)
-
-
 def _check_categories(unit: WriteUnit, columns: Columns) -> None:
     existing = {row.id for row in unit.session.query(Category.id)}
     if not set(columns["category_id"]) <= existing:
         raise NoCategoryError(N_("Choose the member’s category. Add one first when the list is empty."))
-
-
-def assign_member_numbers(unit: WriteUnit, numbers: Sequence[str]) -> list[str]:
-    """Return the membership numbers with each empty one replaced by the next free number.
-
-    Finding free numbers reads all members, so number a long list in one call. Raises ``UserError`` if a supplied number
-    is repeated or taken.
-    """
-    supplied = [number for number in numbers if number]
-    if supplied:
-        _check_numbers_are_free(unit, supplied)
-
-    missing_count = len(numbers) - len(supplied)
-    if missing_count == 0:
-        return supplied
-    new_numbers = iter(_take_free_numbers(unit, missing_count, supplied))
-    return [number or next(new_numbers) for number in numbers]
-
-
-def _check_numbers_are_free(unit: WriteUnit, numbers: list[str]) -> None:
-    number, times = Counter(numbers).most_common(1)[0]
-    if times > 1:
-        raise _build_number_taken_error(number)
-
-    for chunk in chunk_ids(numbers):
-        existing = unit.session.query(Membership.number).filter(Membership.number.in_(chunk)).first()
-        if existing is not None:
-            raise _build_number_taken_error(existing.number)
-
-
-def _take_free_numbers(unit: WriteUnit, count: int, supplied: list[str]) -> list[str]:
-    """Reserve consecutive numbers, and pad them with zeros like the latest and the ``supplied`` ones."""
-    counter = unit.take_number(NUMBER_SERIES)
-    first = compute_next_member_number(unit.session, counter, supplied)
-    unit.reserve_undoable_numbers(NUMBER_SERIES, counter, first + count - 1)
-
-    width = compute_number_width([*supplied, *load_latest_numbers(unit.session)])
-    return [str(number).zfill(width) for number in range(first, first + count)]
-
-
-def _build_number_taken_error(number: str) -> NumberTakenError:
-    return NumberTakenError(N_("The number {number} is taken by another member. Choose another one."), number=number)
 
 
 def _build_party_columns(columns: Columns) -> Columns:
@@ -286,9 +219,9 @@ def _build_party_columns(columns: Columns) -> Columns:
 
 
 def _insert_child_rows(
-    unit: WriteUnit, kind: type[Any], member_ids: Sequence[int], parts: Sequence[Sequence[object]]
+    unit: WriteUnit, kind: type[PartyAddress | Consent], member_ids: Sequence[int], parts: Sequence[Sequence[object]]
 ) -> None:
-    """Insert rows that belong to individual members, such as additional addresses or consents."""
+    """Insert the additional addresses or the consents of members. ``parts`` holds those of each member."""
     if any(parts):
         pairs = zip(member_ids, parts, strict=True)
         unit.insert_rows(

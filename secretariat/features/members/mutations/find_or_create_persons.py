@@ -83,15 +83,24 @@ def _get_batch_key(contact: NewContact) -> object:
     return build_person_key(contact) or id(contact)
 
 
-def build_person_values(id_: int, contact: NewContact) -> Row:
-    """Build the column values of the party record for a new contact's person."""
+def build_person(contact: NewContact) -> Party:
+    """Build the record of a new contact's person, which gets its id when it is added."""
+    return Party(**_build_person_fields(contact))
+
+
+def build_person_values(party_id: int, contact: NewContact) -> Row:
+    """Build the column values of a new contact's person, for a bulk insertion with an id reserved beforehand."""
+    return {"id": party_id, **_build_person_fields(contact)}
+
+
+def _build_person_fields(contact: NewContact) -> Row:
     name = format_party_name(PartyKind.PERSON, "", contact.first_name, contact.last_name) or _("Unnamed person")
     return {
-        "id": id_,
         "kind": PartyKind.PERSON,
         "name": name,
         "sort_key": build_party_sort_key(PartyKind.PERSON, name, contact.first_name, contact.last_name),
         "folded_name": name_key(name),
+        # The phone is stored on the contact: see ``build_contact_values``.
         **{field: getattr(contact, field) for field in PERSON_FACTS if field != "phone"},
         "extra": {},
     }

@@ -24,8 +24,10 @@ def keep_former_enrolment(unit: WriteUnit, former: FormerChoice, after: SeasonCh
     query = query.where(FormerChoice.changed_on > former.changed_on).order_by(FormerChoice.changed_on, FormerChoice.id)
     later_rows = unit.session.scalars(query).all()
     if later_rows:
+        # The next later change remembers what the enrolment held until then, and thus before this one too.
         former.choice = later_rows[0].choice
 
+    # This change also holds on the days that the later rows describe.
     added_ids = after.activity_ids - before.activity_ids
     stopped_ids = before.activity_ids - after.activity_ids
     for row in later_rows:

@@ -44,7 +44,7 @@ def change_membership_state(
         MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
     )
     if state is State.DECEASED:
-        from secretariat.features.members.mutations.households import end_guardianships  # not needed at start
+        from secretariat.features.members.mutations.guardians import end_guardianships
 
         end_guardianships(unit, membership.party_id)
     if state in ENDED:
@@ -93,7 +93,8 @@ def apply_scheduled_states(store: Store) -> int:
     """
     if store.is_read_only:
         return 0
-    if remaining := revert_premature_entries(store):
+    remaining = revert_premature_entries(store)
+    if remaining:
         with write_calendar_entry(store) as unit:
             _restore_memberships(unit, remaining)
     return _apply_due_states(store)
@@ -117,18 +118,18 @@ def _restore_memberships(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
 def _apply_due_states(store: Store) -> int:
     with store.read() as unit:
         today = store.clock.today(load_time_zone(unit.session))
-        if not _load_due_state_ids(unit.session, today):
+        if not _load_reached_state_ids(unit.session, today):
             return 0
 
     with write_calendar_entry(store) as unit:
-        due = _load_due_state_ids(unit.session, today)
-        for state_id in due:
+        state_ids = _load_reached_state_ids(unit.session, today)
+        for state_id in state_ids:
             row = unit.get(MembershipState, state_id)
             _apply_state(unit.get(Membership, row.membership_id), row)
-        return len(due)
+        return len(state_ids)
 
 
-def _load_due_state_ids(session: Session, today: date) -> list[int]:
+def _load_reached_state_ids(session: Session, today: date) -> list[int]:
     """Return the ids of the scheduled states whose date has come, oldest first."""
     query = (
         select(MembershipState.id)

@@ -22,7 +22,7 @@ from secretariat.features.members.models import (
     Party,
     PartyDomain,
 )
-from secretariat.features.members.mutations.bulk_insert import get_or_create_domain_ids
+from secretariat.features.members.mutations.domains import get_or_create_domain_ids
 from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.membership_states import change_membership_state

@@ -11,13 +11,14 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.commands import AddConsent, AddContact, EditContact
 from secretariat.features.members.models import Consent, Contact, Party
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
-from secretariat.features.members.mutations.edit_member import end_contact, record_rename, set_roles, update_party_names
+from secretariat.features.members.mutations.contacts import end_contact, set_roles
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
+    build_person,
     build_person_key,
-    build_person_values,
     find_existing_persons,
 )
+from secretariat.features.members.mutations.party_names import record_rename, update_party_names
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 
 
@@ -33,9 +34,7 @@ class ContactActions(BaseService):
 
             person_id = contact.person_id or find_existing_persons(unit, [contact]).get(build_person_key(contact))
             if person_id is None:
-                row = build_person_values(0, contact)
-                row.pop("id")
-                person_id = unit.add(Party(**row)).id
+                person_id = unit.add(build_person(contact)).id
 
             person = unit.get(Party, person_id)
             unit.label(N_("{person} added to {name}"), person=person.name, name=organisation.name)

@@ -36,17 +36,12 @@ from secretariat.features.members.mutations.edit_member import (
     edit_party,
     load_latest_membership,
     set_headcount,
-    tidy_person_name,
     toggle_party_kind,
 )
+from secretariat.features.members.mutations.guardians import find_joining_guardian, set_guardian, set_guardian_details
 from secretariat.features.members.mutations.household_moves import get_home_address, move_household
-from secretariat.features.members.mutations.households import (
-    find_joining_guardian,
-    group_into_household,
-    remove_from_household,
-    set_guardian,
-    set_guardian_details,
-)
+from secretariat.features.members.mutations.households import group_into_household, remove_from_household
+from secretariat.features.members.mutations.party_names import tidy_person_name
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.company_groups import (
     load_group_names,

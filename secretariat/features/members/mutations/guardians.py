@@ -1,0 +1,139 @@
+"""Record the legal guardians of minors, within a unit of work."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying import Unchanged
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.members.commands import AddMember, GuardianDetails, NewContact, NewGuardian
+from secretariat.features.members.models import Guardianship, Membership, Party
+from secretariat.features.members.mutations.find_or_create_persons import build_person
+from secretariat.features.members.mutations.households import check_is_person
+from secretariat.features.members.queries.households import load_guardian, load_wards
+from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.references import find_referenced_ids
+from secretariat.features.members.rules.age import is_adult, is_minor
+from secretariat.features.members.rules.members import PartyKind
+
+
+def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | None) -> int | None:
+    """Record a minor's guardian, or remove the guardian if ``guardian`` is None, and return the guardian's party id.
+
+    A ``NewGuardian`` reuses a matching person, so that brothers and sisters share one. A former guardian to whom
+    nothing else refers is deleted. Raises ``UserError`` if the guardian is the minor, a child or an organisation.
+    """
+    link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
+    former_id = link.guardian_id if link else None
+    guardian_id = _find_or_add_guardian(unit, guardian) if isinstance(guardian, NewGuardian) else guardian
+
+    if guardian_id is not None:
+        _check_can_be_guardian(unit, minor_id, guardian_id)
+        if link is None:
+            unit.add(Guardianship(minor_id=minor_id, guardian_id=guardian_id))
+        else:
+            link.guardian_id = guardian_id
+    elif link is not None:
+        unit.delete(link)
+    unit.session.flush()
+
+    if former_id is not None and former_id != guardian_id:
+        _delete_if_unreferenced(unit, former_id)
+    return guardian_id
+
+
+def set_guardian_details(unit: WriteUnit, details: GuardianDetails) -> None:
+    """Change a guardian's e-mail address and phone. The phone is the mobile number if the guardian has one."""
+    guardian = unit.load(Party, details.party_id, details.version)
+    if not isinstance(details.email, Unchanged):
+        guardian.email = details.email
+    if not isinstance(details.phone, Unchanged):
+        if guardian.mobile:
+            guardian.mobile = details.phone
+        else:
+            guardian.phone = details.phone
+
+
+def find_joining_guardian(unit: WriteUnit, member: AddMember, today: date) -> Party | None:
+    """Return the guardian who is this new member, if any. The user is asked where only the name says so."""
+    if member.kind is not PartyKind.PERSON or member.guardian is not None or is_minor(member.born_on, today):
+        return None
+
+    query = select(Party).where(
+        Party.folded_name == name_key(member.first_name + member.last_name),
+        Party.id.in_(select(Guardianship.guardian_id)),
+        Party.id.not_in(select(Membership.party_id)),
+    )
+    namesakes = unit.session.scalars(query.order_by(Party.id)).all()
+    for person in namesakes:
+        has_same_email = member.email and member.email.lower() == person.email.lower()
+        common_phones = {member.phone, member.mobile} & {person.phone, person.mobile}
+        if has_same_email or any(common_phones):
+            return person
+
+    for person in namesakes:
+        children = [ward.name for ward in load_wards(unit.session, person.id, today)]
+        if not children:
+            continue
+        question = ActionQuestion(
+            title=_("Is this the same person?"),
+            text=_("{name} is already the legal guardian of {names}.", name=person.name, names=format_list(children)),
+            proposed=_("They are different people"),
+            alternative=_("It is the same person"),
+            highlights_alternative=True,
+        )
+        if chooses_alternative(question):
+            return person
+    return None
+
+
+def end_guardianships(unit: WriteUnit, guardian_id: int) -> None:
+    """Leave without a guardian the children for whom a person acted."""
+    for link in unit.session.scalars(select(Guardianship).filter_by(guardian_id=guardian_id)).all():
+        unit.delete(link)
+
+
+def _find_or_add_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:
+    """Return the id of the person with this name and the same e-mail or phone, adding the person if there is none."""
+    namesakes = select(Party).where(
+        Party.kind == PartyKind.PERSON,
+        Party.folded_name == name_key(guardian.first_name + guardian.last_name),
+        Party.id.not_in(select_absorbed_ids()),
+    )
+    for person in unit.session.scalars(namesakes.order_by(Party.id)):
+        has_same_email = guardian.email and person.email.lower() == guardian.email.lower()
+        has_same_phone = guardian.phone and guardian.phone in (person.phone, person.mobile)
+        if has_same_email or has_same_phone:
+            person.email = person.email or guardian.email
+            return person.id
+
+    contact = NewContact(first_name=guardian.first_name, last_name=guardian.last_name, email=guardian.email)
+    new_person = build_person(contact)
+    new_person.phone = guardian.phone
+    return unit.add(new_person).id
+
+
+def _check_can_be_guardian(unit: WriteUnit, minor_id: int, guardian_id: int) -> None:
+    if guardian_id == minor_id:
+        raise UserError(N_("Choose another person as the legal guardian."))
+    check_is_person(unit, minor_id)
+    check_is_person(unit, guardian_id)
+
+    guardian = unit.get(Party, guardian_id)
+    today = load_today(unit)
+    has_guardian = load_guardian(unit.session, guardian_id, today) is not None
+    if is_minor(guardian.born_on, today) or (has_guardian and not is_adult(guardian.born_on, today)):
+        raise UserError(N_("{name} is a minor. Choose an adult as the legal guardian."), name=guardian.name)
+
+
+def _delete_if_unreferenced(unit: WriteUnit, party_id: int) -> None:
+    if not find_referenced_ids(unit, Party, [party_id]):
+        unit.delete(unit.get(Party, party_id))
