@@ -27,9 +27,9 @@ def _validate_commit(unit: WriteUnit) -> None:
 
 @SEASON_CHANGE_CHECKS.implement(FEATURE)
 def _confirm_season_change(unit: WriteUnit, kind: MembershipYearKind, month: int) -> bool:
-    from secretariat.features.closing.year_changes import confirm_season_change
+    from secretariat.features.closing.season_changes import prepare_season_change
 
-    return confirm_season_change(unit, kind, month)
+    return prepare_season_change(unit, kind, month)
 
 
 def _load_section() -> type[ClosingDateSection]:

@@ -34,23 +34,26 @@ class AccountingDocumentKind(enum.StrEnum):
 
 
 class ClosingIssueKind(enum.StrEnum):
-    """List the kinds of closing issues; none of them prevents the export."""
+    """List the kinds of closing issues; none of them prevents the export.
 
-    NO_OPENING = "no_opening"
-    NO_STATEMENT = "no_statement"
-    STATEMENT = "statement"
-    DISAGREEING = "disagreeing"
-    LINES = "lines"
-    BANK_DIFFERENCE = "apart"
-    UNSEEN = "unseen"
-    UNSEEN_CHEQUES = "unseen_cheques"
+    The issues about balances are reported in this order.
+    """
+
+    NO_OPENING = "no_opening"  # an account has no opening balance
+    NO_STATEMENT = "no_statement"  # no statement starts by the end of the period
+    STATEMENT = "statement"  # some days have no statement
+    DISAGREEING = "disagreeing"  # two statements contradict each other
+    LINES = "lines"  # bank lines are unmatched
+    BANK_DIFFERENCE = "apart"  # the ledger's balance is not the bank's
+    UNSEEN = "unseen"  # transactions should be on a statement by now
+    UNSEEN_CHEQUES = "unseen_cheques"  # old cheques are not matched
     NEGATIVE_CASH = "negative_cash"
     NEGATIVE_ONLINE = "negative_online"
-    UNINVOICED = "uninvoiced"
-    CHEQUES = "cheques"
-    KEPT = "kept"
-    CREDITS = "credits"
-    LEFT = "left"
+    UNINVOICED = "uninvoiced"  # dues have no invoice, while others are taxed
+    CHEQUES = "cheques"  # cheques await their deposit
+    KEPT = "kept"  # cheques are held until a later date
+    CREDITS = "credits"  # payments come from unknown payers
+    LEFT = "left"  # former members owe dues
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -55,6 +55,10 @@ class InvalidLockDateError(UserError):
     """Raised when locking a date that is not past or is already locked, or unlocking one that is not locked."""
 
 
+class EmptyPeriodError(UserError):
+    """Raised when exporting a period that has no activity."""
+
+
 class PeriodLockActions(BaseService):
     """Lock and unlock the accounts. Neither action can be undone, and both stay in the history."""
 
@@ -113,23 +117,6 @@ class PeriodLockActions(BaseService):
             for account in unit.session.scalars(late).all():
                 account.opening_counts_from = command.first_on
             unit.is_undoable = False
-
-
-def _restate_later_openings(unit: WriteUnit, until: date) -> None:
-    """Move to the first open date the opening balances dated later, leaving every balance as it is.
-
-    Earlier balances are computed backwards from an opening, so a transaction entered before it would change them.
-    """
-    first_on = until + timedelta(days=1)
-    balances = load_account_balances(unit.session, until, date.max)
-    for account in unit.session.scalars(select(Account).where(Account.opened_on > first_on)).all():
-        if (account.opening_counts_from or date.min) <= until:
-            account.opened_on = first_on
-            account.opening_balance = balances[account.id]
-
-
-class EmptyPeriodError(UserError):
-    """Raised when exporting a period that has no activity."""
 
 
 class ClosingService(PeriodLockActions):
@@ -198,13 +185,11 @@ class ClosingService(PeriodLockActions):
                     N_("There are no transactions {span}. Choose another period."), span=format_accounting_period(span)
                 )
 
+            receipts = (
+                _load_receipt_files(unit.session, accounts) if AccountingDocumentKind.RECEIPTS in documents else []
+            )
             with_statements = AccountingDocumentKind.LINES in documents and "bank" in accounts.features
             originals = load_original_statements(unit.session, span) if with_statements else ()
-            chosen_receipts = accounts.receipts if AccountingDocumentKind.RECEIPTS in documents else ()
-            receipts = [
-                (f"{receipt.piece} {receipt.file_name}", load_attachment_content(unit.session, receipt.digest))
-                for receipt in chosen_receipts
-            ]
 
             letterhead = build_letterhead(accounts.association, load_logo(unit.session))
             archive = AccountantArchive(accounts, documents, letterhead, originals, receipts)
@@ -248,7 +233,29 @@ class ClosingService(PeriodLockActions):
         write_untrusted_file(target, content)
 
 
+def _restate_later_openings(unit: WriteUnit, until: date) -> None:
+    """Move to the first open date the opening balances dated later, leaving every balance as it is.
+
+    Earlier balances are computed backwards from an opening, so a transaction entered before it would change them.
+    """
+    first_on = until + timedelta(days=1)
+    balances = load_account_balances(unit.session, until, date.max)
+    for account in unit.session.scalars(select(Account).where(Account.opened_on > first_on)).all():
+        if (account.opening_counts_from or date.min) <= until:
+            account.opened_on = first_on
+            account.opening_balance = balances[account.id]
+
+
+def _load_receipt_files(session: Session, accounts: PeriodAccounts) -> list[tuple[str, bytes]]:
+    """Load ``(name, content)`` of a period's receipts; each name starts with its voucher number."""
+    return [
+        (f"{receipt.piece} {receipt.file_name}", load_attachment_content(session, receipt.digest))
+        for receipt in accounts.receipts
+    ]
+
+
 def _find_reusable_archive(session: Session, accounts: PeriodAccounts, contents: str, fingerprint: str) -> bytes | None:
+    """Load an earlier archive of the same files that has the same content, or the same figures if they are locked."""
     for export in load_period_exports(session, accounts.span):
         is_final = (
             accounts.locking is not None and export.made_on > export.last_on and export.figures == accounts.figures

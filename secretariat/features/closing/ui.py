@@ -30,6 +30,7 @@ class ClosingDateSection(FormSection):
         text = _("This date applies to the financial report and the budget. Dues and cards still follow the season.")
         super().__init__(context, _("Closing of the accounts"), text)
         self._settings: ClosingSettings | None = None
+        # By the value of their option. The transition None changes all the years, from the start.
         self._transitions: dict[str, AccountingPeriod | None] = {}
         self.month = ComboField([(month, format_month_number(month)) for month in range(1, 13)])
         self.transition = ComboField()
@@ -111,7 +112,7 @@ class ClosingDateSection(FormSection):
         transition = self._transitions[values["transition"]]
         return SetClosingDate(month=values["month"], transition=transition, over=self._settings.years)
 
-    def execute_command(self, app: Application, command: Any) -> None:
+    def execute_command(self, app: Application, command: SetClosingDate) -> None:
         app.closing.set_closing_date(command)
 
 

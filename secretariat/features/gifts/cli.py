@@ -84,7 +84,7 @@ def list_receipts(context: CommandContext, arguments: Namespace) -> None:
 def show_declaration(context: CommandContext, arguments: Namespace) -> None:
     """Print the number and total of a financial year's receipts, and the deadline to declare them.
 
-    Raises ``TaxReceiptError`` outside France.
+    Raises ``TaxReceiptError`` in New Caledonia, where these tax receipts do not apply.
     """
     from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline
 

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from secretariat.core.countries import parse_country_code
 from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_rna
-from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
@@ -64,7 +64,8 @@ class SaveEntitlement:
         if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:
             check.require("decree")
 
-        if self.version is None and not self.is_confirmed:
+        is_first_statement = self.version is None
+        if is_first_statement and not self.is_confirmed:
             check.add_error("is_confirmed", N_("Tick this box if the association may issue tax receipts."))
         check.finish()
 

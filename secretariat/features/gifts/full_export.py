@@ -5,7 +5,8 @@ from functools import partial
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.gifts import FEATURE
-from secretariat.features.gifts.queries import load_gift_book, load_receipt_rows
+from secretariat.features.gifts.book_queries import load_gift_book
+from secretariat.features.gifts.queries import load_receipt_rows
 from secretariat.features.gifts.rows import GiftRow
 from secretariat.features.gifts.service import GiftsService
 

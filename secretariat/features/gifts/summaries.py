@@ -11,8 +11,9 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_money, join_details
 from secretariat.core.money import EUR
 from secretariat.features.association.queries import load_association_detail
+from secretariat.features.gifts.declaration_queries import load_declaration, load_gifts_receipted_online
 from secretariat.features.gifts.models import TaxReceipt
-from secretariat.features.gifts.queries import load_declaration, load_gifts_receipted_online, load_receipt_rows
+from secretariat.features.gifts.queries import load_receipt_rows
 from secretariat.features.gifts.routes import TaxReceiptsRoute
 from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic

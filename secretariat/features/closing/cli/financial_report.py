@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from argparse import Namespace
-from typing import TYPE_CHECKING
 
 from secretariat.cli.arguments import check_document_path, parse_financial_year_argument
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
@@ -19,9 +18,6 @@ from secretariat.features.ledger.report_tables import (
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.hookspecs.cli import Subparsers
-
-if TYPE_CHECKING:
-    pass
 
 
 def add_report_command(commands: Subparsers) -> None:
