@@ -27,7 +27,7 @@ from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
 from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
 from secretariat.features.meetings.dashboard import iter_minutes_todos
-from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, PlanningStep
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.tasks.queries import load_tasks
 from secretariat.features.tasks.rows import TaskRow

@@ -17,7 +17,7 @@ from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.planning.rows import MeetingPlan
-from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
 from secretariat.features.meetings.routes import ConveneMeetingRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow

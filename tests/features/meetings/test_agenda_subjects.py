@@ -12,7 +12,7 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.planning.rules import PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import PlanningStep
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text

@@ -19,7 +19,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.planning.rules import compute_agenda_years
+from secretariat.features.meetings.planning.rules.agenda_years import compute_agenda_years
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.statutes.commands import AnswerQuestion

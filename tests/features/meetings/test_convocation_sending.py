@@ -17,7 +17,7 @@ from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, M
 from secretariat.features.mail.service.delivery_tracking import InvalidMailDateError
 from secretariat.features.mail.service.withdrawing import AlreadySentError
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, PlanningStep
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import generate_minutes

@@ -25,12 +25,8 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import MeetingPlan
-from secretariat.features.meetings.planning.rules import (
-    AgendaSuggestionKind,
-    DeadlineStatus,
-    MeetingDeadline,
-    PlanningStep,
-)
+from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.planning.rules.suggestion_keys import AgendaSuggestionKind
 from secretariat.features.meetings.planning.service.planning import (
     NoSecondMeetingError,
     NoSuggestionError,

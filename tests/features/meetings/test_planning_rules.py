@@ -11,8 +11,7 @@ from hypothesis import strategies as st
 
 from secretariat.core.i18n import set_language
 from secretariat.features.association.rules import MeetingKind, NoticeMode, Territory
-from secretariat.features.meetings.planning.rules import (
-    DEFAULT_AGENDAS,
+from secretariat.features.meetings.planning.rules.deadlines import (
     DeadlineStatus,
     MeetingDeadline,
     PlanningContext,
@@ -20,6 +19,7 @@ from secretariat.features.meetings.planning.rules import (
     compute_deadlines,
     compute_earliest_second_meeting,
 )
+from secretariat.features.meetings.planning.rules.default_agendas import DEFAULT_AGENDAS
 from secretariat.features.meetings.planning.text import (
     format_deadline_rule,
     format_deadline_status,

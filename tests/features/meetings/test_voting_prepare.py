@@ -15,7 +15,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.models.meetings import MeetingAgendaItem
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
-from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules.suggestion_keys import AgendaSuggestionKind
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.rules.vote_enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.service_base import MeetingEndedError

@@ -168,7 +168,8 @@ def _match_counted_candidates(unit: WriteUnit, election: Election, command: Type
     wrong = [row for person, row in winners.items() if person not in named]
 
     # With two wrong names, nothing would tell whose votes are whose.
-    if len(wrong) > 1 or not len(named) == len(winners) == len(command.candidates):
+    has_same_count = len(named) == len(winners) == len(command.candidates)
+    if len(wrong) > 1 or not has_same_count:
         raise VoteStateError(
             N_(
                 "This election was counted during the meeting. Keep as many people elected, and replace one name at"
@@ -312,6 +313,7 @@ def _build_election(unit: WriteUnit, meeting: Meeting, body: Committee, item_id:
 
 
 def _find_waiting_item(unit: WriteUnit, meeting: Meeting) -> int | None:
+    """Return the id of the first agenda item that announces an election of officers and has none yet, or None."""
     done = set(unit.session.scalars(select(Election.agenda_item_id).where(Election.meeting_id == meeting.id)))
     items = load_agenda_records(unit.session, meeting.id)
     return next((item.id for item in items if item.id not in done and is_office_election_title(item.title)), None)

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Resolution
-from secretariat.features.meetings.planning.rules import parse_approved_meeting_id
+from secretariat.features.meetings.planning.rules.suggestion_keys import parse_approved_meeting_id
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState

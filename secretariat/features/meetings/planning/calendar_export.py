@@ -9,7 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.features.meetings.documents.calendar_event import build_calendar_uid, build_meeting_calendar_event
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning.rows import MeetingPlan
-from secretariat.features.meetings.planning.rules import PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_name, format_deadline_rule
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.formats.icalendar_writer import CalendarEvent

@@ -1,4 +1,4 @@
-"""Load the deadlines of a meeting and the allowed dates of its second meeting."""
+"""Load the upcoming meetings, the deadlines of one, and the allowed dates of its second meeting."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from secretariat.features.meetings.models.meetings import Meeting, MeetingAgenda
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.planning.rows import MeetingPlan, SecondMeetingWindow
-from secretariat.features.meetings.planning.rules import (
+from secretariat.features.meetings.planning.rules.deadlines import (
     PlanningContext,
     compute_deadlines,
     compute_earliest_second_meeting,

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from datetime import date, time
 
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, MeetingDeadline
+from secretariat.features.meetings.planning.rules.deadlines import MeetingDeadline
+from secretariat.features.meetings.planning.rules.suggestion_keys import AgendaSuggestionKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 

@@ -1,4 +1,4 @@
-"""Describe the deadlines of a meeting, for the screen and for a calendar file."""
+"""Describe the deadlines of a meeting and the conditions of its second meeting."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
-from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline
 from secretariat.features.meetings.text.meeting_phrases import format_article
 from secretariat.features.meetings.text.notice_periods import append_safety_day, explain_sending_deadline

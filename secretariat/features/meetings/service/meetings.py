@@ -261,7 +261,7 @@ class MeetingsService(
         A change raises ``MeetingEndedError`` or ``MinutesLockedError``, or ``ValidationError`` if the new date is
         refused.
         """
-        from secretariat.features.meetings.planning.service.planning import create_default_agenda
+        from secretariat.features.meetings.planning.agenda_creation import create_default_agenda
 
         assert command.held_on is not None
         title = collapse_spaces(command.title) or format_default_meeting_title(command.kind, command.held_on)

@@ -41,9 +41,9 @@ def build_short_minutes_document(
     """Build the printable minutes: a draft, unless they are finished or being signed on ``signed_on``."""
     content = page.content
     earlier = page.versions
-    if page.is_finished:
-        signed_on = earlier[-1].signed_on
-        earlier = earlier[:-1]
+    if page.is_finished:  # The last version is the one being printed.
+        signed_on = page.versions[-1].signed_on
+        earlier = page.versions[:-1]
 
     parts = [*_iter_attendance_lines(page), page.quorum, *_iter_followed_lines(content), content.text.strip()]
     if page.elections:

@@ -9,7 +9,7 @@ from datetime import date
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_list, format_long_date
 from secretariat.features.association.rules import BlankProxyPolicy, Statutes, Territory, compute_quorum_threshold
-from secretariat.features.meetings.planning.rules import compute_earliest_second_meeting
+from secretariat.features.meetings.planning.rules.deadlines import compute_earliest_second_meeting
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures

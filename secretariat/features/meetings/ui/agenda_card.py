@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.planning.rows import AgendaSuggestion
-from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
+from secretariat.features.meetings.planning.rules.suggestion_keys import SUGGESTION_LABELS
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,

@@ -9,7 +9,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_weekday, join_details
 from secretariat.core.tones import OptionalTone
 from secretariat.features.meetings.planning.rows import MeetingPlan
-from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import (
     explain_deadline,
     format_deadline_name,

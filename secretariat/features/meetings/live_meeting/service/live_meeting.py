@@ -188,7 +188,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             self._close(unit, meeting.id, command.at, without_quorum=True)
 
     def _close(self, unit: WriteUnit, meeting_id: int, at: datetime | None, *, without_quorum: bool) -> None:
-        from secretariat.features.meetings.planning.service.planning import apply_vote_results
+        from secretariat.features.meetings.planning.vote_results import apply_vote_results
 
         meeting = self._lock_open_meeting(unit, meeting_id)
         unit.label(N_("Meeting “{title}” closed"), title=meeting.title)

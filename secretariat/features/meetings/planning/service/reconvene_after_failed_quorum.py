@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, time
-from typing import Any
+from typing import TypeVar
 
 from sqlalchemy import select
 
@@ -20,6 +20,8 @@ from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
 )
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState
+
+R = TypeVar("R", bound=Record)
 
 # The id of each copy by that of its original. None maps to None, for the records that refer to nothing.
 _NewIds = dict[int | None, int | None]
@@ -106,6 +108,6 @@ def _copy_resolutions(
         )
 
 
-def _copy_record(unit: WriteUnit, row: Record, **changes: Any) -> Any:
+def _copy_record(unit: WriteUnit, row: R, **changes: object) -> R:
     """Add a copy of a record, overriding the columns given in ``changes``."""
     return unit.add(type(row)(**type(row).column_values(row) | changes))

@@ -1,4 +1,4 @@
-"""Compute the deadlines of a meeting, and define the usual agenda of each kind."""
+"""Compute the deadlines of a meeting, and the earliest date of its second meeting."""
 
 from __future__ import annotations
 
@@ -6,8 +6,7 @@ import enum
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.date_arithmetic import add_months
-from secretariat.core.i18n import N_, TextChoices, get_choice_labels
+from secretariat.core.i18n import N_, TextChoices
 from secretariat.features.association.rules import (
     ASSEMBLIES,
     MeetingKind,
@@ -15,11 +14,9 @@ from secretariat.features.association.rules import (
     Territory,
     compute_earliest_second_meeting_date,
 )
-from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
-from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 
 AUDITORS_DAYS = 45
 """Days before the meeting when an auditor receives the accounts to be approved."""
@@ -236,145 +233,3 @@ def compute_earliest_second_meeting(first_on: date, statutes: Statutes) -> date:
     """Return the first date on which the second meeting may be held (AG-11)."""
     days = statutes.second_gap_days
     return compute_earliest_second_meeting_date(first_on, days, statutes.notice_mode) if days else first_on
-
-
-_ItemSpec = tuple[str, Ballot, AgendaSubject]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class DefaultAgendaItem:
-    """Describe a default item; ``title`` may contain ``{year}``, ``{past_year}`` and ``{next_year}``."""
-
-    title: str
-    ballot: Ballot = Ballot.OPEN
-    subject: AgendaSubject = AgendaSubject.OTHER
-    part: AssemblyPart = AssemblyPart.ORDINARY
-
-
-_END_OF_SEASON_MONTHS = 3
-_EARLY_MONTHS = 6
-
-
-def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]:
-    """Return the financial years of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
-
-    An assembly reports on the last completed year. In the last three months of a season, such as June for a September
-    season, it reports on the season that is ending, and votes both the budget and the dues of the next. So does
-    an assembly held in December of a calendar year.
-    """
-    current = years.find(held_on)
-    previous = years.find_previous(current)
-    following = years.find_next(current)
-
-    closing_months = 1 if current.ends_on.month == 12 else _END_OF_SEASON_MONTHS
-    # Early in a short year, the accounts of the one before still await their approval.
-    is_early = held_on < add_months(current.starts_on, _EARLY_MONTHS)
-    if add_months(held_on, closing_months) > current.ends_on and not is_early:
-        return {"past_year": current.label, "year": following.label, "next_year": following.label}
-    return {"past_year": previous.label, "year": current.label, "next_year": following.label}
-
-
-class AgendaSuggestionKind(TextChoices):
-    """Enumerate the reasons for suggesting an item, in agenda order."""
-
-    APPROVAL = "approval", N_("Minutes to approve")
-    FOLLOW_UP = "follow_up", N_("Tasks")
-    CARRIED = "carried", N_("Carried over")
-    RATIFICATION = "ratification", N_("Co-option to ratify")
-
-
-SUGGESTION_LABELS = get_choice_labels(AgendaSuggestionKind)
-
-
-def build_suggestion_key(kind: AgendaSuggestionKind, record_id: int) -> str:
-    """Build the key of a suggestion about a meeting, an item or a mandate. Agenda items store it in ``about``."""
-    return f"{kind.value}:{record_id}"
-
-
-def parse_approved_meeting_id(about: str) -> int | None:
-    """Return the id of the meeting that an agenda item was suggested to approve; None for any other item.
-
-    The item's ``about`` column, which holds the key of its suggestion, is the only stored link to that meeting.
-    """
-    kind, _colon, record_id = about.partition(":")
-    return int(record_id) if kind == AgendaSuggestionKind.APPROVAL.value else None
-
-
-def _build_items(part: AssemblyPart, *specs: _ItemSpec) -> tuple[DefaultAgendaItem, ...]:
-    return tuple(
-        DefaultAgendaItem(title=title, ballot=ballot, subject=subject, part=part) for title, ballot, subject in specs
-    )
-
-
-PREVIOUS_MINUTES = DefaultAgendaItem(
-    title=N_("Approval of the minutes of the previous assembly"),
-    subject=AgendaSubject.MINUTES,
-)
-_FORMALITIES: _ItemSpec = (N_("Powers for formalities"), Ballot.OPEN, AgendaSubject.FORMALITIES)
-_OTHER_BUSINESS: _ItemSpec = (N_("Any other business"), Ballot.NONE, AgendaSubject.QUESTIONS)
-_ORDINARY: tuple[_ItemSpec, ...] = (
-    (N_("President’s report"), Ballot.OPEN, AgendaSubject.REPORT),
-    (N_("Activity report {past_year}"), Ballot.OPEN, AgendaSubject.ACTIVITY),
-    (N_("Accounts {past_year}"), Ballot.OPEN, AgendaSubject.ACCOUNTS),
-    (N_("Discharge of the directors"), Ballot.OPEN, AgendaSubject.DISCHARGE),
-    (N_("Allocation of the result"), Ballot.OPEN, AgendaSubject.RESULT),
-    (N_("Budget {year}"), Ballot.OPEN, AgendaSubject.BUDGET),
-    (N_("Membership fees {next_year}"), Ballot.OPEN, AgendaSubject.DUES),
-    (N_("Election of directors"), Ballot.OPEN, AgendaSubject.ELECTION),
-)
-_EXTRAORDINARY: tuple[_ItemSpec, ...] = (
-    (N_("Reasons for the changes of the statutes"), Ballot.NONE, AgendaSubject.OTHER),
-    (N_("Changes of the statutes"), Ballot.OPEN, AgendaSubject.STATUTES),
-    _FORMALITIES,
-)
-DEFAULT_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
-    MeetingKind.ORDINARY: _build_items(AssemblyPart.ORDINARY, *_ORDINARY, _FORMALITIES, _OTHER_BUSINESS),
-    MeetingKind.EXTRAORDINARY: _build_items(AssemblyPart.ORDINARY, *_EXTRAORDINARY),
-    MeetingKind.MIXED: (
-        *_build_items(AssemblyPart.ORDINARY, *_ORDINARY),
-        *_build_items(AssemblyPart.EXTRAORDINARY, *_EXTRAORDINARY),
-    ),
-    MeetingKind.BOARD: _build_items(
-        AssemblyPart.ORDINARY,
-        (N_("Admissions and departures"), Ballot.OPEN, AgendaSubject.ADMISSIONS),
-        (N_("State of the accounts and of the dues"), Ballot.NONE, AgendaSubject.OTHER),
-        (N_("Projects and events"), Ballot.NONE, AgendaSubject.OTHER),
-        (N_("Date of the next meeting"), Ballot.NONE, AgendaSubject.OTHER),
-        _OTHER_BUSINESS,
-    ),
-    MeetingKind.BUREAU: _build_items(
-        AssemblyPart.ORDINARY,
-        (N_("Current business"), Ballot.NONE, AgendaSubject.OTHER),
-        (N_("Preparation of the next board"), Ballot.NONE, AgendaSubject.OTHER),
-        _OTHER_BUSINESS,
-    ),
-    MeetingKind.COMMISSION: _build_items(
-        AssemblyPart.ORDINARY, (N_("Progress of the work"), Ballot.NONE, AgendaSubject.OTHER), _OTHER_BUSINESS
-    ),
-}
-_CLUB_ORDINARY: tuple[_ItemSpec, ...] = (
-    (N_("President’s and activity report {past_year}"), Ballot.OPEN, AgendaSubject.ACTIVITY),
-    (N_("Financial report {past_year}"), Ballot.OPEN, AgendaSubject.ACCOUNTS),
-    (N_("Budget {year}"), Ballot.OPEN, AgendaSubject.BUDGET),
-    (N_("Membership fees {next_year}"), Ballot.OPEN, AgendaSubject.DUES),
-    (N_("Election of the association’s leaders"), Ballot.OPEN, AgendaSubject.ELECTION),
-)
-_CLUB_STATUTES: _ItemSpec = (N_("Changes of the statutes"), Ballot.OPEN, AgendaSubject.STATUTES)
-_CLUB_COMMITTEE = _build_items(
-    AssemblyPart.ORDINARY,
-    (N_("Projects and events"), Ballot.NONE, AgendaSubject.OTHER),
-    (N_("State of the accounts and of the dues"), Ballot.NONE, AgendaSubject.OTHER),
-    _OTHER_BUSINESS,
-)
-CLUB_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
-    **DEFAULT_AGENDAS,
-    MeetingKind.ORDINARY: _build_items(AssemblyPart.ORDINARY, *_CLUB_ORDINARY, _OTHER_BUSINESS),
-    MeetingKind.EXTRAORDINARY: _build_items(AssemblyPart.ORDINARY, _CLUB_STATUTES),
-    MeetingKind.MIXED: (
-        *_build_items(AssemblyPart.ORDINARY, *_CLUB_ORDINARY),
-        *_build_items(AssemblyPart.EXTRAORDINARY, _CLUB_STATUTES),
-    ),
-    MeetingKind.BOARD: _CLUB_COMMITTEE,
-    MeetingKind.BUREAU: _CLUB_COMMITTEE,
-}
-"""The shorter agendas of an association of persons."""

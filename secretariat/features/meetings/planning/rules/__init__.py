@@ -1,0 +1,1 @@
+"""Hold the pure rules by which meetings are planned."""
