@@ -10,7 +10,6 @@ from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.text_normalization import normalize
 
 _PLAIN_LOCAL_PART = re.compile(r"[a-z0-9]+(?:[._+-][a-z0-9]+)*", re.ASCII | re.IGNORECASE)
-
 _MAX_PLAIN_ADDRESS_LENGTH = 64
 
 

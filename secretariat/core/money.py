@@ -12,6 +12,19 @@ from secretariat.core.i18n import N_
 HUNDREDTH = Decimal("0.01")
 LARGEST_AMOUNT = Decimal("999999999999.99")
 
+_SYMBOLS = {
+    "EUR": re.compile(r"€|eur(?:os?)?\b", re.IGNORECASE),
+    "XPF": re.compile(r"f\.?cfp\b|xpf\b|cfp\b|(?<=[\d ])f\b", re.IGNORECASE),
+}
+_PLAIN = re.compile(r"\d{1,13}(?:[.,]\d{1,2})?", re.ASCII)
+# The whole part of an amount, by its thousands separator.
+_GROUPED = {
+    "": re.compile(r"\d+", re.ASCII),
+    " ": re.compile(r"\d{1,3}(?: \d{3})+", re.ASCII),
+    ".": re.compile(r"\d{1,3}(?:\.\d{3})+", re.ASCII),
+    ",": re.compile(r"\d{1,3}(?:,\d{3})+", re.ASCII),
+}
+
 
 class InvalidAmountError(UserError):
     """Raised when a value is not a valid amount in the currency."""
@@ -69,19 +82,6 @@ def check_amount(amount: Decimal, currency: Currency) -> Decimal:
             raise InvalidAmountError(N_("CFP francs have no decimals: type a whole number."))
         raise InvalidAmountError(N_("An amount has two decimals at most: type for example 1250,50."))
     return rounded
-
-
-_SYMBOLS = {
-    "EUR": re.compile(r"€|eur(?:os?)?\b", re.IGNORECASE),
-    "XPF": re.compile(r"f\.?cfp\b|xpf\b|cfp\b|(?<=[\d ])f\b", re.IGNORECASE),
-}
-_PLAIN = re.compile(r"\d{1,13}(?:[.,]\d{1,2})?", re.ASCII)
-_GROUPED = {
-    "": re.compile(r"\d+", re.ASCII),
-    " ": re.compile(r"\d{1,3}(?: \d{3})+", re.ASCII),
-    ".": re.compile(r"\d{1,3}(?:\.\d{3})+", re.ASCII),
-    ",": re.compile(r"\d{1,3}(?:,\d{3})+", re.ASCII),
-}
 
 
 def parse_amount(text: str, currency: Currency) -> Decimal:

@@ -51,15 +51,7 @@ def match_names(text: str, choices: Collection[NameChoice[T]]) -> NameMatches[T]
     if numbered := [choice for choice in choices if number and choice.number.lstrip("0") == number]:
         return NameMatches(numbered)  # the same digits may occur in other members' SIRET
 
-    by_key = []
-    by_details = []
-    for choice in choices:
-        key = choice.key or name_key(choice.label or choice.name)
-        missing = [term for term in terms if term not in key]
-        if not missing:
-            by_key.append(choice)
-        elif all(term in choice.details for term in missing):
-            by_details.append(choice)
+    by_key, by_details = _find_containing(terms, choices)
 
     exact = []
     by_name = []
@@ -76,6 +68,22 @@ def match_names(text: str, choices: Collection[NameChoice[T]]) -> NameMatches[T]
         else:
             loose.append(choice)
     return NameMatches(exact, by_name + by_alias, loose + by_details)
+
+
+def _find_containing(
+    terms: Sequence[str], choices: Iterable[NameChoice[T]]
+) -> tuple[list[NameChoice[T]], list[NameChoice[T]]]:
+    """Return the choices that have every term in their key, and those that need their details for some."""
+    by_key = []
+    by_details = []
+    for choice in choices:
+        key = choice.key or name_key(choice.label or choice.name)
+        missing = [term for term in terms if term not in key]
+        if not missing:
+            by_key.append(choice)
+        elif all(term in choice.details for term in missing):
+            by_details.append(choice)
+    return by_key, by_details
 
 
 def starts_distinct_words(terms: Iterable[str], names: Iterable[tuple[str, ...]]) -> bool:

@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 import unicodedata
 from dataclasses import dataclass
-from functools import cache, lru_cache
+from functools import lru_cache
 
+from secretariat.core.countries import FRENCH_POSTCODE_COUNTRIES, format_country_name, parse_country_code
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.postcode_lookup import InvalidPostcodeError, check_postcode
-from secretariat.core.text_normalization import collapse_spaces, split_words
+from secretariat.core.text_normalization import collapse_spaces
 
 LINE_LENGTH = 38
 
@@ -39,14 +40,6 @@ class PostalAddress:
 # Territories with a country line of their own, though their addresses are often typed with « France ».
 _COUNTRY_OF_POSTCODE = {"975": "PM", "980": "MC", "986": "WF", "987": "PF", "988": "NC"}
 
-_COUNTRIES = {
-    "FR": "FRANCE",
-    "NC": "NOUVELLE-CALEDONIE",
-    "PF": "POLYNESIE FRANCAISE",
-    "WF": "WALLIS-ET-FUTUNA",
-    "PM": "SAINT-PIERRE-ET-MIQUELON",
-    "MC": "MONACO",
-}
 
 _LIGATURES = str.maketrans({"œ": "oe", "Œ": "OE", "æ": "ae", "Æ": "AE", "°": " ", "º": " ", "ª": " "})
 
@@ -82,27 +75,6 @@ def _shorten_number_suffix(match: re.Match[str]) -> str:
     return f"{match['number']} {match['suffix'][0]}"
 
 
-def parse_country_code(text: str) -> str:
-    """Return the ISO 3166 code for a French or English country name, or the text itself if unknown."""
-    typed = collapse_spaces(text)
-    if not typed or typed in _COUNTRIES:
-        return typed
-    return _codes_by_name().get(_country_key(typed), typed)
-
-
-def parse_three_letter_country(text: str) -> str:
-    """Return the two-letter code for a three-letter one such as « BEL », or else as ``parse_country_code`` does."""
-    from babel.core import get_global
-
-    codes = get_global("territory_aliases").get(text)
-    return str(codes[0]) if codes else parse_country_code(text)
-
-
-def format_country_name(country: str) -> str:
-    """Return the French name of an ISO 3166 code, or the text itself if it is none."""
-    return _load_country_names("fr").get(country, country)
-
-
 def format_address_lines(address: PostalAddress, sender_country: str = "FR") -> tuple[str, ...]:
     """Return up to six envelope lines, plus the country if it differs from the sender's (ADR-1).
 
@@ -129,8 +101,7 @@ def find_address_error(address: PostalAddress) -> UserError | None:
     if not address.city.strip():
         return UnusableAddressError(N_("The address has no city: add it."))
 
-    # Only France, its territories and Monaco have French postcodes to check.
-    if get_address_country(address) not in _COUNTRIES:
+    if get_address_country(address) not in FRENCH_POSTCODE_COUNTRIES:
         return None
     if not address.postcode.strip():
         return UnusableAddressError(N_("The address has no postcode: add it."))
@@ -159,29 +130,8 @@ def get_address_country(address: PostalAddress) -> str:
 
 def _format_country_line(country: str) -> str:
     # Always in French, whatever the UI language, because the sender's postal service reads it.
-    name = _COUNTRIES.get(country) or _load_country_names("fr").get(country, country)
+    name = FRENCH_POSTCODE_COUNTRIES.get(country) or format_country_name(country)
     return collapse_spaces(re.sub(r"[’'.,]", " ", _strip_accents(name).upper()))
-
-
-@cache
-def _load_country_names(language: str) -> dict[str, str]:
-    from babel import Locale
-
-    return {code: str(name) for code, name in Locale(language).territories.items() if len(code) == 2}
-
-
-@cache
-def _codes_by_name() -> dict[str, str]:
-    codes = {}
-    for language in ("en", "fr"):
-        for code, name in _load_country_names(language).items():
-            codes[_country_key(name)] = code
-    codes.update((code.casefold(), code) for code in _load_country_names("fr"))
-    return codes
-
-
-def _country_key(name: str) -> str:
-    return " ".join(split_words(name))
 
 
 def _strip_accents(text: str) -> str:

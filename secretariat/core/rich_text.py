@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from markdown_it import MarkdownIt
     from markdown_it.token import Token
 
-BULLET = 0
+BULLET = 0  # the ``number`` of an item in an unnumbered list
 MAX_LIST_DEPTH = 5
 LINE_BREAK = "\u2028"
 _MAX_HEADING_LEVEL = 3
@@ -28,6 +28,10 @@ _RULE = re.compile(r"^([-=+]|:(?=-))(?=[-=+:\s]*$|\s)")
 _LINK = re.compile(r"(https?://|mailto:)\S.*", re.IGNORECASE)
 # Markdown accepts « * » as a marker only next to a space or a sign. An empty link provides signs and prints nothing.
 _SEPARATOR = "[]()"
+
+_MIN_COLUMN_SHARE = 0.16  # of the longest column
+_MIN_COLUMN_LENGTH = 6.0  # in characters
+_COLUMN_DAMPING = 0.7
 
 
 class MarkdownRun(NamedTuple):
@@ -233,8 +237,8 @@ def _choose_marker(number: int, depth: int, previous_markers: Sequence[str]) -> 
 def compute_column_weights(rows: Sequence[Sequence[Runs]]) -> list[float]:
     """Return relative column widths from each column's longest text, damped so that none is too narrow."""
     longest = [max(len(join_run_texts(row[rank])) for row in rows) for rank in range(len(rows[0]))]
-    most = max(longest) or 1
-    return [max(length, most * 0.16, 6.0) ** 0.7 for length in longest]
+    min_length = max((max(longest) or 1) * _MIN_COLUMN_SHARE, _MIN_COLUMN_LENGTH)
+    return [max(length, min_length) ** _COLUMN_DAMPING for length in longest]
 
 
 def escape_markdown_inline(text: str) -> str:

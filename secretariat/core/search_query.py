@@ -6,12 +6,22 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cache, cached_property, lru_cache
+from functools import cached_property, lru_cache
 from typing import NamedTuple
 
-from secretariat.core.i18n import _, get_language
+from secretariat.core.i18n import get_language
 from secretariat.core.locale_formatting import format_day_month
-from secretariat.core.resources import resource_path
+from secretariat.core.search_vocabulary import (
+    Phrase,
+    PhraseEquivalence,
+    get_fact_words,
+    get_future_words,
+    get_month_tokens,
+    get_past_words,
+    get_stop_words,
+    get_vague_words,
+    load_synonyms,
+)
 from secretariat.core.search_words import (
     find_token_spans,
     generate_plural_forms,
@@ -33,15 +43,6 @@ _POINTED_AMOUNT = re.compile(r"(?<![\d.])\d+\.\d\d?(?![\d.])")
 _YEAR = re.compile(r"(19|20)\d\d")
 _MIN_PHONE_DIGITS = 4
 _MAX_WORDS = 20  # only the start of a long pasted text is searched
-
-Phrase = tuple[str, ...]
-
-
-class _Equivalence(NamedTuple):
-    """Hold a run of words that a query may contain, and the phrases that mean the same."""
-
-    run: Phrase
-    others: tuple[Phrase, ...]
 
 
 class _TypedDate(NamedTuple):
@@ -126,12 +127,12 @@ class SearchQuery:
     @cached_property
     def asks_for_past(self) -> bool:
         """Return whether the text has a word such as « dernier »."""
-        return not _get_past_words().isdisjoint(tokenize(self.text))
+        return not get_past_words().isdisjoint(tokenize(self.text))
 
     @cached_property
     def asks_when(self) -> bool:
         """Return whether the text has a word such as « dernier », « prochain » or « quand »."""
-        return self.asks_for_past or not _get_future_words().isdisjoint(tokenize(self.text))
+        return self.asks_for_past or not get_future_words().isdisjoint(tokenize(self.text))
 
     @property
     def is_question(self) -> bool:
@@ -152,7 +153,7 @@ class SearchQuery:
     @property
     def asks_for_facts(self) -> bool:
         """Return whether the text starts with a word such as « qui » or « combien »."""
-        return len(self.typed) > 1 and self.typed[0].text in _tokenize_cached(_("who which when many"))
+        return len(self.typed) > 1 and self.typed[0].text in get_fact_words()
 
     @cached_property
     def words(self) -> tuple[QueryWord, ...]:
@@ -235,7 +236,7 @@ def _build_word_query(text: str, folded: str) -> SearchQuery:
     phrases = [QueryTerm(_build_exact_words(part), is_phrase=True) for part in parts[1::2] if part]
     unquoted = [token for part in parts[::2] for token in part]
 
-    skipped = get_stop_words() | _get_future_words() | _get_past_words()  # « prochain » only orders the results
+    skipped = get_stop_words() | get_future_words() | get_past_words()  # « prochain » only orders the results
     significant = [token for token in unquoted if token not in skipped]
     if not significant and not phrases:
         significant = unquoted
@@ -270,8 +271,12 @@ def _parse_date(folded: str) -> _TypedDate | None:
         return None
 
     month = _find_month(match["month_name"]) if match["month_name"] else int(match["month"])
+    if month is None:
+        return None
+
     year = match["year"] or match["year_after_name"]
     try:
+        # Without a year, 2000 is used: as a leap year, it has every day.
         day = date(int(year or 0) % 100 + 2000, month, int(match["day"]))
     except ValueError:
         return None
@@ -282,21 +287,21 @@ def _parse_date(folded: str) -> _TypedDate | None:
     return _TypedDate(day, (day_token, year if len(year) == 4 else year_token))
 
 
-def _find_month(prefix: str) -> int:
-    """Return the number of the first month whose name starts with ``prefix``, or 0."""
+def _find_month(prefix: str) -> int | None:
+    """Return the number of the first month whose name starts with ``prefix``, or None."""
     for month in range(1, 13):
         if any(token.startswith(prefix) for token in get_month_tokens(month, get_language())):
             return month
-    return 0
+    return None
 
 
-def _find_number_readings(folded: str) -> list[_Equivalence]:
+def _find_number_readings(folded: str) -> list[PhraseEquivalence]:
     """Return the other spellings of each possible date or amount in a text; « 2/3 » may also be a fraction."""
     readings = []
     for written in _EMBEDDED_DATE.findall(folded):
         others = _list_date_spellings(_parse_date(written)) + _list_amount_readings(written)
         if others:
-            readings.append(_Equivalence(tuple(tokenize(written)), tuple(others)))
+            readings.append(PhraseEquivalence(tuple(tokenize(written)), tuple(others)))
     return readings
 
 
@@ -313,57 +318,11 @@ def _list_date_spellings(typed_date: _TypedDate | None) -> list[Phrase]:
     return [typed_date.tokens, (*tokenize(format_day_month(typed_date.day)), *year_tokens)]
 
 
-@cache
-def get_month_tokens(month: int, _language: str) -> tuple[str, ...]:
-    """Return the normalised tokens of a month's name."""
-    return tuple(token for token in tokenize(format_day_month(date(2000, month, 2))) if token.isalpha())
-
-
-def get_stop_words() -> frozenset[str]:
-    """Return the common words of the current language that a result need not contain."""
-    return _tokenize_cached(_("a an the of to for my in on at by with and is was who what how do i we mr mrs ms no"))
-
-
-def get_vague_words() -> frozenset[str]:
-    """Return, in all their forms, the words that only decide between results that match the other words."""
-    return _expand_cached(_("make change see open send print create add want everybody all"))
-
-
-def _get_future_words() -> frozenset[str]:
-    return _tokenize_cached(_("next upcoming soon when"))
-
-
-def _get_past_words() -> frozenset[str]:
-    return _tokenize_cached(_("last latest previous"))
-
-
-@cache
-def _expand_cached(text: str) -> frozenset[str]:
-    return frozenset[str]().union(*map(generate_word_forms, tokenize(text)))
-
-
-def list_common_words() -> frozenset[str]:
-    """Return the words that a query may hold whatever the data: stop words, vague words and synonyms."""
-    return _list_common_words_cached(get_language())
-
-
-@cache
-def _list_common_words_cached(language: str) -> frozenset[str]:
-    runs = {entry.run for entries in _load_synonyms(language).values() for entry in entries}
-    vague = _tokenize_cached(_("make change see open send print create add want everybody all"))
-    return get_stop_words().union(vague, _get_future_words(), _get_past_words(), *runs)
-
-
-@cache
-def _tokenize_cached(text: str) -> frozenset[str]:
-    return frozenset(tokenize(text))
-
-
-def _build_terms(words: list[str], number_readings: list[_Equivalence]) -> list[QueryTerm]:
+def _build_terms(words: list[str], number_readings: list[PhraseEquivalence]) -> list[QueryTerm]:
     """Build one term per word, grouping the longest runs of words that have synonyms."""
     terms = []
     while words:
-        entries = number_readings + _load_synonyms(get_language()).get(words[0], [])
+        entries = number_readings + load_synonyms(get_language()).get(words[0], [])
         matching = [entry for entry in entries if _starts_with_run(words, entry.run)]
         length = max((len(entry.run) for entry in matching), default=1)
         longest = [entry for entry in matching if len(entry.run) == length]
@@ -378,23 +337,3 @@ def _starts_with_run(words: list[str], run: Collection[str]) -> bool:
     return len(words) >= len(run) and all(
         word in generate_word_forms(token) for word, token in zip(words, run, strict=False)
     )
-
-
-@cache
-def _load_synonyms(code: str) -> dict[str, list[_Equivalence]]:
-    """Load a language's synonyms, by each form of the first word of their run. Runs leave out the stop words."""
-    file = resource_path("words", f"{code}.txt")
-    if not file.is_file():
-        return {}
-
-    by_first_word: dict[str, list[_Equivalence]] = {}
-    for line in file.read_text(encoding="utf-8").splitlines():
-        if line.startswith("#"):
-            continue
-        phrases = [entry_tokens for entry in line.split(",") if (entry_tokens := tuple(tokenize(entry)))]
-        for phrase in phrases:
-            run = tuple(token for token in phrase if token not in get_stop_words()) or phrase
-            equivalence = _Equivalence(run, tuple(other for other in phrases if other != phrase))
-            for form in generate_word_forms(run[0]):
-                by_first_word.setdefault(form, []).append(equivalence)
-    return by_first_word

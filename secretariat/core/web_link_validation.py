@@ -8,7 +8,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 
 _WEB_LINK = re.compile(r"https?://[\w-]+(\.[\w-]+)+(:\d+)?([/?#][^\s<>\"]*)?", re.IGNORECASE)
-
 _MAX_LINK_LENGTH = 250  # beyond this, the QR code of a letter is too dense to scan
 
 

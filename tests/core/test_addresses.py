@@ -6,6 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from secretariat.core.countries import parse_country_code
 from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.postal_addresses import (
     LINE_LENGTH,
@@ -14,7 +15,6 @@ from secretariat.core.postal_addresses import (
     format_address_lines,
     get_address_country,
     normalize_address_line,
-    parse_country_code,
 )
 
 pytestmark = pytest.mark.quick

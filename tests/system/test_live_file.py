@@ -25,8 +25,8 @@ import secretariat.core.lock_preserving_file_reads
 import secretariat.core.logging_setup
 import secretariat.core.postcode_lookup
 import secretariat.core.resources
-import secretariat.core.sandbox
-import secretariat.core.search_query
+import secretariat.core.sandbox_worker
+import secretariat.core.search_vocabulary
 import secretariat.core.tempfiles
 import secretariat.core.unsafe_locations
 import secretariat.core.untrusted_files
@@ -106,7 +106,7 @@ pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 OPENERS = {
     secretariat.features.mail.sent_mail_log: "the numbers of the messages sent by this workstation, in its own folder",
     secretariat.features.association.default_letter_texts: "the texts of the program",
-    secretariat.core.sandbox: "the pipes between two processes",
+    secretariat.core.sandbox_worker: "the pipes between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
     secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
     secretariat.core.postcode_lookup: "the communes of the program",
@@ -130,7 +130,7 @@ OPENERS = {
     secretariat.features.meetings.minute_book.service.filing_pack: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.access_request: "a new file, made by replacing",
-    secretariat.core.search_query: "the synonyms of the program",
+    secretariat.core.search_vocabulary: "the synonyms of the program",
     secretariat.startup.selftest: "files of its own",
     secretariat.db.backup: "the notes beside backups",
     secretariat.db.action_log: "the logs of the actions seen on this computer",

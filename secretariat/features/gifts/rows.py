@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.core.postal_addresses import format_country_name
+from secretariat.core.countries import format_country_name
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules.financial_years import FinancialYear

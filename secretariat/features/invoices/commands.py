@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.countries import parse_country_code
 from secretariat.core.email_validation import check_email
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.identifier_validation import check_siret
-from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.dues.commands import REASON_REQUIRED
 from secretariat.features.invoices.rows import DebtorDetails

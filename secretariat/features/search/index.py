@@ -14,7 +14,8 @@ from typing import NamedTuple
 from secretariat.core.i18n import get_language
 from secretariat.core.locale_formatting import format_phone
 from secretariat.core.routes import Route
-from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery, build_date_tokens, get_month_tokens
+from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery, build_date_tokens
+from secretariat.core.search_vocabulary import get_month_tokens
 from secretariat.core.search_words import normalize_number_token, tokenize
 from secretariat.features.search.rows import SearchResult, SearchResultSection
 from secretariat.features.search.rules import FtsExpressionBuilder, MatchQuality, QueryCoverage, count_precise_terms

@@ -6,7 +6,8 @@ import enum
 from collections.abc import Container, Iterable, Iterator, Set
 from typing import NamedTuple
 
-from secretariat.core.search_query import Phrase, QueryTerm, QueryWord, SearchQuery
+from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery
+from secretariat.core.search_vocabulary import Phrase
 from secretariat.core.search_words import generate_word_forms
 from secretariat.hookspecs.search import SearchGroup
 

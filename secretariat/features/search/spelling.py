@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import lru_cache
 
-from secretariat.core.search_query import QueryWord, SearchQuery, get_vague_words, list_common_words
+from secretariat.core.search_query import QueryWord, SearchQuery
+from secretariat.core.search_vocabulary import get_vague_words, list_common_words
 from secretariat.core.search_words import MIN_TYPO_LENGTH, find_stem, generate_typos, spell_by_sound
 from secretariat.features.search.index import SearchIndex
 

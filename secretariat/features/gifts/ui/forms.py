@@ -9,10 +9,10 @@ from typing import Any
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
+from secretariat.core.countries import parse_country_code
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import EUR
-from secretariat.core.postal_addresses import parse_country_code
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rows import (

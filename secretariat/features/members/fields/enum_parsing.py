@@ -104,7 +104,7 @@ def parse_contact_roles(text: str) -> tuple[ContactRoleKind, ...] | None:
 
 def parse_country(text: str) -> str:
     """Return the ISO code of a country in any spelling, or the text itself if it is unknown."""
-    from secretariat.core.postal_addresses import parse_country_code
+    from secretariat.core.countries import parse_country_code
 
     typed = text.strip()
     return _COUNTRIES.get(typed.upper()) or parse_country_code(typed)

@@ -10,9 +10,9 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.application import Application
+from secretariat.core.countries import parse_country_code
 from secretariat.core.i18n import _
 from secretariat.core.name_matching import NameChoice
-from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import departement_label
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rows import SimilarRow

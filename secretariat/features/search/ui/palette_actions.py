@@ -20,7 +20,8 @@ from secretariat.core.routes import (
     MeetingsRoute,
     Route,
 )
-from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery, get_stop_words
+from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery
+from secretariat.core.search_vocabulary import get_stop_words
 from secretariat.core.search_words import tokenize
 from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.palette import (
