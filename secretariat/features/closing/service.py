@@ -185,11 +185,10 @@ class ClosingService(PeriodLockActions):
                     N_("There are no transactions {span}. Choose another period."), span=format_accounting_period(span)
                 )
 
-            receipts = (
-                _load_receipt_files(unit.session, accounts) if AccountingDocumentKind.RECEIPTS in documents else []
-            )
             with_statements = AccountingDocumentKind.LINES in documents and "bank" in accounts.features
             originals = load_original_statements(unit.session, span) if with_statements else ()
+            with_receipts = AccountingDocumentKind.RECEIPTS in documents
+            receipts = _load_receipt_files(unit.session, accounts) if with_receipts else []
 
             letterhead = build_letterhead(accounts.association, load_logo(unit.session))
             archive = AccountantArchive(accounts, documents, letterhead, originals, receipts)

@@ -91,7 +91,8 @@ class ClosingDateSection(FormSection):
         if self.transition.value() in self._transitions:
             years = move_closing(years, self.month.value(), self._transitions[self.transition.value()])
 
-        days = [self._settings.today, *years.starts[:-1]]
+        *changed_starts, _last_start = years.starts  # the years are regular again from the last start on
+        days = [self._settings.today, *changed_starts]
         first = years.find_previous(years.find(min(days)))
         last = years.find_next(years.find(max(days)))
         lines = []

@@ -59,7 +59,7 @@ def list_gifts(context: CommandContext, arguments: Namespace) -> None:
 
 
 def list_receipts(context: CommandContext, arguments: Namespace) -> None:
-    from secretariat.features.gifts.summaries import format_receipt_state
+    from secretariat.features.gifts.text import format_receipt_state
 
     book = _load_book(context, arguments.year)
     if arguments.json:
@@ -86,7 +86,7 @@ def show_declaration(context: CommandContext, arguments: Namespace) -> None:
 
     Raises ``TaxReceiptError`` in New Caledonia, where these tax receipts do not apply.
     """
-    from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline
+    from secretariat.features.gifts.text import format_declaration, format_declaration_deadline
 
     years = context.app.association.financial_years()
     book = _load_book(context, arguments.year or years.find_previous(years.find(context.app.today)).key)

@@ -204,7 +204,7 @@ class GiftDeclaration:
 class GiftBook:
     """Hold a financial year's gifts, latest first, with its donors and receipts.
 
-    ``all_donors`` also has those of other years. ``entitlement`` is None where French tax receipts do not exist.
+    ``all_donors`` also has those of other years. ``entitlement`` is None in New Caledonia, which has no such receipts.
     """
 
     years: tuple[FinancialYear, ...]

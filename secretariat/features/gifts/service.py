@@ -1,9 +1,9 @@
-"""Record gifts, and issue tax receipts: numbered without gaps, never changed, cancelled rather than deleted."""
+"""List gifts, and issue tax receipts: numbered without gaps, never changed, cancelled rather than deleted."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from dataclasses import asdict, replace
+from collections.abc import Collection
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
@@ -11,63 +11,55 @@ from sqlalchemy import select
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, document_language
-from secretariat.core.locale_formatting import format_money, join_details
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
-from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.queries import (
     load_association,
-    load_association_detail,
     load_currency,
     load_financial_years,
     load_signatories,
-    load_today,
 )
 from secretariat.features.association.service import build_image_attachment
-from secretariat.features.committees.queries.signatories import find_other_holders
 from secretariat.features.gifts import queries
+from secretariat.features.gifts.book_queries import load_gift_book
 from secretariat.features.gifts.commands import (
     CancelTaxReceipt,
     IssueTaxReceipt,
     SaveEntitlement,
 )
-from secretariat.features.gifts.commit_hooks import UNDO_RECEIPTS
+from secretariat.features.gifts.declaration_queries import load_entitlement
 from secretariat.features.gifts.documents import TaxReceiptLetters
-from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
+from secretariat.features.gifts.issuing import add_tax_receipt, finish_issue, prepare_issuer
+from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt
 from secretariat.features.gifts.rows import (
-    DonorDetails,
     Gift,
     GiftBook,
-    ReceiptIssuer,
     TaxReceiptRow,
     find_signature,
     is_ready_for_receipt,
     list_pending_in,
 )
 from secretariat.features.gifts.rules import (
-    GENERAL_INTEREST_WORDING,
     NOT_IN_NEW_CALEDONIA,
-    BeneficiaryQuality,
     TaxReceiptError,
 )
 from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.queries.allocations import is_of_payments
-from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.ledger.rules.numbering import format_serial_number
 from secretariat.features.mail.addressees import build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.queries.messages import load_messages_by_document
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.dashboard import TodoItem
@@ -75,14 +67,14 @@ from secretariat.pdf.atomic_file_output import Target
 
 
 class GiftsService(LetterServiceBase):
-    """List and record gifts; issue, cancel and print their tax receipts."""
+    """List gifts; issue, cancel and print their tax receipts."""
 
     receipts = query_method(queries.load_receipt_rows)
 
     def book(self, year: int | None = None) -> GiftBook:
         """Load the financial year whose key is ``year``, by default the current one."""
         with self._store.read() as unit:
-            return queries.load_gift_book(unit.session, self._today(unit), year)
+            return load_gift_book(unit.session, self._today(unit), year)
 
     def todo_items(self) -> list[TodoItem]:
         with self._store.read() as unit:
@@ -98,13 +90,13 @@ class GiftsService(LetterServiceBase):
     def save_entitlement(self, command: SaveEntitlement) -> None:
         """Switch tax receipts on or off, and set what the next ones say.
 
-        Raises ``TaxReceiptError`` outside France, and ``StaleRecordError`` if somebody else saved the settings
+        Raises ``TaxReceiptError`` in New Caledonia, and ``StaleRecordError`` if somebody else saved the settings
         meanwhile.
         """
         signature = read_attachment_file(command.signature) if command.signature else None
         image = build_image_attachment("signature", signature)
         with self._store.write(N_("Settings of tax receipts saved")) as unit:
-            if queries.load_entitlement(unit.session) is None:
+            if load_entitlement(unit.session) is None:
                 raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
             stored_id = unit.session.scalar(select(TaxEntitlement.id))
             if stored_id is not None and command.version is None:
@@ -124,7 +116,7 @@ class GiftsService(LetterServiceBase):
     def issue_receipt(self, command: IssueTaxReceipt) -> int:
         """Issue a receipt dated today and return its id. Raises ``TaxReceiptError`` or ``ValidationError``."""
         with self._store.write() as unit:
-            issuer = _load_and_hold_issuer(unit)
+            issuer = prepare_issuer(unit)
             pending = queries.load_pending_gifts(unit.session, queries.load_gifts(unit.session))
             if not command.gift_keys or not pending.keys() >= set(command.gift_keys):
                 raise TaxReceiptError(N_("This gift has a tax receipt already, or was changed meanwhile."))
@@ -138,7 +130,7 @@ class GiftsService(LetterServiceBase):
             if not is_ready_for_receipt(command, gifts):
                 raise ValidationError({"method": UserError(N_("This field is required."))})
 
-            (receipt_id,) = _label_issue(unit, [_add_receipt(unit, issuer, command, gifts)])
+            (receipt_id,) = finish_issue(unit, [add_tax_receipt(unit, issuer, command, gifts)])
             return receipt_id
 
     def issue_yearly_receipts(self, year: int) -> tuple[int, ...]:
@@ -147,16 +139,16 @@ class GiftsService(LetterServiceBase):
         Donors with a missing mention are left out. Raises ``TaxReceiptError``.
         """
         with self._store.write() as unit:
-            issuer = _load_and_hold_issuer(unit)
+            issuer = prepare_issuer(unit)
             receipts = []
-            for donor in queries.load_gift_book(unit.session, self._today(unit)).all_donors:
+            for donor in load_gift_book(unit.session, self._today(unit)).all_donors:
                 gifts = list_pending_in(donor, year)
                 if gifts and is_ready_for_receipt(donor.details, gifts):
-                    receipts.append(_add_receipt(unit, issuer, donor.details, gifts))
+                    receipts.append(add_tax_receipt(unit, issuer, donor.details, gifts))
 
             if not receipts:
                 raise TaxReceiptError(N_("No gift of {year} is ready for a tax receipt."), year=str(year))
-            return _label_issue(unit, receipts)
+            return finish_issue(unit, receipts)
 
     def cancel_receipt(self, command: CancelTaxReceipt) -> None:
         """Cancel a receipt, which keeps its number; its gifts can then change or get another one.
@@ -246,115 +238,6 @@ def _find_or_add_signatory(unit: WriteUnit, command: SaveEntitlement) -> Associa
             name=command.signatory_name, title=command.signatory_title, position=len(signatories), is_default=False
         )
     )
-
-
-def _offer_new_signatory(unit: WriteUnit) -> None:
-    """Ask who signs the receipts from now on, if somebody has succeeded their signatory in her office."""
-    stored = unit.session.scalar(select(TaxEntitlement).where(TaxEntitlement.is_confirmed))
-    if stored is None:
-        return
-    successors = find_other_holders(unit.session, stored.signatory_name, stored.signatory_title, load_today(unit))
-    if not successors:
-        return
-
-    name, title = next(iter(successors.items()))
-    question = ActionQuestion(
-        title=_("Who signs the tax receipts?"),
-        text=_(
-            "{name} no longer holds the office “{title}”.", name=stored.signatory_name, title=stored.signatory_title
-        ),
-        proposed=stored.signatory_name,
-        alternative=name,
-        highlights_alternative=True,
-    )
-    if chooses_alternative(question):
-        stored.signatory_name = name
-        stored.signatory_title = title
-
-
-def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
-    """Load what receipts say about the association, and keep other workstations from issuing until the commit."""
-    unit.session.execute(select(TaxEntitlement.id).with_for_update())
-    _offer_new_signatory(unit)
-
-    association = load_association_detail(unit.session)
-    entitlement = queries.load_entitlement(unit.session)
-    if entitlement is None:
-        raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
-    if not entitlement.is_confirmed or entitlement.quality is None:
-        raise TaxReceiptError(N_("First confirm, in “Gifts”, that the association may issue tax receipts."))
-    if "city" in entitlement.missing:
-        raise TaxReceiptError(N_("A tax receipt gives the address of the association. Complete it in the settings."))
-    if "rna" in entitlement.missing:
-        raise TaxReceiptError(N_("A tax receipt gives the RNA number of the association. Add it in the settings."))
-    if not association.purpose:
-        raise TaxReceiptError(N_("A tax receipt gives the purpose of the association. Add it in the settings."))
-
-    is_general = entitlement.quality is BeneficiaryQuality.GENERAL_INTEREST
-    quality = _(GENERAL_INTEREST_WORDING if is_general else entitlement.quality.label)
-    has_decree = entitlement.quality is BeneficiaryQuality.PUBLIC_UTILITY
-    siren = f"SIREN\N{NO-BREAK SPACE}{association.siret[:9]}" if association.siret else ""
-    rna = f"RNA\N{NO-BREAK SPACE}{association.rna}" if association.rna else ""
-    return copy_fields(
-        ReceiptIssuer,
-        entitlement,
-        name=association.name,
-        address=format_registered_address(association),
-        city=association.city,
-        purpose=collapse_spaces(association.purpose),
-        identifier=join_details(siren, rna),
-        quality=join_details(quality, entitlement.decree if has_decree else ""),
-    )
-
-
-def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gifts: Sequence[Gift]) -> TaxReceipt:
-    today = load_today(unit)
-    party_id = gifts[0].party_id
-    series = f"RF-{today.year}"
-    receipt = unit.add(
-        TaxReceipt(
-            name=collapse_spaces(donor.name),
-            is_company=donor.is_company,
-            legal_form=collapse_spaces(donor.legal_form),
-            siren=collapse_spaces(donor.siren),
-            street=collapse_spaces(donor.street),
-            postcode=collapse_spaces(donor.postcode),
-            city=collapse_spaces(donor.city),
-            country=collapse_spaces(donor.country),
-            email=collapse_spaces(donor.email),
-            number=format_serial_number(series, unit.take_number(series)),
-            issued_on=today,
-            amount=sum((gift.amount for gift in gifts), ZERO),
-            party_id=party_id,
-            issuer=asdict(issuer),
-        )
-    )
-
-    for gift in gifts:
-        unit.add(
-            TaxReceiptLine(
-                receipt_id=receipt.id,
-                transaction_id=gift.transaction_id,
-                given_on=gift.given_on,
-                amount=gift.amount,
-                method=gift.method,
-                means_name=collapse_spaces(gift.means_name),
-                is_waived=gift.is_waived,
-                is_for_child=gift.is_for_child,
-            )
-        )
-    return receipt
-
-
-def _label_issue(unit: WriteUnit, receipts: Sequence[TaxReceipt]) -> tuple[int, ...]:
-    """Label the action, make undo cancel the receipts, and return their ids."""
-    if len(receipts) == 1:
-        unit.label(N_("Tax receipt {number} issued"), number=receipts[0].number)
-    else:
-        unit.label(N_("Tax receipts {first} to {last} issued"), first=receipts[0].number, last=receipts[-1].number)
-    ids = tuple(receipt.id for receipt in receipts)
-    unit.set_undo_handler(UNDO_RECEIPTS, ids=ids)
-    return ids
 
 
 def _build_reader(receipt: TaxReceiptRow, member: MemberAddressee | None) -> MemberAddressee:

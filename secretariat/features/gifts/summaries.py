@@ -7,44 +7,19 @@ from datetime import date, timedelta
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_day_month, format_money, join_details
-from secretariat.core.money import EUR
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_day_month, format_money, join_details
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.gifts.declaration_queries import load_declaration, load_gifts_receipted_online
 from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.gifts.queries import load_receipt_rows
 from secretariat.features.gifts.routes import TaxReceiptsRoute
-from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
+from secretariat.features.gifts.rows import TaxReceiptRow
+from secretariat.features.gifts.text import format_declaration
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
 
 _NOTICE = timedelta(days=60)
-
-
-def format_declaration(declaration: GiftDeclaration) -> str:
-    """Format the two figures that the tax office asks for."""
-    return ngettext(
-        "{count} tax receipt for a total of {total}",
-        "{count} tax receipts for a total of {total}",
-        declaration.count,
-        total=format_money(declaration.total, EUR),
-    )
-
-
-def format_declaration_deadline(declaration: GiftDeclaration) -> str:
-    """Say whether and by when a year's receipts are to be declared."""
-    if not declaration.count:
-        return _("Without a tax receipt, there is nothing to declare.")
-    if declaration.is_declared:
-        return _("These figures were declared to the tax office.")
-    return _("Declare these two figures online to the tax office by {date}.", date=format_date(declaration.deadline))
-
-
-def format_receipt_state(receipt: TaxReceiptRow) -> str:
-    if receipt.cancelled_on is not None:
-        return pgettext("tax receipt", "Cancelled")
-    return _("Receipt to cancel") if receipt.must_be_cancelled else pgettext("tax receipt", "Issued")
 
 
 def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
@@ -98,9 +73,11 @@ def iter_receipt_timeline_entries(session: Session, party_id: int, currency: str
         )
 
 
-def iter_routed_receipts(session: Session, party_id: int = 0) -> Iterator[tuple[TaxReceiptRow, TaxReceiptsRoute]]:
+def iter_routed_receipts(
+    session: Session, party_id: int | None = None
+) -> Iterator[tuple[TaxReceiptRow, TaxReceiptsRoute]]:
     """Yield each tax receipt, or those of one party, with the route that opens it."""
-    conditions = [TaxReceipt.party_id == party_id] if party_id else []
+    conditions = [] if party_id is None else [TaxReceipt.party_id == party_id]
     rows = load_receipt_rows(session, *conditions)
     if not rows:
         return

@@ -71,7 +71,7 @@ def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
 
     Raises ``UserError`` if no tax is given and no earlier invoice suggests one.
     """
-    from secretariat.features.invoices.rules import IBAN_MISSING, format_undeliverable_invoice_warning
+    from secretariat.features.invoices.text import IBAN_MISSING, format_undeliverable_invoice_warning
 
     app = context.app
     service = _get_service(app)

@@ -38,10 +38,16 @@ class InvoiceLetters(LetterCorrespondence):
         """Build the template values for the invoice's number, amounts, deadline and credit note details."""
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
-        day = invoice.cancelled_issue_on
+
         is_covered = debt.paid < invoice.total <= debt.handed_in
         # A template that the user edited earlier calls the invoice settled as soon as nothing is owed.
         paid = debt.paid if is_covered else debt.handed_in
+        cancelled_invoice = ""
+        if invoice.cancelled_issue_on:
+            cancelled_invoice = _(
+                "{number} of {date}", number=invoice.cancels, date=format_date(invoice.cancelled_issue_on)
+            )
+
         return {
             "invoice": invoice.number,
             "invoice_total": self._format_money(invoice.total),
@@ -52,7 +58,7 @@ class InvoiceLetters(LetterCorrespondence):
             "still_owed": self._format_money(debt.unpaid) if debt.unpaid > 0 else "",
             "cheques_held": is_covered,
             "in_euros": self.stationery.association.currency == "EUR",
-            "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=format_date(day)) if day else "",
+            "cancelled_invoice": cancelled_invoice,
             "credit_reason": invoice.reason.rstrip(". "),
         }
 
@@ -88,7 +94,7 @@ class InvoiceLetters(LetterCorrespondence):
             return b""
 
         seller, buyer = (FacturXParty(**values) for values in invoice.traders)
-        day = invoice.cancelled_issue_on
+        cancelled_issue_on = invoice.cancelled_issue_on  # set for a credit note
         bill = FacturXInvoice(
             number=invoice.number,
             issued_on=invoice.issued_on,
@@ -102,8 +108,8 @@ class InvoiceLetters(LetterCorrespondence):
             order_reference=invoice.order_reference,
         )
 
-        if day is not None:
-            return build_facturx_xml(replace(bill, cancels=(invoice.cancels, day)))
+        if cancelled_issue_on is not None:
+            return build_facturx_xml(replace(bill, cancels=(invoice.cancels, cancelled_issue_on)))
         return build_facturx_xml(
             replace(
                 bill, paid=debt.paid, held=debt.held, paid_on=debt.last_paid_on, iban=self.stationery.association.iban

@@ -1,4 +1,4 @@
-"""Group debts into invoices, split them into net amounts and tax, and warn about undeliverable ones."""
+"""Group debts into invoices, and compute their amounts without tax."""
 
 from __future__ import annotations
 
@@ -7,16 +7,13 @@ from dataclasses import replace
 from decimal import Decimal
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.rules.settlement import compute_vat
-from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
+from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
-
-IBAN_MISSING = N_("The association’s IBAN is missing. Without it, invoices offer only payment by cheque.")
-_MAX_NAMES = 3
 
 
 def get_invoice_key(debt: InvoicedDebt) -> tuple[int | None, int | str]:
@@ -73,21 +70,3 @@ def compute_net_amounts(
     total = remove_tax(sum(amounts, added_tax))
     others = [remove_tax(amount) for amount in amounts[1:]]
     return (total - sum(others, ZERO), *others)
-
-
-def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: InvoiceBook, taxation: Taxation) -> str:
-    """Format a warning naming the members who lack the SIRET or e-mail for an electronic invoice.
-
-    Empty if there are none or if no VAT is charged.
-    """
-    names = list(dict.fromkeys(debt.name for debt in debts if debt.party_id in book.unaddressed))
-    if not (taxation.is_vat and names):
-        return ""
-    listed = ", ".join(names[:_MAX_NAMES])
-    if len(names) > _MAX_NAMES:
-        listed += "…"
-    return _(
-        "The SIRET is missing (for a person, the e-mail): {names}. Without it the invoice can be printed or e-mailed, "
-        "but no platform can deliver it.",
-        names=listed,
-    )

@@ -21,8 +21,9 @@ from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
-from secretariat.features.invoices.rules import IBAN_MISSING, format_undeliverable_invoice_warning, group_by_invoice
+from secretariat.features.invoices.rules import group_by_invoice
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.invoices.text import IBAN_MISSING, format_undeliverable_invoice_warning
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.invoice_tax import Taxation

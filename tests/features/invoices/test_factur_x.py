@@ -14,8 +14,8 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.invoices.commands import CreditInvoice
-from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.invoices.text import format_undeliverable_invoice_warning
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import LETTER_KEY

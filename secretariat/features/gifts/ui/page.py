@@ -22,8 +22,11 @@ from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxR
 from secretariat.features.gifts.rows import DonorRow, Gift, GiftBook, GiftRow, TaxReceiptRow
 from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, ReceiptNeed
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
-from secretariat.features.gifts.ui import forms
+from secretariat.features.gifts.text import format_declaration, format_declaration_deadline, format_receipt_state
+from secretariat.features.gifts.ui.cancellation_form import build_receipt_cancellation_form
+from secretariat.features.gifts.ui.entitlement_form import build_entitlement_form
+from secretariat.features.gifts.ui.tax_receipt_form import build_tax_receipt_form
+from secretariat.features.gifts.ui.yearly_receipts_form import build_yearly_receipts_form
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
@@ -73,7 +76,9 @@ class _BookList(ListPage[R]):
     def format_amount(self, amount: Decimal) -> str:
         return format_money(amount, self.book.currency) if self.book else ""
 
-    def show_form(self, form: FormPanel, save: Callable[[Any], Any], then: Callable[[Any], object] = bool) -> None:
+    def show_form(
+        self, form: FormPanel, save: Callable[[Any], Any], then: Callable[[Any], object] = lambda _result: None
+    ) -> None:
         self.pane.show_form(form, save, then)
 
     def send_receipts(self, *receipt_ids: int) -> None:
@@ -93,14 +98,14 @@ class _BookList(ListPage[R]):
             return []
 
         def open_form() -> None:
-            form = forms.build_tax_receipt_form(self.context, donor, gift, is_yearly=is_yearly)
+            form = build_tax_receipt_form(self.context, donor, gift, is_yearly=is_yearly)
             self.show_form(form, self.service.issue_receipt, self.send_receipts)
 
         return [(_("Issue the receipt…"), open_form, self.permission)]
 
     def list_receipt_actions(self, receipt: TaxReceiptRow) -> list[MenuItem]:
         def cancel() -> None:
-            self.show_form(forms.build_receipt_cancellation_form(self.context, receipt), self.service.cancel_receipt)
+            self.show_form(build_receipt_cancellation_form(self.context, receipt), self.service.cancel_receipt)
 
         write = partial(self.service.write_receipt, receipt.id)
         number = receipt.number
@@ -355,7 +360,7 @@ class GiftsPage(ListGroupPage):
     def edit_entitlement(self) -> None:
         if self.book is not None and self.book.entitlement is not None:
             self._show_list("receipts")
-            form = forms.build_entitlement_form(self.context, self.book.entitlement)
+            form = build_entitlement_form(self.context, self.book.entitlement)
             self.receipts.show_form(form, self.receipts.service.save_entitlement)
 
     @needs(Permission.MONEY)
@@ -363,7 +368,7 @@ class GiftsPage(ListGroupPage):
         if self.book is not None:
             self._show_list("donors")
             self.donors.show_form(
-                forms.build_yearly_receipts_form(self.context, self.book),
+                build_yearly_receipts_form(self.context, self.book),
                 self.donors.service.issue_yearly_receipts,
                 lambda ids: self.donors.send_receipts(*ids),
             )
