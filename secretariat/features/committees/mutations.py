@@ -14,13 +14,10 @@ from secretariat.features.committees.queries.mandates import (
     find_committee_by_name,
     get_office_rank,
 )
-from secretariat.features.committees.rules import (
-    CommitteeKind,
-    MandateFunction,
-)
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
-from secretariat.features.members.mutations.find_or_create_persons import build_person_values
+from secretariat.features.members.mutations.find_or_create_persons import build_person
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 
@@ -64,9 +61,7 @@ def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
     """Add a person who is not a member and is known only by name."""
     name = split_full_name(full_name)
     contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
-    values = build_person_values(0, contact)
-    del values["id"]  # The 0 above is a placeholder: the new record gets its own id.
-    return unit.add(Party(**values))
+    return unit.add(build_person(contact))
 
 
 def resolve_officers(

@@ -60,8 +60,8 @@ from secretariat.features.meetings.voting.rules.election_winners import count_va
 from secretariat.features.meetings.voting.rules.electorate import build_electorate
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.contacts import load_contacts
 from secretariat.features.members.queries.former_identities import load_former_identities
-from secretariat.features.members.queries.members import load_contacts
 
 _TOKEN_LENGTH = 15  # Same length as LimeSurvey's own tokens.
 

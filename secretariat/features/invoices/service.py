@@ -77,7 +77,8 @@ from secretariat.features.mail.service.common_letter_data import LetterServiceBa
 from secretariat.features.members.models import Activity, Membership, Party
 from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.party_names import update_party_names
-from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic

@@ -10,7 +10,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import bindparam, select
 
 from secretariat.core.i18n import N_
-from secretariat.core.text_normalization import is_named_in, split_words
+from secretariat.core.name_comparison import is_named_in
+from secretariat.core.text_normalization import split_words
 from secretariat.db.change_journal import journal_change, journal_entry, load_row_changes, unpack_row_values
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.hookspecs import StaleChecks, find_mailing_kinds
@@ -20,8 +21,9 @@ from secretariat.features.mail.queries.contents import load_message_content
 from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.members.models import Contact, Guardianship, HouseholdMember, Membership, Party
-from secretariat.features.members.queries.addressees import load_addressees, load_contact_emails
-from secretariat.features.members.queries.members import is_absorbed
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.contacts import load_contact_emails
+from secretariat.features.members.queries.merges import is_absorbed
 from secretariat.features.members.rules.members import ENDED, State
 
 DEATH_RECORDED = N_("Death of {person} recorded")

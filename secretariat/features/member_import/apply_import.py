@@ -22,8 +22,8 @@ from secretariat.features.members.mutations.contacts import set_roles
 from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
+    build_person,
     build_person_key,
-    build_person_values,
     find_existing_persons,
 )
 from secretariat.features.members.mutations.member_numbers import assign_member_numbers
@@ -149,9 +149,7 @@ def _add_contact(unit: WriteUnit, party_id: int, contact: NewContact, position: 
     person_ids = find_existing_persons(unit, [contact])
     person_id = person_ids.get(build_person_key(contact)) if contact.email else None
     if person_id is None:
-        row = build_person_values(0, contact)
-        del row["id"]  # the database assigns it
-        person_id = unit.add(Party(**row)).id
+        person_id = unit.add(build_person(contact)).id
 
     added = unit.add(Contact(**build_contact_values(party_id, person_id, contact, position, contact.since or today)))
     set_roles(unit, added, contact.roles, contact.since or today)

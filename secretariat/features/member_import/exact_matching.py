@@ -26,9 +26,10 @@ from secretariat.features.member_import.value_comparison import (
     strip_leading_zeros,
 )
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.queries.addressees import load_family_contacts
+from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.former_identities import FormerIdentities
-from secretariat.features.members.queries.members import load_former_numbers, select_current_memberships
+from secretariat.features.members.queries.member_numbers import load_former_numbers
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.field_definitions import REGISTRY_ID, list_fields_tagged
 from secretariat.features.members.rules.members import PartyKind
 

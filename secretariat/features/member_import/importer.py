@@ -108,8 +108,8 @@ from secretariat.features.members.fields.state_parsing import is_unpaid_section
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
-from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.custom_fields import load_extra_fields
+from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.season_members import load_season_finder

@@ -41,11 +41,12 @@ from secretariat.features.members.fields.export_headers import (
 )
 from secretariat.features.members.fields.importable_fields import FIELDS, MAX_CONTACTS
 from secretariat.features.members.fields.value_text import format_field_value
-from secretariat.features.members.queries.addressees import load_addressees, load_family_contacts
+from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_rate_names,
 )
+from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, format_extra_value, get_extra_title

@@ -42,12 +42,10 @@ from secretariat.features.meetings.service.agenda_items import insert_agenda_ite
 from secretariat.features.members.models import Consent, Contact, Membership, Party
 from secretariat.features.members.mutations.contacts import end_contact, set_roles
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.queries.members import (
-    load_contacts,
-    load_member_detail,
-    resolve_merged_party_id,
-    select_current_memberships,
-)
+from secretariat.features.members.queries.contacts import load_contacts
+from secretariat.features.members.queries.member_detail import load_member_detail
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, RecordDeath
 from secretariat.features.merge.policies import UPCOMING_STATES

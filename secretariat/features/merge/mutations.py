@@ -60,7 +60,7 @@ from secretariat.features.members.mutations.party_names import (
     update_name_references,
     update_party_names,
 )
-from secretariat.features.members.queries.members import load_former_names
+from secretariat.features.members.queries.former_identities import load_former_names
 from secretariat.features.members.rules.members import ENDED, AddressKind, ContactRoleKind, State
 from secretariat.features.merge.field_comparison_queries import (
     CATEGORY,

@@ -20,11 +20,9 @@ from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.rules.kinds import LATEST
 from secretariat.features.members.models import Erasure, Membership, Party, PartyMerge
-from secretariat.features.members.queries.members import (
-    find_party_by_number,
-    load_member_detail,
-    resolve_merged_party_id,
-)
+from secretariat.features.members.queries.member_detail import load_member_detail
+from secretariat.features.members.queries.member_numbers import find_party_by_number
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rows import ContactRow, MemberDetail, MembershipRow
 from secretariat.features.members.rules.members import ENDED, State, was_member_before
 from secretariat.features.merge.enrolment_queries import compute_added_amount

@@ -19,7 +19,7 @@ from secretariat.features.ledger.models import Invoice
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.queries.members import load_member_detail
+from secretariat.features.members.queries.member_detail import load_member_detail
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.merge import queries
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, MergeRecords, RecordDeath

@@ -13,12 +13,9 @@ from sqlalchemy.orm import Session
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.members.models import Contact, Party, PartyDomain
-from secretariat.features.members.queries.addressees import (
-    AddressBook,
-    FamilyDirectory,
-    load_addressees,
-)
+from secretariat.features.members.queries.addressees import AddressBook, load_addressees
 from secretariat.features.members.queries.consents import load_consent_states
+from secretariat.features.members.queries.family_directory import FamilyDirectory
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind, Purpose, State

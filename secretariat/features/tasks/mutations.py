@@ -10,10 +10,10 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
-from secretariat.core.text_normalization import is_named_in
+from secretariat.core.name_comparison import is_named_in
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.queries.members import resolve_merged_party_id
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rules.members import State
 from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.models import Note, PartyFile, Task

@@ -23,7 +23,7 @@ from secretariat.db.attachments import (
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.members import load_contacts
+from secretariat.features.members.queries.contacts import load_contacts
 from secretariat.features.tasks import queries
 from secretariat.features.tasks.commands import AddNote, EditNote, EditObjective, SaveTask
 from secretariat.features.tasks.models import Note, Objective, PartyFile, Task

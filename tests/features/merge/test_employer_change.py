@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.queries.addressees import MemberEmailResolver
+from secretariat.features.members.queries.member_emails import MemberEmailResolver
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact
 from secretariat.features.merge.rules import ContactChangeError

@@ -20,7 +20,7 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, 
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.members.models import Category
-from secretariat.features.members.queries.members import load_contacts
+from secretariat.features.members.queries.contacts import load_contacts
 from secretariat.formats import evoting_results_reader as reader
 from secretariat.formats.table_types import Row, VoteFile, VoteFileQuestion
 from tests.helpers.services.meetings_sample import add_company

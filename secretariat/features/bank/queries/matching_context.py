@@ -74,7 +74,7 @@ from secretariat.features.ledger.rules.kinds import (
 from secretariat.features.members.models import Contact, Guardianship, Membership, Party
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.former_identities import load_former_identities
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 
 _HISTORY_PERIOD = timedelta(days=3 * 366)
 _CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)

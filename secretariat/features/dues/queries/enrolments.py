@@ -12,7 +12,7 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment, Enrolment
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.members.models import Headcount, HouseholdMember, Membership, Party
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
 

@@ -45,7 +45,7 @@ from secretariat.features.ledger.rules.kinds import (
     TransactionKind,
 )
 from secretariat.features.members.models import Erasure, Membership, Party
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.rules.members import PartyKind, State
 
 CORRECTION_PREFIX = "order-correction:"

@@ -11,13 +11,13 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.signed_qr_codes import is_card_number, list_candidate_member_numbers
-from secretariat.core.text_normalization import is_same_name
 from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.rows.events import EventCardHolder, EventRow, ParticipantSuggestion
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.queries.members import find_contact_by_card_number, find_party_by_number
+from secretariat.features.members.queries.member_numbers import find_contact_by_card_number, find_party_by_number
 from secretariat.features.members.queries.membership_cards import load_door_code_reader
 from secretariat.features.members.rules.members import PartyKind
 

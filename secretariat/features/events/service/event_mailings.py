@@ -1,18 +1,16 @@
-"""Prepare mailings about an event and detect stale ones; imported on first use."""
+"""Prepare the mailings about an event; imported on first use."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from datetime import date, datetime
-from typing import Any
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement
 from sqlalchemy.orm import Session
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.locale_formatting import format_money
-from secretariat.db.change_journal import load_journal_history
 from secretariat.features.events.calendar_export import build_calendar_events
 from secretariat.features.events.documents.letters import CALENDAR, EventLetters
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, TEMPLATES, THANKS
@@ -20,6 +18,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.event_members import load_event_members
 from secretariat.features.events.queries.events import load_event_detail
 from secretariat.features.events.queries.letter_recipients import load_participant_recipients
+from secretariat.features.events.queries.stale_messages import find_last_change_time, had_other_standing
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.events import (
     CALLED_OFF_STATES,
@@ -32,14 +31,14 @@ from secretariat.features.events.rules.events import (
     get_place_standing,
 )
 from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
-from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries.messages import load_previous_messages
-from secretariat.features.mail.queries.pending_messages import PendingMessage, load_changes_since_mailing
+from secretariat.features.mail.queries.pending_messages import load_changes_since_mailing
 from secretariat.features.mail.rows import Enclosure, MailAttachment, MessageRow
-from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID, has_party_record
+from secretariat.features.mail.rules.recipient_ids import has_party_record
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_types import TemplateType
-from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.member_emails import LETTER_RECIPIENT_ROLES
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.formats.icalendar_writer import build_calendar_bytes
@@ -68,24 +67,10 @@ class EventLettersService(LetterServiceBase):
             on = self._today(unit)
             detail = load_event_detail(session, event_id, now=self._store.clock.now())
             kinds = (CHANGE,) if detail.row.state in CALLED_OFF_STATES else TEMPLATES
-            kind = kind or _choose_template_type(session, detail, on).name
-            chosen = next((template_type for template_type in kinds if template_type.name == kind), CHANGE)
+            kind_name = kind or _choose_template_type(session, detail, on).name
+            chosen = next((template_type for template_type in kinds if template_type.name == kind_name), CHANGE)
             event = session.get_one(Event, event_id)
-
-            people: dict[int, RegistrationRow] = {}
-            exclusions: dict[int, Reason] = {}
-            if chosen == INVITATION:
-                recipients = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES))
-                exclusions = _load_uninvited(session, detail, recipients.keys())
-            else:
-                readers = load_participant_recipients(session, event_id, on)
-                selected = [row for row in _list_concerned(detail, chosen) if row.id in only or not only]
-                people = {readers[row.id].party_id: row for row in selected}
-                recipients = {party_id: readers[row.id] for party_id, row in people.items()}
-
-            if chosen == INVITATION or (chosen != CHANGE and not only):
-                previous = load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
-                exclusions = _load_already_notified(session, detail, previous, recipients, people) | exclusions
+            recipients, people, exclusions = _load_audience(session, detail, chosen, only, on)
 
             frame = self._load_letter_fields(unit, chosen, recipients.values(), attach_letter=False)
             if chosen != THANKS:
@@ -115,6 +100,37 @@ class EventLettersService(LetterServiceBase):
                 ),
                 addressees=tuple(sorted(addressees, key=lambda recipient: recipient.sort_key)),
             )
+
+
+class _Audience(NamedTuple):
+    """Hold by party id the recipients of a mailing, their registrations, and why some of them are left out."""
+
+    recipients: Mapping[int, MemberAddressee]
+    people: dict[int, RegistrationRow]
+    exclusions: dict[int, Reason]
+
+
+def _load_audience(
+    session: Session, detail: EventDetail, template: TemplateType, only: Collection[int], on: date
+) -> _Audience:
+    """Load the members to invite, or the participants to write to, among the registration ids ``only`` if any."""
+    event_id = detail.row.id
+    people: dict[int, RegistrationRow] = {}
+    exclusions: dict[int, Reason] = {}
+    if template == INVITATION:
+        recipients = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES))
+        exclusions = _load_uninvited(session, detail, recipients.keys())
+    else:
+        readers = load_participant_recipients(session, event_id, on)
+        selected = [row for row in _list_concerned(detail, template) if row.id in only or not only]
+        people = {readers[row.id].party_id: row for row in selected}
+        recipients = {party_id: readers[row.id] for party_id, row in people.items()}
+
+    skips_already_notified = template == INVITATION or (template != CHANGE and not only)
+    if skips_already_notified:
+        previous = load_previous_messages(session, template.name, Event.__tablename__, event_id, on)
+        exclusions = _load_already_notified(session, detail, previous, recipients, people) | exclusions
+    return _Audience(recipients, people, exclusions)
 
 
 def _list_concerned(detail: EventDetail, template: TemplateType) -> list[RegistrationRow]:
@@ -183,18 +199,12 @@ def _load_already_notified(
             former = place_changes[message.mailing_id].get(row.id, {})
             waited_in_vain = is_over and row.state is _WAITING and message.state_at < event.ends_at
             has_new_balance = "price" in former and row.left != 0
-            if waited_in_vain or has_new_balance or _had_other_standing(former, row.state):
+            if waited_in_vain or has_new_balance or had_other_standing(former, row.state):
                 continue
 
         if reason := find_already_sent_reason(previous, recipient):
             reasons[party_id] = reason
     return reasons
-
-
-def _had_other_standing(former: Mapping[str, Any], state: RegistrationState) -> bool:
-    """Return whether a place had another standing before its changes, whose ``former`` values are given."""
-    former_state = former.get("state", state) or RegistrationState.CANCELLED  # None: it did not exist yet
-    return get_place_standing(RegistrationState(former_state)) is not get_place_standing(state)
 
 
 def _choose_template_type(session: Session, detail: EventDetail, on: date) -> TemplateType:
@@ -209,61 +219,8 @@ def _choose_template_type(session: Session, detail: EventDetail, on: date) -> Te
 def _has_unannounced_change(session: Session, detail: EventDetail, on: date) -> bool:
     """Return whether the time or venue changed after a registration, with no notice sent since."""
     event_id = detail.row.id
-    moved = _find_last_change_time(session, event_id)
+    moved = find_last_change_time(session, event_id)
     if moved is None or all(row.registered_at > moved for row in detail.registrations):
         return False
     sent_notices = load_previous_messages(session, CHANGE.name, Event.__tablename__, event_id, on)
     return all(notice.state_at < moved for notice in sent_notices.values())
-
-
-def _find_last_change_time(
-    session: Session, event_id: int, states: frozenset[EventState] = frozenset()
-) -> datetime | None:
-    """Return when an event's time or venue last changed, or it entered or left one of ``states``."""
-    announced = Event.list_announced_columns()
-    for row in load_journal_history(session, table=Event.__tablename__, row_id=event_id):
-        if row.kind == "undo" or row.is_undone:
-            continue
-        has_moved = not row.changed.keys().isdisjoint(announced)
-        if has_moved or not states.isdisjoint(row.changed.get("state", ())):
-            return row.at
-    return None
-
-
-def is_event_message_stale(message: PendingMessage) -> bool:
-    """Return whether the event was moved, cancelled or postponed after the mailing was created."""
-    if message.mailing.about_id is None:
-        return False
-    moved = _find_last_change_time(message.session, message.mailing.about_id, CALLED_OFF_STATES)
-    return moved is not None and moved > message.mailing.created_at
-
-
-def is_registration_cancelled(message: PendingMessage) -> bool:
-    """Return whether a place that a queued message is about has been cancelled since."""
-    changes = _load_place_changes(message)
-    return any(state is RegistrationState.CANCELLED and "state" in former for former, state in changes)
-
-
-def has_standing_changed(message: PendingMessage) -> bool:
-    """Return whether somebody has got or lost a place since their message was queued."""
-    return any(_had_other_standing(former, state) for former, state in _load_place_changes(message))
-
-
-def has_place_price_changed(message: PendingMessage) -> bool:
-    """Return whether the price of a place has changed since its confirmation was queued."""
-    return any("price" in former for former, _state in _load_place_changes(message))
-
-
-def _load_place_changes(message: PendingMessage) -> list[tuple[dict[str, Any], RegistrationState]]:
-    """Load the former values and the present state of the recipients' places that changed after the queuing."""
-    session = message.session
-    is_theirs: ColumnElement[bool] = Registration.person_id.in_(message.party_ids)
-    if NO_PARTY_ID in message.party_ids:  # the message is for a guest
-        is_guest = Registration.person_id.is_(None) & (Registration.email == message.address)
-        if message.message_id and len(message.party_ids) == 1:  # the guests of one buyer share an address
-            is_guest &= Registration.name == session.get_one(Message, message.message_id).name
-        is_theirs |= is_guest
-
-    condition = (Registration.event_id == message.mailing.about_id) & is_theirs
-    changes = load_changes_since_mailing(session, message.mailing.id, Registration, condition)
-    return [(former, session.get_one(Registration, id_).state) for id_, former in changes.items()]

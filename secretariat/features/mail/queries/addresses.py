@@ -17,11 +17,8 @@ from secretariat.features.mail.rules.kinds import BILLING_MAILING_KINDS
 from secretariat.features.mail.rules.message_states import (
     MessageState,
 )
-from secretariat.features.members.queries.addressees import (
-    DUES_RECIPIENT_ROLES,
-    LETTER_RECIPIENT_ROLES,
-    load_addressees,
-)
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES, LETTER_RECIPIENT_ROLES
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel, ContactRoleKind
 from secretariat.net.smtp_replies import NONEXISTENT_ADDRESS_REASONS, classify_reply

@@ -17,7 +17,7 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules.electoral_roll import RollDifference, compare_rolls
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
-from secretariat.features.members.queries.duplicates import load_merge_survivors
+from secretariat.features.members.queries.merges import load_merge_survivors
 
 
 def load_updated_roll(session: Session, meeting: Meeting, today: date, *, keeps_admissions: bool = True) -> RollDetail:

@@ -24,11 +24,11 @@ from secretariat.features.meetings.rules.electoral_roll import (
     Voter,
 )
 from secretariat.features.members.models import Category, College, Guardianship, Membership, Party
-from secretariat.features.members.queries.addressees import find_contact_name_by_role, load_role_holders
 from secretariat.features.members.queries.membership_history_completeness import (
     load_undated_entries_after,
     precedes_member_list,
 )
+from secretariat.features.members.queries.role_holders import find_contact_name_by_role, load_role_holders
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.age import is_younger_than
 from secretariat.features.members.rules.members import ContactRoleKind, Gender, PartyKind, State, infer_gender

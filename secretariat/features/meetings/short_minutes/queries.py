@@ -51,11 +51,12 @@ from secretariat.features.meetings.short_minutes.rows import (
     ShortMinutesPage,
 )
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.members import resolve_merged_party_id
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.tasks.models import Task
 
 _KINDS = {CommitteeKind.BUREAU: MeetingKind.BUREAU, CommitteeKind.BOARD: MeetingKind.BOARD}
 _RECENT = timedelta(days=21)  # a meeting planned within this time is the one that the user comes to write up
+_NO_COMMITTEE_ID = 0  # of an unsaved meeting whose committee is not created yet; it matches no record
 
 
 class _EarlierMeeting(NamedTuple):
@@ -88,7 +89,8 @@ def load_new_page(session: Session, body: MinutesBody | None, day: date) -> Shor
     elif body.id is None:
         body = next(other for other in bodies if other.kind is body.kind)
 
-    blank = Meeting(kind=body.kind, body_id=body.id or 0, held_on=day, rank=1, room="", street="", city="")
+    body_id = body.id or _NO_COMMITTEE_ID
+    blank = Meeting(kind=body.kind, body_id=body_id, held_on=day, rank=1, room="", street="", city="")
     return load_page(session, blank)
 
 
@@ -125,7 +127,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     else:
         followed = _load_followed_tasks(session, meeting, earlier)
 
-    body = MinutesBody(meeting.kind, meeting.body_id or None)
+    body = MinutesBody(meeting.kind, None if meeting.body_id == _NO_COMMITTEE_ID else meeting.body_id)
     source = last if is_new and last is not None else meeting  # A new meeting takes the hour and place of the last.
     content = ShortMinutes(
         body=body,
@@ -325,7 +327,7 @@ def _format_quorum(
     by_id = {person.party_id: person for person in members if person.party_id is not None}
     present = {party_id: ParticipationMode.ROOM for party_id, person in by_id.items() if person.is_present}
     holders = {proxy.giver_id: proxy.holder_id for proxy in proxies.values() if proxy.standing in VALID_PROXY_STATUSES}
-    if meeting.quorum_counts_list_only:
+    if meeting.quorum_counts_list_only:  # Whoever is listed as represented by somebody present counts.
         names = {by_id[party_id].name for party_id in present}
         holders = {party_id: None for party_id, person in by_id.items() if person.represented_by in names}
     count = count_quorum(figures, dict.fromkeys(by_id, 1), present, holders)

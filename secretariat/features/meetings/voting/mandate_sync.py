@@ -34,7 +34,7 @@ from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingSt
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.eligibility import is_outgoing
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.members.queries.members import resolve_merged_party_id
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 
 _NEW_MANDATE = (Mandate.__tablename__, "insert")
 _EDITABLE_COLUMNS = (

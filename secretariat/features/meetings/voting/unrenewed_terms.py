@@ -19,7 +19,7 @@ from secretariat.features.meetings.voting.queries.elections import load_candidat
 from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
 from secretariat.features.meetings.voting.rows import SittingMember
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.members.queries.members import resolve_merged_party_id
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 
 
 def settle_unrenewed_terms(session: Session, meeting: Meeting, election: Election) -> None:

@@ -23,7 +23,9 @@ from secretariat.features.members.models import (
     PartyAddress,
     PartyDomain,
 )
-from secretariat.features.members.queries.members import load_contacts, load_former_names, select_current_memberships
+from secretariat.features.members.queries.contacts import load_contacts
+from secretariat.features.members.queries.former_identities import load_former_names
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
 

@@ -6,9 +6,7 @@ import re
 from collections.abc import Iterable
 
 _DATE_START = re.compile(r"(?P<first>\d\d?)/(?P<second>\d\d?)/(?=\d)", re.ASCII)
-
 _LAST_MONTH = 12
-
 _FEW_DATES = 4  # in a column this short, one month-first date is not taken for a typo
 
 

@@ -25,20 +25,15 @@ _STATE_PATTERNS = (
 )
 
 _LEAVING_DATE_HEADER = re.compile(r"(?:decede|radie|exclu|demissionnaire|parti)\S{0,3}(?: le)?")
-
 _DEPARTURE = re.compile(r"decede|radie|exclue?\b|demission")
-
 _FORMER_MEMBERS = re.compile(r"(?:ancien(?:ne)?s?|ex)[ -](?:membre|adherent)e?s?")
-
 _CATEGORY_WORDS = frozenset(("categorie", "category", "groupe", "groupes", "qualite", "statut", "type"))
 
 STATUS_HEADERS = ("statut", "etat", "situation", "actif")
 """Normalized headers of columns whose cells may, among other things, mark a member as having left."""
 
 _MEMBER_PREFIX = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
-
 _APPLICATION_PREFIX = re.compile(r"(?:dossier|inscription|adh[ée]sion|demande)\s+", re.IGNORECASE)
-
 _WITHDRAWN = re.compile(r"\b(?:annul|refus|rejet|abandon|resili|desist|cancel|declined|rejected|liste d.attente)")
 
 _DUES_STATUSES = frozenset(

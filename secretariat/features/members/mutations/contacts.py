@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from secretariat.core.i18n import _
+from secretariat.core.name_comparison import is_named_in
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.text_normalization import is_named_in
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import (
     Contact,
@@ -15,7 +15,7 @@ from secretariat.features.members.models import (
     Party,
     PartyAddress,
 )
-from secretariat.features.members.queries.addressees import load_contact_emails
+from secretariat.features.members.queries.contacts import load_contact_emails
 from secretariat.features.members.rules.members import (
     ContactRoleKind,
 )

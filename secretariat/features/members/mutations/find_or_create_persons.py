@@ -14,7 +14,7 @@ from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 from secretariat.features.members.rules.members import PartyKind, build_party_sort_key, format_party_name
 

@@ -19,7 +19,7 @@ from secretariat.features.members.models import Guardianship, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person
 from secretariat.features.members.mutations.households import check_is_person
 from secretariat.features.members.queries.households import load_guardian, load_wards
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rules.age import is_adult, is_minor
 from secretariat.features.members.rules.members import PartyKind

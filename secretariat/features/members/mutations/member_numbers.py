@@ -11,7 +11,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import (
     Membership,
 )
-from secretariat.features.members.queries.members import compute_next_member_number, load_latest_numbers
+from secretariat.features.members.queries.member_numbers import compute_next_member_number, load_latest_numbers
 from secretariat.features.members.rules.errors import NumberTakenError
 from secretariat.features.members.rules.members import (
     NUMBER_SERIES,

@@ -44,7 +44,7 @@ def change_membership_state(
         MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
     )
     if state is State.DECEASED:
-        from secretariat.features.members.mutations.guardians import end_guardianships
+        from secretariat.features.members.mutations.guardians import end_guardianships  # not needed at start
 
         end_guardianships(unit, membership.party_id)
     if state in ENDED:

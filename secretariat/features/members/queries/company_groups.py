@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
 from secretariat.features.members.models import Membership, Party, PartyName
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.rows import CompanyGroup
 from secretariat.features.members.rules.company_groups import GroupNameIndex, find_group_head
 from secretariat.features.members.rules.members import PartyKind

@@ -6,12 +6,12 @@ from collections import Counter, defaultdict
 from itertools import combinations
 from typing import Any
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import Row, Select, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.name_recognition import LEGAL_FORMS
 from secretariat.core.text_normalization import name_key
-from secretariat.features.members.models import Membership, NonDuplicatePair, Party, PartyMerge
+from secretariat.features.members.models import Membership, NonDuplicatePair, Party
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.members.rules.members import ENDED, PartyKind
@@ -57,7 +57,7 @@ def find_duplicate_members(session: Session) -> tuple[DuplicatePairRow, ...]:
     return tuple(duplicates.values())
 
 
-def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Any]]:
+def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Row[Any]]]:
     """Load the members who share a SIRET, a RIDET or a name with others, by (column name, value)."""
     members = select_current_memberships(Party.id).join_from(Membership, Party).where(~Party.is_archived)
     stripped_names = _load_shared_stripped_names(session, members)
@@ -74,7 +74,7 @@ def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Any]]
     query = members.add_columns(Party.kind, Party.name, Party.postcode, Party.email, Party.born_on, Membership.state)
     query = query.add_columns(Membership.number, *_MATCH_COLUMNS).where(or_(*conditions))
 
-    groups: dict[tuple[str, str], list[Any]] = defaultdict(list)
+    groups: dict[tuple[str, str], list[Row[Any]]] = defaultdict(list)
     for row in session.execute(query.order_by(Party.sort_key, Party.id)):
         if row.siret:
             groups["siret", row.siret].append(row)
@@ -85,7 +85,7 @@ def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Any]]
     return groups
 
 
-def _load_shared_stripped_names(session: Session, members: Any) -> dict[int, str]:
+def _load_shared_stripped_names(session: Session, members: Select[Any]) -> dict[int, str]:
     """Return, by party id, the names that several organisations share once « SAS », « SARL »… is removed."""
     query = members.add_columns(Party.name, Party.folded_name).where(Party.kind == PartyKind.ORGANISATION)
     names = {}
@@ -98,7 +98,7 @@ def _load_shared_stripped_names(session: Session, members: Any) -> dict[int, str
     return {id_: name for id_, name in names.items() if name and 2 <= counts[name] <= _MAX_GROUP_SIZE}
 
 
-def _is_same_party(first: Any, second: Any) -> bool:
+def _is_same_party(first: Row[Any], second: Row[Any]) -> bool:
     """Return whether two namesakes match: organisations unless details differ, persons if a detail agrees."""
     if first.kind is PartyKind.PERSON:
         if _differ(first.born_on, second.born_on):
@@ -122,8 +122,3 @@ def _agree(left: object, right: object) -> bool:
 def _differ(left: object, right: object) -> bool:
     """Return whether two details are both known and different."""
     return bool(left and right) and left != right
-
-
-def load_merge_survivors(session: Session) -> dict[int, int]:
-    """Map the id of each merged party to the id of the party that absorbed it."""
-    return dict(session.execute(select(PartyMerge.absorbed_id, PartyMerge.kept_id)).all())

@@ -14,6 +14,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.features.members.models import Contact, Membership, Party, PartyMerge, PartyName
 from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.queries.merges import load_merge_survivors
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 
 TextsByParty = Mapping[int, tuple[str, ...]]
@@ -38,15 +39,15 @@ def load_former_identities(session: Session) -> FormerIdentities:
 
     Nothing is stored for this purpose, so anonymising a person leaves none of her names or addresses.
     """
-    kept_ids = dict(session.execute(select(PartyMerge.absorbed_id, PartyMerge.kept_id)).all())
+    kept_ids = load_merge_survivors(session)
     return FormerIdentities(
-        names=_load_former_names(session, kept_ids),
+        names=_load_all_former_names(session, kept_ids),
         emails=_load_former_emails(session, kept_ids),
         numbers=_load_former_numbers(session, kept_ids),
     )
 
 
-def _load_former_names(session: Session, kept_ids: Mapping[int, int]) -> TextsByParty:
+def _load_all_former_names(session: Session, kept_ids: Mapping[int, int]) -> TextsByParty:
     past = _load_past_values(session, Party.id, Party.name)
     current = _load_current_values(session, Party.name) if past else ()
     replaced = _group_by_party(past, kept_ids, key=name_key, excluded=current)
@@ -127,3 +128,15 @@ def _iter_replaced_values(
     for party_id, packed in session.execute(query).all():
         if value := (unpack_row_values(packed) or {}).get(column.key):
             yield party_id, value
+
+
+def load_former_names(session: Session, party_id: int | None = None) -> dict[int, tuple[str, ...]]:
+    """Load the former names of all parties, or of one, by party id and oldest first."""
+    query = select(PartyName.party_id, PartyName.name).order_by(PartyName.id)
+    if party_id is not None:
+        query = query.where(PartyName.party_id == party_id)
+
+    names: dict[int, tuple[str, ...]] = {}
+    for id_, name in session.execute(query):
+        names[id_] = (*names.get(id_, ()), name)
+    return names

@@ -20,13 +20,11 @@ from secretariat.features.members.queries.card_fields import (
     load_card_field_titles,
     load_chosen_card_fields,
 )
+from secretariat.features.members.queries.contacts import iter_ranked_contacts
 from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.queries.former_identities import load_former_identities
-from secretariat.features.members.queries.members import (
-    iter_ranked_contacts,
-    load_former_numbers,
-    select_current_memberships,
-)
+from secretariat.features.members.queries.member_numbers import load_former_numbers
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import CardRow, CardsDraft
@@ -159,11 +157,6 @@ def _load_card_rows(
             association.year_kind, association.year_start_month, day, membership.joined_on
         )
 
-        holders = [(contact.format_card_number(membership.number), contact.name) for contact in contacts]
-        if not with_contacts or not holders:
-            representative = next((contact.name for contact in contacts if contact.is_representative), "")
-            holders = [(membership.number, representative)]
-
         rows += [
             CardRow(
                 party_id=membership.party_id,
@@ -177,6 +170,14 @@ def _load_card_rows(
                 details=tuple(details.get(membership.party_id, ())),
                 photo=photos.get(membership.party_id),
             )
-            for number, holder in holders
+            for number, holder in _list_holders(membership.number, contacts, with_contacts)
         ]
     return tuple(rows)
+
+
+def _list_holders(member_number: str, contacts: list[CardContact], with_contacts: bool) -> list[tuple[str, str]]:
+    """List the (card number, holder's name) of a member's cards: one per contact, or one for the representative."""
+    if with_contacts and contacts:
+        return [(contact.format_card_number(member_number), contact.name) for contact in contacts]
+    representative = next((contact.name for contact in contacts if contact.is_representative), "")
+    return [(member_number, representative)]

@@ -8,7 +8,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.models import Party
-from secretariat.features.members.mutations import households
+from secretariat.features.members.mutations import guardians, households
 
 
 class HouseholdActions(BaseService):
@@ -29,7 +29,7 @@ class HouseholdActions(BaseService):
             households.remove_from_household(unit, party_id)
 
     def set_guardian(self, minor_id: int, guardian: int | NewGuardian | None) -> int | None:
-        """Name, replace or remove a minor's guardian, as :func:`households.set_guardian` does."""
+        """Name, replace or remove a minor's guardian, as :func:`guardians.set_guardian` does."""
         with self._store.write() as unit:
             unit.label(N_("Legal guardian of {name} changed"), name=unit.get(Party, minor_id).name)
-            return households.set_guardian(unit, minor_id, guardian)
+            return guardians.set_guardian(unit, minor_id, guardian)

@@ -43,6 +43,7 @@ from secretariat.features.members.mutations.household_moves import get_home_addr
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household
 from secretariat.features.members.mutations.party_names import tidy_person_name
 from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.categories import load_categories, load_colleges, load_domains
 from secretariat.features.members.queries.company_groups import (
     load_group_names,
     load_outside_groups,
@@ -51,26 +52,16 @@ from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_current_discounts,
 )
-from secretariat.features.members.queries.duplicates import (
-    find_duplicate_members,
-    load_merge_survivors,
-    load_non_duplicate_pairs,
-)
+from secretariat.features.members.queries.duplicates import find_duplicate_members, load_non_duplicate_pairs
 from secretariat.features.members.queries.households import load_household_ids
-from secretariat.features.members.queries.members import (
-    compute_next_member_number,
-    find_similar_members,
-    load_active_member_ids,
-    load_categories,
-    load_colleges,
-    load_current_memberships,
-    load_domains,
-    load_latest_numbers,
-    load_member_detail,
-)
+from secretariat.features.members.queries.member_detail import load_member_detail
+from secretariat.features.members.queries.member_numbers import compute_next_member_number, load_latest_numbers
+from secretariat.features.members.queries.members import load_active_member_ids, load_current_memberships
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.queries.merges import load_merge_survivors
 from secretariat.features.members.queries.payers import load_payer_rows
 from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.features.members.queries.similar_members import find_similar_members
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberAddressee, MemberDetail, SimilarRow
 from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError

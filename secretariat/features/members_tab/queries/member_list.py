@@ -31,16 +31,14 @@ from secretariat.features.members.models import (
     Membership,
     Party,
 )
-from secretariat.features.members.queries.addressees import (
-    MemberEmailResolver,
-    load_family_contacts,
-    load_ids_reached_elsewhere,
-)
+from secretariat.features.members.queries.addressees import load_ids_reached_elsewhere
 from secretariat.features.members.queries.consents import load_consent_states
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_rate_names,
 )
+from secretariat.features.members.queries.family_directory import load_family_contacts
+from secretariat.features.members.queries.member_emails import MemberEmailResolver
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.required_papers import load_missing_papers
 from secretariat.features.members.queries.search_details import (

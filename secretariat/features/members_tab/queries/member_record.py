@@ -18,9 +18,10 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.mail.queries.messages import load_party_messages
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.rules.states import MinutesState
-from secretariat.features.members.queries.addressees import load_family_contact
 from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
-from secretariat.features.members.queries.members import load_ids_with_absorbed, load_member_detail
+from secretariat.features.members.queries.family_directory import load_family_contact
+from secretariat.features.members.queries.member_detail import load_member_detail
+from secretariat.features.members.queries.merges import load_ids_with_absorbed
 from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.queries.required_papers import load_missing_papers
 from secretariat.features.members.queries.season_members import load_members_on

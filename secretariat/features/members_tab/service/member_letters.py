@@ -39,12 +39,10 @@ from secretariat.features.mail.text.template_types import (
     find_custom_merge_fields,
     with_custom_merge_fields,
 )
-from secretariat.features.members.queries.addressees import (
-    LETTER_RECIPIENT_ROLES,
-    find_contact_ids_by_name,
-    load_addressees,
-)
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.contacts import find_contact_ids_by_name
 from secretariat.features.members.queries.custom_fields import load_custom_fields, load_extra_values
+from secretariat.features.members.queries.member_emails import LETTER_RECIPIENT_ROLES
 from secretariat.features.members.queries.required_papers import load_missing_papers
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.extra_fields import format_extra_value

@@ -20,7 +20,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, Reason
-from secretariat.core.text_normalization import NamesakeGroups, has_same_words, normalize
+from secretariat.core.name_comparison import NamesakeGroups, has_same_words
+from secretariat.core.text_normalization import normalize
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.journal_reading import load_deleted_rows
@@ -38,7 +39,8 @@ from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, ReceivableKind
 from secretariat.features.members.models import Consent, Contact, Erasure, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries.households import load_household_ids
-from secretariat.features.members.queries.members import resolve_merged_party_id, select_current_memberships
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 from secretariat.features.members.rules.members import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.features.members.rules.name_parsing import split_full_name

@@ -24,7 +24,7 @@ from secretariat.features.events.rules.events import (
 )
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Membership, MembershipState, Party
-from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.queries.season_members import load_membership_check
 from secretariat.features.members.rules.members import ENDED, State
 

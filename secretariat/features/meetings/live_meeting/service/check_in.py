@@ -38,7 +38,7 @@ from secretariat.features.meetings.service.frozen_roll import save_roll_lines
 from secretariat.features.meetings.service_base import check_meeting_editable
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Guardianship, Party
-from secretariat.features.members.queries.members import find_contact_by_card_number, find_party_by_number
+from secretariat.features.members.queries.member_numbers import find_contact_by_card_number, find_party_by_number
 
 
 class AlreadyPresentError(UserError):

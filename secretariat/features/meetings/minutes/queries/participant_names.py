@@ -11,7 +11,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import is_same_name, name_key, normalize
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.rules import ASSEMBLIES
@@ -26,7 +27,7 @@ from secretariat.features.meetings.rules.officers import MeetingOfficers
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name, join_formatted_names
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.addressees import load_role_holders
+from secretariat.features.members.queries.role_holders import load_role_holders
 from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
