@@ -185,7 +185,7 @@ def _fill_in(text: str, values: Mapping[str, object]) -> str:
     """Fill in a message's values, eliding French « de », « le » and « que » as in « d’Écume »."""
     text, elisions = _prepare_elisions(text)
     if elisions:
-        from secretariat.core.text_normalization import prefix_with_elision
+        from secretariat.core.french_wording import prefix_with_elision
 
         elided = {f"{word}_{name}": prefix_with_elision(word, values[name]) for word, name in elisions}
         values = {**values, **elided}

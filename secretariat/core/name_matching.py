@@ -6,7 +6,8 @@ from collections.abc import Collection, Iterable, Sequence
 from itertools import islice
 from typing import Generic, NamedTuple, TypeVar
 
-from secretariat.core.text_normalization import is_same_name, name_key, parse_search_terms, split_words
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import name_key, parse_search_terms, split_words
 
 T = TypeVar("T")
 

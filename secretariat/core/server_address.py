@@ -43,8 +43,13 @@ class ServerAddress:
             raise UserError(N_("This server address is not valid. Check its name and its port.")) from error
 
     @property
+    def _is_socket(self) -> bool:
+        """Return whether ``host`` is the folder of a Unix socket."""
+        return self.host.startswith("/")
+
+    @property
     def url(self) -> str:
-        if self.host.startswith("/"):  # the folder of a socket goes in the query, with its port
+        if self._is_socket:  # the folder of a socket goes in the query, with its port
             host = ""
             port = ""
             options = {"host": self.host}
@@ -63,7 +68,7 @@ class ServerAddress:
     @property
     def label(self) -> str:
         """Return a name for menus, such as « amis sur le serveur bureau »."""
-        host = self.host if self.host and not self.host.startswith("/") else "localhost"
+        host = self.host if self.host and not self._is_socket else "localhost"
         return _("{database} on the server {host}", database=self.database, host=host)
 
     @property

@@ -21,10 +21,19 @@ from secretariat.core.locale_formatting import format_date
 
 _CODE_BYTES = 10
 _GRACE_DAYS = 365
-_CARD = "ASSO1"
+_CARD = "ASSO1"  # also starts a badge
 _PROXY = "POUV1"
+# The letter before the bearer's number tells a membership card from a badge.
+_MEMBER_MARK = "M"
+_BADGE_MARK = "B"
 _PREFIX_PATTERN = re.compile(r"(ASSO|POUV)\d*\|", re.IGNORECASE)
 UNKNOWN_CODE_MESSAGE = N_("This QR code is not recognised. Scan it again, or search for the name.")
+
+# Scanners emulate a keyboard, usually a US one. These are the characters that a French layout (Windows and Linux,
+# then macOS) produces for the same keys, without and with Caps Lock.
+_FRENCH_KEYS = "&é\"'(-è_çà)°§!aqzwAQZW?,*µ`£"
+_US_KEYS = "1234567890--68qawzQAWZMM||||"
+_FROM_FRENCH = str.maketrans(_FRENCH_KEYS, _US_KEYS)
 
 
 class CodeRejectedError(UserError):
@@ -107,8 +116,11 @@ class ScannedCodeVerifier:
         if not variants:
             return None
 
-        genuine = next((variant for variant in variants if has_valid_signature(self.key, variant)), "")
-        kind, *parts = genuine.rpartition("|")[0].split("|")  # without the signature
+        genuine = next((variant for variant in variants if has_valid_signature(self.key, variant)), None)
+        if genuine is None:
+            return PrintedCode(status=CodeStatus.UNKNOWN)
+
+        kind, *parts, _signature = genuine.split("|")
         if kind not in (_CARD, _PROXY) or len(parts) < 2:
             return PrintedCode(status=CodeStatus.UNKNOWN)
 
@@ -120,7 +132,7 @@ class ScannedCodeVerifier:
 
         *bearer_parts, event_or_expiry = parts
         bearer = "|".join(bearer_parts)
-        if bearer.startswith("B"):
+        if bearer.startswith(_BADGE_MARK):
             return self._parse_badge(bearer, event_or_expiry)
         return self._parse_card(bearer, event_or_expiry)
 
@@ -137,11 +149,11 @@ class ScannedCodeVerifier:
     def _parse_badge(self, bearer: str, event: str) -> PrintedCode:
         if event != str(self.event_id):
             return PrintedCode(status=CodeStatus.OTHER_EVENT, is_badge=True)
-        return PrintedCode(status=CodeStatus.GENUINE, number=bearer.removeprefix("B"), is_badge=True)
+        return PrintedCode(status=CodeStatus.GENUINE, number=bearer.removeprefix(_BADGE_MARK), is_badge=True)
 
     def _parse_card(self, bearer: str, until: str) -> PrintedCode:
         valid_until = datetime.strptime(until, "%Y%m%d").date()
-        number = bearer.removeprefix("M")
+        number = bearer.removeprefix(_MEMBER_MARK)
         days_over = (self.on - valid_until).days
         is_active = not self.active_numbers.isdisjoint(list_candidate_member_numbers(number))
         is_last_years = is_active and 0 < days_over <= _GRACE_DAYS
@@ -151,7 +163,7 @@ class ScannedCodeVerifier:
 
 def build_card_code(key: str, number: str, valid_until: date) -> str:
     """Build the signed code of a membership card, e.g. ``ASSO1|M0042-02|20271231|…``."""
-    return _sign(key, _CARD, f"M{number}", f"{valid_until:%Y%m%d}")
+    return _sign(key, _CARD, f"{_MEMBER_MARK}{number}", f"{valid_until:%Y%m%d}")
 
 
 def build_badge_code(key: str, event_id: int, number: str) -> str:
@@ -159,7 +171,7 @@ def build_badge_code(key: str, event_id: int, number: str) -> str:
 
     ``number`` is the registration id.
     """
-    return _sign(key, _CARD, f"B{number}", str(event_id))
+    return _sign(key, _CARD, f"{_BADGE_MARK}{number}", str(event_id))
 
 
 def build_proxy_code(key: str, meeting: str, number: str) -> str:
@@ -223,13 +235,6 @@ def has_valid_signature(key: str, token: str) -> bool:
 def _sign(key: str, *parts: str) -> str:
     text = "|".join(parts)
     return f"{text}|{compute_code_signature(key, text)}"
-
-
-# Scanners emulate a keyboard, usually a US one. These are the characters that a French layout (Windows and Linux,
-# then macOS) produces for the same keys, without and with Caps Lock.
-_FRENCH_KEYS = "&é\"'(-è_çà)°§!aqzwAQZW?,*µ`£"
-_US_KEYS = "1234567890--68qawzQAWZMM||||"
-_FROM_FRENCH = str.maketrans(_FRENCH_KEYS, _US_KEYS)
 
 
 def _iter_keyboard_variants(text: str) -> Iterator[str]:

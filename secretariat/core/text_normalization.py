@@ -1,15 +1,12 @@
-"""Normalise, split and compare names and texts, so that searching and sorting are consistent."""
+"""Normalise texts and build their keys, so that searching and sorting are consistent."""
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import cache, lru_cache
-from itertools import accumulate, combinations
-from typing import Any, Generic, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 # Letters that Unicode does not decompose, and signs that users type in several ways.
 _EQUIVALENTS = {
@@ -18,22 +15,12 @@ _EQUIVALENTS = {
     "“": '"', "”": '"', "«": '"', "»": '"',
 }  # fmt: skip
 
-# Vowels, « Yves » (not « Yann »), and the words in h that names begin with and that are known to be mute.
-_ELIDED_BEFORE = re.compile(
-    r"(?!onze\b)[aeiou]|y[^aeiouy\W]"
-    r"|h(abit|armon|elen|enri|erbe|erit|erve|eur|ist|iver|irondelle|omme|onn|onor|opita|orizon|orlog|ortens|ospi|ote"
-    r"|uber|ugu|uil|uitr|uma|umi|ydr|ygi|yp)"
-)
 _WITHIN_WORDS = re.compile(r"[ -~À-ÖØ-öø-ÿŒœ’]*")  # characters that never normalise to a space
-_REPEATED_ASSOCIATION = re.compile(r"\bassociation (?=association\b)", re.IGNORECASE)
 _DIGIT_GROUP_SPACE = re.compile(r"(?<=\d) (?=\d)")
 _TELEPHONE = re.compile(r"(?:\+|00)?(?P<number>\d[\d ./()-]{6,}\d)", re.ASCII)
-_PART_OF_NAME = re.compile(r'[^ ,;()"_]+')
 # Only the start of a long pasted text is searched: SQLite limits the number of conditions and the size of a pattern.
 MAX_SEARCH_LENGTH = 300
-_MAX_JOINED_WORDS = 4  # words that people write as one
 _DROPPED_CATEGORIES = frozenset({"Mn", "Me", "Cf"})
-
 _LEGAL_FORMS = frozenset((
     "asbl", "asso", "association", "earl", "ei", "eirl", "eurl", "gaec", "geie", "gie", "sa", "sarl", "sas",
     "sasu", "sca", "scea", "sci", "scic", "scm", "scop", "scp", "scs", "selarl", "selas", "sem", "snc", "spl",
@@ -41,30 +28,6 @@ _LEGAL_FORMS = frozenset((
 
 _COMPANY_WORDS = frozenset(("societe", "ste", "etablissements", "ets", "et"))  # « et » is often written « & »
 _SAINT = re.compile(r"\b(?:sain|s)t(e?)\b")
-
-# Words skipped when building initials.
-_SMALL_WORDS = frozenset(
-    (
-        "a",
-        "au",
-        "aux",
-        "d",
-        "de",
-        "des",
-        "du",
-        "en",
-        "et",
-        "l",
-        "la",
-        "le",
-        "les",
-        "of",
-        "sur",
-        "the",
-        "un",
-        "une",
-    )
-)
 
 YES_WORDS = frozenset(("oui", "o", "yes", "y", "ja", "x", "1", "vrai", "true"))
 NO_WORDS = frozenset(("non", "n", "no", "nein", "0", "faux", "false"))
@@ -147,93 +110,6 @@ def name_key(text: str) -> str:
     For example, « N’Diaye » gives « ndiaye » and « Le Goff » gives « legoff ».
     """
     return text.lower() if text.isascii() and text.isalnum() else name_key_from_normalized(normalize(text))
-
-
-@lru_cache(maxsize=8)  # one typed name is compared with every member's
-def _split_name_keys(name: str) -> tuple[str, ...]:
-    return tuple(name_key_from_normalized(part) for part in _PART_OF_NAME.findall(normalize(name)))
-
-
-def list_name_rotations(name: str) -> list[str]:
-    """List the name keys of every rotation of a name's parts, starting with the original order."""
-    parts = _split_name_keys(name)
-    return list(dict.fromkeys("".join(parts[index:] + parts[:index]) for index in range(len(parts))))
-
-
-def is_same_name(typed: str, name: str) -> bool:
-    """Return whether two names are equal up to rotation, like « guerin hugo » and « Hugo Guérin »."""
-    if sum(map(len, _split_name_keys(typed))) != sum(map(len, _split_name_keys(name))):
-        return False  # without rotating, which would freeze the window on a long pasted text
-
-    typed_keys = list_name_rotations(typed)
-    name_keys = list_name_rotations(name)
-    if not typed_keys or not name_keys:
-        return False
-    return typed_keys[0] in name_keys or name_keys[0] in typed_keys
-
-
-def has_same_words(one: str, other: str) -> bool:
-    """Return whether two names differ at most in word order.
-
-    This is only a hint, since « Anne-Marie » is not « Marie-Anne ».
-    """
-    return is_named_in(one, other) and is_named_in(other, one)
-
-
-class NamesakeGroups(Generic[T]):
-    """Group values in lists by person name, ignoring spelling and rotation; a new name gets an empty list.
-
-    A single rotation-invariant key would confuse « Lise Martine » with « Élise Martin ».
-    """
-
-    def __init__(self) -> None:
-        self._lists: dict[str, list[T]] = {}
-
-    def __getitem__(self, name: str) -> list[T]:
-        rotations = list_name_rotations(name) or [""]
-        for rotation in rotations:
-            if namesakes := self._lists.get(rotation):
-                return namesakes
-        return self._lists.setdefault(rotations[0], [])
-
-    def __iter__(self) -> Iterator[list[T]]:
-        return filter(None, self._lists.values())
-
-
-def list_word_runs(tokens: Sequence[str]) -> list[str]:
-    """List each word alone and joined with up to three following ones: « le », « legoff », « goff »."""
-    return [run for index in range(len(tokens)) for run in accumulate(tokens[index : index + _MAX_JOINED_WORDS])]
-
-
-def is_named_in(name: str, text: str, ignored: Collection[str] = ()) -> bool:
-    """Return whether a text contains all non-ignored words of a name, in any order, joined or separate."""
-    parts = split_words(name)
-    text_runs = set(list_word_runs(split_words(text)))
-    matched = set[str]()
-    for start, end in combinations(range(len(parts) + 1), 2):
-        if "".join(parts[start:end]) in text_runs:
-            matched.update(parts[start:end])
-
-    required = {part for part in parts if part not in ignored}
-    return bool(required) and required <= matched
-
-
-def is_name_prefix(typed: str, name: str) -> bool:
-    """Return whether ``typed`` is a prefix of a name starting at any of its words.
-
-    For example, « legof » and « gof » both match « Gaël Le Goff ».
-    """
-    parts = split_words(name)
-    sought = name_key(typed)
-    return bool(sought) and any("".join(parts[index:]).startswith(sought) for index in range(len(parts)))
-
-
-def starts_name_words(query: str, *names: str) -> bool:
-    """Return whether each term of a query starts a word of the names: « bert » fits « Bertin », not « Robert ».
-
-    Searches list these matches before those in the middle of a word.
-    """
-    return all(any(is_name_prefix(term, name) for name in names) for term in parse_search_terms(query))
 
 
 def name_key_from_normalized(folded: str) -> str:
@@ -325,7 +201,7 @@ def sort_name_from_normalized(name: str, folded: str) -> str:
     ends_plainly = first.isalnum() and last.isalnum() and first not in _LEGAL_FORMS and last not in _LEGAL_FORMS
     if ends_plainly and (name.isascii() or _WITHIN_WORDS.fullmatch(name) or _keeps_word_boundaries(name, folded)):
         return folded
-    return normalize(" ".join(_split_without_legal_form(name)))
+    return normalize(" ".join(split_without_legal_form(name)))
 
 
 def _keeps_word_boundaries(name: str, folded: str) -> bool:
@@ -334,51 +210,8 @@ def _keeps_word_boundaries(name: str, folded: str) -> bool:
     return len(parts) == folded.count(" ") + 1 and " " not in "".join(parts).translate(_folding)
 
 
-def prefix_with_elision(word: str, text: object) -> str:
-    """Prefix a text with French *de*, *le* or *que*, applying elision and contraction.
-
-    For example, « du président », « de la présidente », « d’Abeille Data ».
-    """
-    text = str(text)
-    if text[:1].isdigit():
-        return f"{word} {text}"
-
-    if word == "de":
-        lowered = text.casefold()
-        for article, contracted in (("le ", "du "), ("les ", "des ")):
-            if lowered.startswith(article):
-                return contracted + text[len(article) :]
-        if lowered.startswith(("la ", "l’", "l'")):
-            return f"de {text[:1].lower()}{text[1:]}"
-
-    return f"{word[:-1]}’{text}" if _ELIDED_BEFORE.match(normalize(text[:12])) else f"{word} {text}"
-
-
-def add_non_breaking_spaces(text: str) -> str:
-    """Make the spaces before French punctuation and inside guillemets non-breaking."""
-    return re.sub(r" (?=[:;?!»])|(?<=«) ", "\u00a0", text)
-
-
-def drop_repeated_association(text: str) -> str:
-    """Drop the first word of « association Association », which occurs when a name starts with that word."""
-    return _REPEATED_ASSOCIATION.sub("", text)
-
-
-def build_avatar_initials(name: str) -> str:
-    """Return one or two capital initials for an avatar, or ``?`` for an empty name.
-
-    For example, « Les Ateliers du Numérique » gives AN.
-    """
-    parts = [part for word in _split_without_legal_form(name) for part in re.findall(r"[^\W_]+", word)]
-    significant = [part for part in parts if normalize(part) not in _SMALL_WORDS] or parts
-    if not significant:
-        return "?"
-    if len(significant) == 1:
-        return significant[0][:2].upper()
-    return (significant[0][0] + significant[1][0]).upper()
-
-
-def _split_without_legal_form(name: str) -> list[str]:
+def split_without_legal_form(name: str) -> list[str]:
+    """Return the words of a name without a legal form at either end; all of them if nothing else is left."""
     parts = collapse_spaces(name).split(" ") if name.strip() else []
     remaining = list(parts)
 

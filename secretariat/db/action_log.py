@@ -47,7 +47,9 @@ class LoggedAction(NamedTuple):
         """Return the item of ``read_action_values``, or a placeholder if the details are gone or unreadable."""
         with suppress(ValueError, KeyRequiredError):
             return list(json.loads(decrypt_bytes(base64.b64decode(self.details))))
-        return [*self.key, "", "do", _UNKNOWN_ACTION if self.is_labelled else "", "{}", []]
+        message = _UNKNOWN_ACTION if self.is_labelled else ""
+        actor = ""
+        return [*self.key, actor, "do", message, "{}", []]
 
     def to_action(self) -> JournalAction:
         return JournalAction.from_values(self.read_values())

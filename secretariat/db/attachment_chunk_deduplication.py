@@ -31,6 +31,7 @@ _STREAM = re.compile(rb"/Length (?P<size>\d+)\b[^>]*>>\s*stream\r?\n")
 _PLAIN = b"p"
 _ZIPPED = b"z"
 _DELTA = b"l"  # followed by the digest of the piece that serves as dictionary
+_PIECE_FILE_NAME = ""  # tells a piece from a whole attachment in the table
 
 _CONTENTS = select(attachment.c.digest, attachment.c.content).where(
     attachment.c.digest.in_(bindparam("digests", expanding=True))
@@ -129,7 +130,7 @@ def _compress(piece: bytes, dictionary: _Dictionary | None) -> bytes:
 def store_blob_pieces(session: Session, new_pieces: Mapping[str, tuple[int, bytes]]) -> None:
     """Store packed pieces, skipping those already in the database."""
     rows = [
-        {"digest": digest, "file_name": "", "media_type": "", "size": size, "content": packed}
+        {"digest": digest, "file_name": _PIECE_FILE_NAME, "media_type": "", "size": size, "content": packed}
         for digest, (size, packed) in new_pieces.items()
     ]
     if rows:
@@ -141,14 +142,11 @@ def delete_unused_blob_pieces(session: Session, manifests: Iterable[Sequence[Any
     """Delete the pieces that none of the manifests uses, recompressing those that depended on them."""
     used = _collect_digests(list(manifests))
     column = attachment.c
-    heads = select(column.digest, func.substr(column.content, 1, 1 + _DIGEST_SIZE)).where(column.file_name == "")
-    base_digests = {
-        digest: bytes(head[1:]).hex() if head[:1] == _DELTA else "" for digest, head in session.execute(heads)
-    }
+    base_digests = _load_dictionary_digests(session)
     unused = base_digests.keys() - used
 
     # Of the pieces that lose the same dictionary, the first becomes the dictionary of the others.
-    dictionaries: dict[str, _Dictionary] = {}
+    dictionaries: dict[str | None, _Dictionary] = {}
     for digest in sorted(key for key in base_digests.keys() & used if base_digests[key] in unused):
         piece = _load_required_pieces(session, [digest])[digest]
         packed = _compress(piece, dictionaries.get(base_digests[digest]))
@@ -158,6 +156,13 @@ def delete_unused_blob_pieces(session: Session, manifests: Iterable[Sequence[Any
     if parameters := [{"gone": key} for key in unused]:
         session.execute(delete(attachment).where(column.digest == bindparam("gone")), parameters)
     _piece_cache.clear()
+
+
+def _load_dictionary_digests(session: Session) -> dict[str, str | None]:
+    """Map the digest of every stored piece to that of its dictionary, or to None if it has none."""
+    first_bytes = func.substr(attachment.c.content, 1, len(_DELTA) + _DIGEST_SIZE)
+    query = select(attachment.c.digest, first_bytes).where(attachment.c.file_name == _PIECE_FILE_NAME)
+    return {digest: bytes(head[1:]).hex() if head[:1] == _DELTA else None for digest, head in session.execute(query)}
 
 
 def prefetch_small_blob_pieces(session: Session, manifests: Sequence[Sequence[Any]]) -> dict[str, bytes]:
@@ -176,13 +181,14 @@ def assemble_blobs(
 
 
 def _collect_digests(manifests: Sequence[Sequence[Any]]) -> set[str]:
-    return {digest for pieces in manifests for digest in pieces[::2]}
+    return {digest for manifest in manifests for digest in manifest[::2]}  # the other items are offsets
 
 
 def _assemble(manifest: Sequence[Any], by_digest: Mapping[str, bytes]) -> bytes:
-    remainder = by_digest[manifest[0]]
-    offsets = manifest[1::2]
-    digests = manifest[2::2]
+    unique_digest, *large_pieces = manifest
+    remainder = by_digest[unique_digest]
+    offsets = large_pieces[::2]
+    digests = large_pieces[1::2]
 
     parts = []
     end = 0

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from PySide6.QtCore import QPointF, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFontMetrics, QPainter, QPainterPath, QPen, QPixmap
 
-from secretariat.core.text_normalization import build_avatar_initials
+from secretariat.core.name_initials import build_avatar_initials
 from secretariat.core.tones import Tone
 from secretariat.ui import theme
 

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from secretariat.core import text_normalization as texts
 from secretariat.core.i18n import _, get_language, set_language
+from secretariat.core.name_initials import build_avatar_initials
 from secretariat.core.text_normalization import (
-    build_avatar_initials,
     collapse_spaces,
     compute_name_keys,
     matches_search_key,

@@ -1,4 +1,4 @@
-"""Check that person and organisation names are compared only through ``core/text_normalization.py``."""
+"""Check that person and organisation names are compared only through the functions of ``core``."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from importlib import import_module
 
 import pytest
 
-import secretariat.core.text_normalization
+import secretariat.core.name_comparison
 import secretariat.features.association.export_archive
 import secretariat.features.bank.cli.statements
 import secretariat.features.dues.cli.dues
@@ -34,15 +34,8 @@ import secretariat.features.members_tab.cli
 import secretariat.features.newsletter.service
 import secretariat.formats.worksheet_choice
 import secretariat.formats.worksheet_limits
-from secretariat.core.text_normalization import (
-    NamesakeGroups,
-    collapse_spaces,
-    is_name_prefix,
-    is_named_in,
-    is_same_name,
-    normalize,
-    split_words,
-)
+from secretariat.core.name_comparison import NamesakeGroups, is_name_prefix, is_named_in, is_same_name
+from secretariat.core.text_normalization import collapse_spaces, normalize, split_words
 from secretariat.features.meetings.rules.officers import MeetingOfficers
 from secretariat.features.meetings.ui.live_meeting.name_completion import complete_name
 from secretariat.features.tasks.rules.tasks import find_colleague
@@ -140,5 +133,5 @@ def test_name_prefix_may_start_at_any_word() -> None:
 def test_long_text_is_found_different_from_a_name_without_listing_its_rotations(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.delattr(secretariat.core.text_normalization, "list_name_rotations")
+    monkeypatch.delattr(secretariat.core.name_comparison, "list_name_rotations")
     assert not is_same_name("mot " * 5000, "Hugo Guérin")

@@ -13,8 +13,9 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.roles import Permission, Role
-from secretariat.core.text_normalization import is_same_name, normalize
+from secretariat.core.text_normalization import normalize
 from secretariat.core.workstation_settings import Settings
 from secretariat.db import server_logins
 from secretariat.db.change_feed import Changes

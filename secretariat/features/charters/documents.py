@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
+from secretariat.core.french_wording import add_non_breaking_spaces
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
-from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
 from secretariat.features.charters.rules import CharterKind
 from secretariat.features.charters.text import (

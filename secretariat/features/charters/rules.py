@@ -7,7 +7,8 @@ from datetime import date, timedelta
 from typing import Protocol, TypeVar
 
 from secretariat.core.i18n import N_, TextChoices
-from secretariat.core.text_normalization import NamesakeGroups, name_key, sort_name
+from secretariat.core.name_comparison import NamesakeGroups
+from secretariat.core.text_normalization import name_key, sort_name
 
 SIGNATURE_REQUEST_KIND = "pledge_request"
 """Mailing kind of a request to sign."""

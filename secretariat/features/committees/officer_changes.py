@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
@@ -20,10 +20,7 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.new_mandates import build_mandate, build_rest_of_term, format_stored_title
-from secretariat.features.committees.queries.mandates import (
-    load_committee_mandates,
-    load_mandate_rows,
-)
+from secretariat.features.committees.queries.mandates import load_committee_mandates, load_mandate_rows
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,

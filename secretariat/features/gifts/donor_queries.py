@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.countries import parse_three_letter_country
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.text_normalization import has_same_words
+from secretariat.core.name_comparison import has_same_words
 from secretariat.features.gifts.queries import GiftsByKey
 from secretariat.features.gifts.rows import (
     DonorDetails,

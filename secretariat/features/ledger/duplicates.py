@@ -12,8 +12,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import GrantReceivable, Receivable, Split, Transaction

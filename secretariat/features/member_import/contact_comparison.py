@@ -9,7 +9,8 @@ from typing import Any
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import is_named_in, is_same_name, name_key, normalize, split_words
+from secretariat.core.name_comparison import is_named_in, is_same_name
+from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.imported_value_hashes import CONTACT_VALUE_KEYS
 from secretariat.features.member_import.member_update import (

@@ -9,7 +9,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import is_same_name, normalize, split_words
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import normalize, split_words
 from secretariat.core.total_row_detection import mentions_total
 from secretariat.features.member_import.amount_cells import is_blank, mark_means, parse_written_amounts
 from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES

@@ -9,8 +9,9 @@ from datetime import date
 from typing import Any
 
 from secretariat.core.i18n import _
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.name_recognition import LEGAL_FORMS
-from secretariat.core.text_normalization import is_same_name, name_key_from_normalized, normalize, split_words
+from secretariat.core.text_normalization import name_key_from_normalized, normalize, split_words
 from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.image_answers import IMAGE_KEY
 from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from datetime import datetime, tzinfo
 from zoneinfo import ZoneInfo
 
+from secretariat.core.french_wording import drop_repeated_association
 from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.locale_formatting import (
     format_date,
@@ -14,7 +15,7 @@ from secretariat.core.locale_formatting import (
     format_number,
     format_time,
 )
-from secretariat.core.text_normalization import drop_repeated_association, name_key
+from secretariat.core.text_normalization import name_key
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 from secretariat.features.press.rows import CoverageRow, PressFigures, ReleaseRow

@@ -21,7 +21,8 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_date
-from secretariat.core.text_normalization import is_same_name, matches_search_key, search_key
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 from secretariat.hookspecs.cli import Subparsers
 

@@ -15,8 +15,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import is_same_name, name_key, normalize
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.attachment_chunk_deduplication import (
     BlobPacker,
     assemble_blobs,

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message

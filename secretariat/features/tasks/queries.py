@@ -6,7 +6,8 @@ from sqlalchemy import ColumnElement, select, union
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.text_normalization import NamesakeGroups, normalize
+from secretariat.core.name_comparison import NamesakeGroups
+from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_entry
 from secretariat.features.members.models import Party

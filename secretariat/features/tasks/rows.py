@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
 
 

@@ -9,8 +9,9 @@ from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, 
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QCompleter, QLineEdit, QWidget
 
+from secretariat.core.name_comparison import starts_name_words
 from secretariat.core.name_matching import MAX_RANKED_MATCHES
-from secretariat.core.text_normalization import name_key, starts_name_words
+from secretariat.core.text_normalization import name_key
 
 _KEY = Qt.ItemDataRole.UserRole
 _ACCEPT_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab)

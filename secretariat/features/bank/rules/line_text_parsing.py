@@ -8,7 +8,8 @@ from decimal import Decimal
 from itertools import takewhile
 from typing import NamedTuple
 
-from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
+from secretariat.core.name_comparison import is_named_in
+from secretariat.core.text_normalization import normalize, sort_name, split_words
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
 from secretariat.features.dues.rules.payment_season import find_named_season
 from secretariat.features.ledger.rules.kinds import CategoryKey

@@ -7,7 +7,7 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.features.association.queries import load_signatories
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.committees.queries.officers import load_officer_mandates, select_held

@@ -15,15 +15,9 @@ from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOpti
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.name_matching import starts_distinct_words
-from secretariat.core.text_normalization import (
-    collapse_spaces,
-    is_same_name,
-    name_key,
-    parse_search_terms,
-    search_key,
-    split_words,
-)
+from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms, search_key, split_words
 from secretariat.features.dues.ui.payer_cache import (
     PayerCache,
     PayerChoice,

@@ -10,11 +10,8 @@ from sqlalchemy import Select, and_, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from secretariat.core.fuzzy import find_similar_names
-from secretariat.core.text_normalization import (
-    name_key,
-    parse_search_terms,
-    starts_name_words,
-)
+from secretariat.core.name_comparison import starts_name_words
+from secretariat.core.text_normalization import name_key, parse_search_terms
 from secretariat.features.events.rows.events import (
     ParticipantSuggestion,
 )

@@ -13,7 +13,8 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_time
-from secretariat.core.text_normalization import capitalize_name, collapse_spaces, is_same_name, name_key
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_currency

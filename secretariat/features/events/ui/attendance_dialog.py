@@ -10,7 +10,8 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_long_date, format_money
-from secretariat.core.text_normalization import capitalize_name, collapse_spaces, is_same_name, starts_name_words
+from secretariat.core.name_comparison import is_same_name, starts_name_words
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces
 from secretariat.features.events.rows.events import AttendanceListRow, EventDetail
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

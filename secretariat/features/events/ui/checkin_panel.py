@@ -14,10 +14,10 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.name_comparison import starts_name_words
 from secretariat.core.name_matching import NameChoice, match_names
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
-from secretariat.core.text_normalization import starts_name_words
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rows.events import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow

@@ -12,7 +12,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.text_normalization import is_same_name, normalize
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import normalize
 from secretariat.features.association.queries import load_association, load_statute_text, load_year_starting_in
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS

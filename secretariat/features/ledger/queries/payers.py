@@ -7,7 +7,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.db.statement_cache import alias
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.rules.age import is_adult

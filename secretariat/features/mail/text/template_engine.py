@@ -12,14 +12,10 @@ from jinja2.meta import find_undeclared_variables
 from jinja2.sandbox import ImmutableSandboxedEnvironment, SecurityError
 
 from secretariat.core.errors import UserError
+from secretariat.core.french_wording import add_non_breaking_spaces, drop_repeated_association, prefix_with_elision
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
-from secretariat.core.text_normalization import (
-    add_non_breaking_spaces,
-    drop_repeated_association,
-    normalize,
-    prefix_with_elision,
-)
+from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.template_types import Placeholder, TemplateType, find_custom_merge_fields
 
 

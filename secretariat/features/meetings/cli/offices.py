@@ -9,7 +9,7 @@ from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.cli.arguments import add_meeting_group
 from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection

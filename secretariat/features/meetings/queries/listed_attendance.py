@@ -8,7 +8,8 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import name_key
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
 from secretariat.features.meetings.rows import LiveMeetingDetail, MovementRow

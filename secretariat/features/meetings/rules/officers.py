@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
+from secretariat.core.french_wording import prefix_with_elision
 from secretariat.core.i18n import _, get_language
 from secretariat.core.locale_formatting import NO_BREAK, format_list
-from secretariat.core.text_normalization import prefix_with_elision
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.members.rules.members import Gender, infer_gender
 

@@ -11,10 +11,11 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.name_comparison import is_name_prefix
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
-from secretariat.core.text_normalization import is_name_prefix, search_key
+from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.text_normalization import NamesakeGroups
+from secretariat.core.name_comparison import NamesakeGroups
 from secretariat.db.attachments import attachment
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.features.members.models import MemberPhoto, Membership, Party

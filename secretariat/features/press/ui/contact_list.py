@@ -14,8 +14,9 @@ from secretariat.core.locale_formatting import (
     format_date,
     format_phone,
 )
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.roles import Permission
-from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.core.text_normalization import name_key
 from secretariat.features.press.commands import SavePressContact
 from secretariat.features.press.rows import PressContactRow
 from secretariat.features.press.rules import ContactKind

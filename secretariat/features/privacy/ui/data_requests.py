@@ -13,10 +13,10 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.locale_formatting import join_details
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
-from secretariat.core.text_normalization import is_same_name
 from secretariat.core.tones import Tone
 from secretariat.features.privacy.commands import SaveDataRequest
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, for_document
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
-from secretariat.core.text_normalization import is_same_name
+from secretariat.core.name_comparison import is_same_name
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.committees.ui.shared.person_choices import build_person_picker

@@ -14,7 +14,8 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     format_weekday,
 )
-from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import name_key
 from secretariat.core.tones import Tone
 
 MAX_NOTE_LENGTH = 20_000  # characters

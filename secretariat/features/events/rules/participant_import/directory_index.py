@@ -8,13 +8,8 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from secretariat.core.mail_domains import get_private_domain
-from secretariat.core.text_normalization import (
-    build_firm_key,
-    list_name_rotations,
-    name_key,
-    sort_name,
-    split_words,
-)
+from secretariat.core.name_comparison import list_name_rotations
+from secretariat.core.text_normalization import build_firm_key, name_key, sort_name, split_words
 
 _MIN_SIMILARITY = 88
 

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from secretariat.core.text_normalization import NamesakeGroups, name_key
+from secretariat.core.name_comparison import NamesakeGroups
+from secretariat.core.text_normalization import name_key
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
 from secretariat.features.events.rules.participant_import.later_answers import find_replaced_answers

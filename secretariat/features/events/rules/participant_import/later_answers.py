@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 
-from secretariat.core.text_normalization import NamesakeGroups
+from secretariat.core.name_comparison import NamesakeGroups
 from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
 from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind, ParticipantMatch
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine

@@ -6,11 +6,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from secretariat.core.name_comparison import list_word_runs
 from secretariat.core.name_recognition import is_person_name
-from secretariat.core.text_normalization import (
-    list_word_runs,
-    split_words,
-)
+from secretariat.core.text_normalization import split_words
 from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
     IndexedFirm,

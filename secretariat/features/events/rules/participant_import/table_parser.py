@@ -16,7 +16,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import Currency, check_amount
-from secretariat.core.text_normalization import collapse_spaces, is_same_name, name_key, split_words
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import collapse_spaces, name_key, split_words
 from secretariat.core.total_row_detection import is_likely_total
 from secretariat.features.events.rules.participant_import.count_values import (
     COMPANION_CHOICES,

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from secretariat.core.text_normalization import is_named_in, name_key
+from secretariat.core.name_comparison import is_named_in
+from secretariat.core.text_normalization import name_key
 from secretariat.features.events.rules.participant_import.participant_line import (
     TICKET_RANK_SEPARATOR,
     ParticipantLine,

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import is_named_in
+from secretariat.core.name_comparison import is_named_in
 from secretariat.db.change_journal import load_journal_history
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_association, load_association_detail

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
+from secretariat.core.french_wording import drop_repeated_association
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.core.rich_text import escape_markdown_inline
-from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.minutes.documents.vote_statement import build_votes_csv
 from secretariat.features.meetings.minutes.rules.paragraphs import format_markdown_heading

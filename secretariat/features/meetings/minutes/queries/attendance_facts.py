@@ -8,7 +8,8 @@ from dataclasses import replace
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import list_name_rotations, name_key
+from secretariat.core.name_comparison import list_name_rotations
+from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
 from secretariat.features.meetings.minutes.queries.participant_names import (

@@ -7,7 +7,8 @@ from dataclasses import replace
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list
-from secretariat.core.text_normalization import capitalise_first, is_same_name
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.rules.markdown_escaping import (
     escape_markdown_paragraphs,
 )

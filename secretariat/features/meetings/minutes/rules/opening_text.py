@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from datetime import date, time
 
 from secretariat.core.date_arithmetic import compute_end_datetime
+from secretariat.core.french_wording import drop_repeated_association
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_time
-from secretariat.core.text_normalization import drop_repeated_association
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     MeetingFacts,

@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass
 
-from secretariat.core.text_normalization import is_named_in
+from secretariat.core.name_comparison import is_named_in
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind

@@ -9,7 +9,8 @@ from fractions import Fraction
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format_list
-from secretariat.core.text_normalization import capitalise_first, is_same_name
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.minutes.rules.election_text import (
     format_candidates_sentence,

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 
-from secretariat.core.text_normalization import is_name_prefix, is_same_name, name_key, split_words
+from secretariat.core.name_comparison import is_name_prefix, is_same_name
+from secretariat.core.text_normalization import name_key, split_words
 
 _NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")  # The group makes ``split`` keep the separators.
 

@@ -7,6 +7,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
+from secretariat.core.name_comparison import is_named_in
 from secretariat.core.name_matching import starts_distinct_words
 from secretariat.core.signed_qr_codes import (
     CodeStatus,
@@ -17,7 +18,6 @@ from secretariat.core.signed_qr_codes import (
     list_candidate_member_numbers,
 )
 from secretariat.core.text_normalization import (
-    is_named_in,
     name_key,
     name_key_from_normalized,
     normalize,

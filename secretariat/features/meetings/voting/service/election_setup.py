@@ -9,7 +9,8 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.text_normalization import collapse_spaces, is_same_name
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
