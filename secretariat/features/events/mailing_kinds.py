@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import EventRoute, Route
 from secretariat.features.events import FEATURE
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, THANKS
-from secretariat.features.events.service.event_mailings import (
+from secretariat.features.events.queries.stale_messages import (
     has_place_price_changed,
     has_standing_changed,
     is_event_message_stale,

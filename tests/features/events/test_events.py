@@ -19,8 +19,8 @@ from secretariat.features.association.models import Association
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, PostponeEvent, RegisterParticipant
 from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.events.service.events import EventHasRegistrationsError, InvalidEventTransitionError
+from secretariat.features.events.service.new_registrations import AlreadyRegisteredError
 from secretariat.features.events.service.registrations import (
-    AlreadyRegisteredError,
     InvalidRegistrationStateError,
     ParticipantAlreadyPresentError,
     ParticipantNotPresentError,

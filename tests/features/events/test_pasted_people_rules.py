@@ -9,6 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.rules.form_answers import count_catering_requests
 from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
     IndexedFirm,
@@ -23,10 +24,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
-from secretariat.features.events.rules.tickets import (
-    TicketType,
-    count_catering_requests,
-)
+from secretariat.features.events.rules.tickets import TicketType
 
 pytestmark = pytest.mark.quick
 

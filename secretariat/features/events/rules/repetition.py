@@ -104,8 +104,9 @@ def move_series(former: date, new: date, following: Sequence[date]) -> list[date
         return [day + (new - former) for day in following]
 
     months = [add_months(new, 12 * (day.year - former.year) + day.month - former.month) for day in following]
-    if len({day.day for day in days}) < len({day.weekday() for day in days}):
-        return months  # the same date each month
+    keeps_day_of_month = len({day.day for day in days}) < len({day.weekday() for day in days})
+    if keeps_day_of_month:
+        return months
 
     rule = NthWeekday.from_date(new)
     has_fifth = any(NthWeekday.from_date(day).number == _LAST_IN_MONTH for day in days)

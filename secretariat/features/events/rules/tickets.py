@@ -1,10 +1,9 @@
-"""Compute the price of a registration (decision 055), and the counts for the caterer."""
+"""Compute the price of a registration (decision 055)."""
 
 from __future__ import annotations
 
 import enum
-from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -50,6 +49,22 @@ class TicketType(NamedTuple):
     name: str
     price: Decimal = ZERO
     is_tariff: bool = False
+
+
+class TicketPaymentEntry(NamedTuple):
+    """Hold what the transaction ``id`` pays of a registration, or refunds if negative.
+
+    Only a payment has a ``number``. It ``is_editable`` if it pays nothing else and is on no statement or deposit slip.
+    """
+
+    id: int
+    amount: Decimal
+    on: date
+    method: PaymentMethod
+    is_online: bool
+    ticket: str
+    number: str | None
+    is_editable: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,10 +119,10 @@ def _find_requested_options(answers: Mapping[str, str]) -> set[str]:
 
 
 def carry_ticket_types(
-    current: Sequence[TicketType], before: Sequence[TicketType], after: Sequence[TicketType]
+    session_types: Sequence[TicketType], before: Sequence[TicketType], after: Sequence[TicketType]
 ) -> list[TicketType]:
-    """Apply to a session's ``current`` tariffs and options only what changed in those of another session."""
-    by_name = {name_key(ticket_type.name): ticket_type for ticket_type in current}
+    """Apply to a session's ``session_types`` tariffs and options only what changed in those of another session."""
+    by_name = {name_key(ticket_type.name): ticket_type for ticket_type in session_types}
     for name in {name_key(former.name) for former in before} - {name_key(new.name) for new in after}:
         by_name.pop(name, None)
 
@@ -128,89 +143,3 @@ def is_affirmative_answer(answer: str) -> bool:
     if len(words) > 1 and words[0] == "je":
         words = words[1:]
     return words[0] not in _NEGATIVE_WORDS
-
-
-class TicketPaymentEntry(NamedTuple):
-    """Hold what the transaction ``id`` pays of a registration, or refunds if negative.
-
-    Only a payment has a ``number``. It ``is_editable`` if it pays nothing else and is on no statement or deposit slip.
-    """
-
-    id: int
-    amount: Decimal
-    on: date
-    method: PaymentMethod
-    is_online: bool
-    ticket: str
-    number: str | None
-    is_editable: bool
-
-
-_FOOD_PREFIXES = (
-    "repas",
-    "dejeun",
-    "diner",
-    "menu",
-    "regime",
-    "allerg",
-    "intoleran",
-    "vege",
-    "aliment",
-    "buffet",
-    "cocktail",
-    "dessert",
-    "boisson",
-    "plateau",
-    "meal",
-    "diet",
-    "food",
-    "lunch",
-    "dinner",
-)
-
-
-def list_form_questions(ticket_types: Iterable[TicketType], answers: Iterable[Mapping[str, str]]) -> list[str]:
-    """List an event's options, then the other questions answered, merging spelling variants."""
-    questions = [ticket_type.name for ticket_type in ticket_types if not ticket_type.is_tariff]
-    for person_answers in answers:
-        questions += person_answers.keys()
-
-    questions_by_key: dict[str, str] = {}
-    for question in questions:
-        questions_by_key.setdefault(name_key(question), question)
-    return list(questions_by_key.values())
-
-
-def find_form_answer(question: str, answers: Mapping[str, str]) -> str:
-    """Return a participant's answer to a question, or an empty string."""
-    for answered_question, answer in answers.items():
-        if name_key(answered_question) == name_key(question):
-            return answer
-    return ""
-
-
-def count_catering_requests(
-    ticket_types: Sequence[TicketType], answers: Sequence[Mapping[str, str]]
-) -> dict[str, list[tuple[str, int]]]:
-    """Count the answers to each event option and food question, ignoring negative answers.
-
-    Returns {question: [(answer, count), …]}, most frequent answer first.
-    """
-    option_names = list_form_questions(ticket_types, ())
-    counts = {}
-    for question in list_form_questions(ticket_types, answers):
-        if question in option_names or _is_about_food(question):
-            given_answers = [find_form_answer(question, person_answers) for person_answers in answers]
-            counts[question] = _count_requests(given_answers)
-    return counts
-
-
-def _is_about_food(question: str) -> bool:
-    return any(word.startswith(_FOOD_PREFIXES) for word in (*split_words(question), name_key(question)))
-
-
-def _count_requests(answers: Iterable[str]) -> list[tuple[str, int]]:
-    """Count the affirmative answers, most frequent first; variants are merged under the first spelling."""
-    requests = [answer for answer in answers if is_affirmative_answer(answer)]
-    spellings = {name_key(answer): answer for answer in reversed(requests)}
-    return [(spellings[key], count) for key, count in Counter(map(name_key, requests)).most_common()]

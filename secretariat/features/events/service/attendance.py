@@ -21,10 +21,10 @@ from secretariat.features.events.queries.half_days import (
     load_half_days_detail,
     load_ids_to_check_in_again,
 )
-from secretariat.features.events.rows.events import HalfDaysDetail
 from secretariat.features.events.rules.events import CALLED_OFF_STATES, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
-from secretariat.features.events.service.registrations import persist_half_days
+from secretariat.features.events.saved_half_days.events import HalfDaysDetail
+from secretariat.features.events.service.half_days import persist_half_days
 
 _HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or deleted in the meantime. Check the list.")
 _OUTSIDE_EVENT_MESSAGE = N_("The event does not take place on {day}. Change the half-day or the event’s dates.")
@@ -62,24 +62,24 @@ class AttendanceService(BaseService):
         ``NotFoundError`` if the half-day to change no longer exists.
         """
         with self._store.write() as unit:
-            detail, rows = persist_half_days(unit, command.event_id)
+            detail, saved_half_days = persist_half_days(unit, command.event_id)
             event = detail.event
             hours = HalfDayHours((command.starts_on - event.starts_on).days, command.starts, command.ends)
             unit.label(N_("Half-day of {day} recorded"), day=format_date(command.starts_on))
 
-            if command.replaces is not None and command.replaces not in rows:
+            if command.replaces is not None and command.replaces not in saved_half_days:
                 raise NotFoundError(_HALF_DAY_GONE_MESSAGE)
             if not 0 <= hours.day < count_event_days(event.starts_at, event.ends_at):
                 raise ValidationError(
                     {"starts_on": UserError(_OUTSIDE_EVENT_MESSAGE, day=format_date(command.starts_on))}
                 )
-            for other in rows:
+            for other in saved_half_days:
                 if other != command.replaces and other.overlaps(hours):
                     message = N_("Another half-day overlaps these times ({hours}). Change that one first.")
                     error = UserError(message, hours=format_time_range(other.starts, other.ends))
                     raise ValidationError({"starts": error})
 
-            row = HalfDay(event_id=event.id) if command.replaces is None else rows[command.replaces]
+            row = HalfDay(event_id=event.id) if command.replaces is None else saved_half_days[command.replaces]
             row.days_after = hours.day
             row.starts = hours.starts
             row.ends = hours.ends
@@ -92,17 +92,17 @@ class AttendanceService(BaseService):
         exists.
         """
         with self._store.write() as unit:
-            detail, rows = persist_half_days(unit, event_id)
+            detail, saved_half_days = persist_half_days(unit, event_id)
             unit.label(N_("Half-day of {day} removed"), day=format_date(hours.compute_date(detail.event.starts_on)))
 
-            if hours not in rows:
+            if hours not in saved_half_days:
                 raise NotFoundError(_HALF_DAY_GONE_MESSAGE)
-            if len(rows) == 1:
+            if len(saved_half_days) == 1:
                 raise HalfDayNotRemovableError(N_("The only half-day cannot be deleted. You can change its times."))
             if any(hours in attended for attended in detail.attended.values()):
                 raise HalfDayNotRemovableError(N_("Somebody attended this half-day: untick them first."))
 
-            unit.delete(rows[hours])
+            unit.delete(saved_half_days[hours])
 
     def record_attendance(
         self, event_id: int, registration_ids: Collection[int], half_days: Collection[HalfDayHours], *, is_present: bool
@@ -113,8 +113,8 @@ class AttendanceService(BaseService):
         Raises ``HalfDayNotStartedError`` or ``NotFoundError``.
         """
         with self._store.write() as unit:
-            detail, rows = persist_half_days(unit, event_id)
-            if not rows.keys() >= set(half_days) or not detail.attended.keys() >= set(registration_ids):
+            detail, saved_half_days = persist_half_days(unit, event_id)
+            if not saved_half_days.keys() >= set(half_days) or not detail.attended.keys() >= set(registration_ids):
                 raise NotFoundError(N_("The list has changed in the meantime. Check it, then try again."))
             have_all_begun = bool(half_days) and set(half_days) <= set(detail.begun)
             if is_present and (detail.event.state in CALLED_OFF_STATES or not have_all_begun):
@@ -126,7 +126,7 @@ class AttendanceService(BaseService):
                 (attendance.registration_id, attendance.half_day_id): attendance
                 for attendance in load_half_day_attendances(unit.session, event_id)
             }
-            half_day_ids = [rows[hours].id for hours in half_days]
+            half_day_ids = [saved_half_days[hours].id for hours in half_days]
             for registration_id in registration_ids:
                 person = unit.get(Registration, registration_id)
                 for half_day_id in half_day_ids:
@@ -137,7 +137,7 @@ class AttendanceService(BaseService):
                         unit.delete(attendance)
 
                 other_half_days = set(detail.attended[registration_id]) - set(half_days)
-                was_checked_in = len(rows) > 1 and (person.arrived_at is not None or person.is_walk_in)
+                was_checked_in = len(saved_half_days) > 1 and (person.arrived_at is not None or person.is_walk_in)
                 if is_present:
                     person.state = RegistrationState.PRESENT
                 elif person.state is RegistrationState.PRESENT and not other_half_days and not was_checked_in:

@@ -1,23 +1,20 @@
-"""Create, edit, cancel and export events; each change is one undoable action."""
+"""Provide the events service: its kinds of event, and the actions on events, each of which can be undone."""
 
 from __future__ import annotations
 
 import uuid
 from collections import defaultdict
 from collections.abc import Sequence
-from datetime import date, datetime
-from decimal import Decimal
+from datetime import date
 from pathlib import Path
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.i18n import N_, _, document_language, for_screen
-from secretariat.core.money import check_amount, get_currency
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import collapse_spaces, group_key, name_key
+from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
@@ -29,7 +26,6 @@ from secretariat.features.events.commands.events import (
     CreateEvent,
     DuplicateEvents,
     EditEvent,
-    EventFields,
     PostponeEvent,
     SaveEventKind,
 )
@@ -37,8 +33,6 @@ from secretariat.features.events.documents.attendance_sheet import build_event_a
 from secretariat.features.events.models import (
     CustomEventKind,
     Event,
-    EventOption,
-    HalfDay,
     Registration,
 )
 from secretariat.features.events.queries.attendance_list import load_attendance_list
@@ -82,11 +76,16 @@ from secretariat.features.events.rules.events import (
     DEFAULT_KIND_BY_GROUP,
     EventKind,
     EventState,
-    NonexistentTimeError,
     build_kind_key,
     get_event_group,
     local_time_to_utc,
     parse_custom_kind_id,
+)
+from secretariat.features.events.service.event_copies import copy_event, load_event_parts, repeat_event
+from secretariat.features.events.service.event_values import (
+    apply_event_details,
+    build_event_values,
+    build_registration_values,
 )
 from secretariat.features.events.service.registrations import RegistrationActions, promote_waiting
 from secretariat.features.events.service.repricing import reprice_places
@@ -98,34 +97,23 @@ from secretariat.features.events.service.series import (
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
 from secretariat.features.ledger.models import Receivable, Split
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.models import Activity
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
-
-
-def build_registration_values(event_id: int, bulk: BulkEvent, event: dict[str, Any]) -> list[dict[str, Any]]:
-    """Build the column values of imported registrations; directory parties pay the member price."""
-    return [
-        {
-            "person_id": row.person_id,
-            "organisation_id": row.organisation_id,
-            "name": collapse_spaces(row.name),
-            "organisation_name": collapse_spaces(row.organisation_name),
-            "email": collapse_spaces(row.email),
-            "state": row.state,
-            "registered_at": row.registered_at,
-            "arrived_at": row.arrived_at,
-            "is_walk_in": row.is_walk_in,
-            "options": row.options,
-            "event_id": event_id,
-            "folded_name": name_key(row.name),
-            "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
-        }
-        for row in bulk.registrations
-    ]
 
 
 class EventKindInUseError(UserError):
     """Raised when removing an event kind that is built in or in use; it can only be hidden."""
+
+
+class EventHasRegistrationsError(UserError):
+    """Raised when deleting an event that has registrations; it must be cancelled instead."""
+
+
+class EventInUseError(UserError):
+    """Raised when deleting an event that other records refer to."""
+
+
+class InvalidEventTransitionError(UserError):
+    """Raised when the event's current state does not allow the requested change."""
 
 
 class EventKindActions(BaseService):
@@ -152,7 +140,7 @@ class EventKindActions(BaseService):
                 raise ValidationError({"name": UserError(message, name=command.name)})
 
             kind_id = None if command.key is None else parse_custom_kind_id(command.key)
-            if command.key is not None and kind_id is None:
+            if command.key is not None and kind_id is None:  # the key of a built-in kind
                 _save_built_in_kind(unit, EventKind(command.key), command)
                 return command.key
 
@@ -174,30 +162,6 @@ class EventKindActions(BaseService):
             unit.label(N_("Event type “{name}” deleted"), name=row.name)
             message = N_("Some events use the type “{name}”. Untick “offered” to hide it.")
             unit.delete(row, while_used=EventKindInUseError(message, name=row.name))
-
-
-def _save_built_in_kind(unit: WriteUnit, kind: EventKind, command: SaveEventKind) -> None:
-    row_id = unit.session.scalar(select(CustomEventKind.id).where(CustomEventKind.delivered == kind))
-    # an empty name keeps the translated default
-    name = "" if command.name == for_screen(_(kind.label)) else command.name
-    unit.save(CustomEventKind, row_id, command, name=name, delivered=kind, family=get_event_group(kind))
-
-
-def resolve_built_in_kind(unit: WriteUnit, kind: EventKind, kind_id: int | None) -> EventKind:
-    """Return ``kind``, or the built-in kind for the family of a custom one. Raises ``NotFoundError``."""
-    return kind if kind_id is None else DEFAULT_KIND_BY_GROUP[unit.get(CustomEventKind, kind_id).family]
-
-
-class EventHasRegistrationsError(UserError):
-    """Raised when deleting an event that has registrations; it must be cancelled instead."""
-
-
-class EventInUseError(UserError):
-    """Raised when deleting an event that other records refer to."""
-
-
-class InvalidEventTransitionError(UserError):
-    """Raised when the event's current state does not allow the requested change."""
 
 
 class EventsService(EventKindActions, RegistrationActions):
@@ -294,8 +258,10 @@ class EventsService(EventKindActions, RegistrationActions):
                 state=EventState.DRAFT if command.is_draft else EventState.OPEN,
                 changed_at=unit.now,
             )
-            _apply_details(unit, event, command, zone, currency_code)
-            if repeat_count := _repeat_event(unit, unit.add(event), command):
+            apply_event_details(unit, event, command, zone, currency_code)
+            unit.add(event)
+            repeat_count = repeat_event(unit, event, command)
+            if repeat_count:
                 unit.label(N_("{count} events created"), count=repeat_count + 1)
             return event.id
 
@@ -307,7 +273,8 @@ class EventsService(EventKindActions, RegistrationActions):
         with self._store.write() as unit:
             copies = []
             for event_id, day in command.copies:
-                if copy := _copy_event(unit, unit.get(Event, event_id), day, title=command.title.strip()):
+                copy = copy_event(unit, unit.get(Event, event_id), day, title=command.title.strip())
+                if copy is not None:
                     copies.append(copy)
             if not copies:
                 raise UserError(N_("The calendar already has these events on these dates. Nothing was created."))
@@ -332,7 +299,7 @@ class EventsService(EventKindActions, RegistrationActions):
             before = Event.column_values(event)
             former_prices = {event: load_event_prices(unit.session, event)}
             _zone, currency_code = load_zone_and_currency(unit.session)
-            _apply_details(unit, event, command, event.time_zone, currency_code)
+            apply_event_details(unit, event, command, event.time_zone, currency_code)
             if event.state is EventState.POSTPONED and event.starts_at != before["starts_at"]:
                 event.state = EventState.OPEN  # the event now has a new date
             _bump_sequence(unit, event)
@@ -348,7 +315,8 @@ class EventsService(EventKindActions, RegistrationActions):
                 _bump_sequence(unit, later)
             if following:
                 unit.label(N_("{count} events changed"), count=len(following) + 1)
-            if repeat_count := _repeat_event(unit, event, command):
+            repeat_count = repeat_event(unit, event, command)
+            if repeat_count:
                 unit.label(
                     N_("Event “{title}” repeated: {count} dates in all"), title=event.title, count=repeat_count + 1
                 )
@@ -464,7 +432,7 @@ class EventsService(EventKindActions, RegistrationActions):
             rows = []
             people = []
             for event_id, bulk in zip(ids, events, strict=True):
-                values = {"time_zone": zone, **_build_column_values(unit, bulk.details, zone, currency_code)}
+                values = {"time_zone": zone, **build_event_values(unit, bulk.details, zone, currency_code)}
                 name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
                 uid = bulk.uid or f"{uuid.uuid5(uuid.NAMESPACE_URL, name)}@secretariat"
                 rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
@@ -527,6 +495,13 @@ class EventsService(EventKindActions, RegistrationActions):
             _change_state(unit, event, state)
 
 
+def _save_built_in_kind(unit: WriteUnit, kind: EventKind, command: SaveEventKind) -> None:
+    row_id = unit.session.scalar(select(CustomEventKind.id).where(CustomEventKind.delivered == kind))
+    # An empty name keeps the translated default.
+    name = "" if command.name == for_screen(_(kind.label)) else command.name
+    unit.save(CustomEventKind, row_id, command, name=name, delivered=kind, family=get_event_group(kind))
+
+
 def _change_state(unit: WriteUnit, event: Event, state: EventState) -> None:
     if event.state is state:
         raise InvalidEventTransitionError(N_("“{title}” already has this status."), title=event.title)
@@ -541,73 +516,6 @@ def _set_journal_label(unit: WriteUnit, events: Sequence[Event], singular: str, 
         unit.label(plural, count=len(events))
 
 
-def _repeat_event(unit: WriteUnit, event: Event, details: EventFields) -> int:
-    """Create the rest of an event's series and return the number of copies; those of a draft are drafts."""
-    if details.frequency and event.series_uid is None:
-        event.series_uid = event.uid
-
-    copies = []
-    for day in details.list_repeat_dates():
-        if copy := _copy_event(unit, event, day):
-            copies.append(copy)
-
-    for copy in copies:
-        copy.link = event.link
-        if event.state is EventState.DRAFT:
-            copy.state = EventState.DRAFT
-    return len(copies)
-
-
-def _copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") -> Event | None:
-    """Copy an event, its options and its half-days to a date, at the same local hours; None if it is already there."""
-    zone = ZoneInfo(source.time_zone)
-    starts = source.starts_at.astimezone(zone)
-    ends = source.ends_at.astimezone(zone)
-    copy = Event(
-        uid=f"{uuid.uuid4()}@secretariat",
-        sequence=0,
-        title=title or source.title,
-        kind=source.kind,
-        starts_at=local_time_to_utc(day, starts.time(), source.time_zone),
-        ends_at=local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), source.time_zone),
-        time_zone=source.time_zone,
-        mode=source.mode,
-        place=collapse_spaces(source.place),
-        address=collapse_spaces(source.address),
-        postcode=collapse_spaces(source.postcode),
-        city=collapse_spaces(source.city),
-        link="",
-        host=collapse_spaces(source.host),
-        capacity=source.capacity,
-        member_price=source.member_price,
-        guest_price=source.guest_price,
-        state=EventState.OPEN,
-        description=source.description.strip(),
-        changed_at=unit.now,
-        kind_id=source.kind_id,
-        body_id=source.body_id,
-        copied_from_id=None,
-        series_uid=source.series_uid,
-        activity_id=source.activity_id,
-    )
-
-    namesakes = select(Event.id).filter_by(title=copy.title, starts_at=copy.starts_at, place=copy.place)
-    if unit.session.scalar(namesakes.where(Event.state != EventState.CANCELLED).limit(1)) is not None:
-        return None
-    unit.add(copy)
-
-    for part in _load_event_parts(unit, source.id):
-        values = part.column_values(part) | {"event_id": copy.id}
-        unit.add(type(part)(**values))
-    return copy
-
-
-def _load_event_parts(unit: WriteUnit, event_id: int) -> list[EventOption | HalfDay]:
-    """Load the rows that are copied and deleted with an event."""
-    options = unit.session.scalars(select(EventOption).filter_by(event_id=event_id).order_by(EventOption.id)).all()
-    return [*options, *unit.session.scalars(select(HalfDay).filter_by(event_id=event_id).order_by(HalfDay.id))]
-
-
 def _delete_event(unit: WriteUnit, event: Event) -> None:
     """Delete an event with its dependent rows; its copies are kept and unlinked."""
     if load_registration_states(unit.session, event.id):
@@ -620,7 +528,7 @@ def _delete_event(unit: WriteUnit, event: Event) -> None:
 
     for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
         copy.copied_from_id = None
-    for part in _load_event_parts(unit, event.id):
+    for part in load_event_parts(unit, event.id):
         unit.delete(part)
     message = N_("“{title}” has volunteer hours and cannot be deleted. Cancel it instead.")
     unit.delete(event, while_used=EventInUseError(message, title=event.title))
@@ -630,55 +538,3 @@ def _bump_sequence(unit: WriteUnit, event: Event) -> None:
     """Increment the sequence number so that calendars accept the update (RFC 5545)."""
     event.sequence += 1
     event.changed_at = unit.now
-
-
-def _apply_details(unit: WriteUnit, event: Event, details: EventFields, zone: str, currency_code: str) -> None:
-    for name, value in _build_column_values(unit, details, zone, currency_code).items():
-        setattr(event, name, value)
-
-
-def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, currency_code: str) -> dict[str, Any]:
-    """Convert entered details to column values. Raises ``ValidationError`` for a bad time or amount."""
-    errors: dict[str, UserError] = {}
-    moments: dict[str, datetime] = {}
-    for field, on, local_time in (
-        ("starts", details.starts_on, details.starts),
-        ("ends", details.ends_on, details.ends),
-    ):
-        try:
-            moments[field] = local_time_to_utc(on, local_time, zone)
-        except NonexistentTimeError as error:
-            errors[field] = error
-
-    prices: dict[str, Decimal] = {}
-    for field, amount in (("member_price", details.member_price), ("guest_price", details.guest_price)):
-        try:
-            prices[field] = check_amount(amount, get_currency(currency_code))
-        except UserError as error:
-            errors[field] = error
-    if errors:
-        raise ValidationError(errors)
-
-    if details.activity_id is not None:
-        unit.get(Activity, details.activity_id)  # a colleague may have deleted it
-
-    return {
-        "title": collapse_spaces(details.title),
-        "kind": resolve_built_in_kind(unit, details.kind, details.kind_id),
-        "starts_at": moments["starts"],
-        "ends_at": moments["ends"],
-        "mode": details.mode,
-        "place": collapse_spaces(details.place),
-        "address": collapse_spaces(details.address),
-        "postcode": collapse_spaces(details.postcode),
-        "city": collapse_spaces(details.city),
-        "link": collapse_spaces(details.link),
-        "host": collapse_spaces(details.host),
-        "capacity": details.capacity,
-        "member_price": prices["member_price"],
-        "guest_price": prices["guest_price"],
-        "description": details.description.strip(),
-        "kind_id": details.kind_id,
-        "body_id": details.body_id,
-        "activity_id": details.activity_id,
-    }

@@ -6,19 +6,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
-from typing import Any
-
-from sqlalchemy import func, select
 
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
-from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.models import Event
 from secretariat.features.events.queries.events import load_event_row, load_event_rows, load_zone_and_currency
 from secretariat.features.events.queries.participant_import import (
     find_event_with_same_tickets,
@@ -27,7 +23,7 @@ from secretariat.features.events.queries.participant_import import (
 )
 from secretariat.features.events.rows.events import EventRow, PromotedParticipant
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
-from secretariat.features.events.rules.events import EventState, RegistrationState
+from secretariat.features.events.rules.events import EventState
 from secretariat.features.events.rules.participant_import.columns import (
     detect_participant_columns,
     find_unread_money,
@@ -39,7 +35,7 @@ from secretariat.features.events.rules.participant_import.event_hints import (
     score_event_match,
 )
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.features.events.rules.participant_import.match_types import FIRM_QUESTIONS, ParticipantCandidateKind
+from secretariat.features.events.rules.participant_import.match_types import FIRM_QUESTIONS
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import (
@@ -48,15 +44,11 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     ParticipantImportPlan,
     ParticipantImportStep,
-    PlannedRegistration,
+    RegistrationKey,
 )
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
+from secretariat.features.events.service.imported_registrations import write_planned_registrations
 from secretariat.features.events.service.registrations import RegistrationsClosedError, lock_event, promote_waiting
-from secretariat.features.events.ticket_ledger import TicketLedger
-from secretariat.features.members.commands import NewContact
-from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values
-from secretariat.features.members.rules.name_parsing import split_full_name
 
 _YEAR = timedelta(days=365)
 _PAST_DAY_WEIGHT = 4  # tickets are usually imported before their event, so past events rank lower
@@ -117,7 +109,7 @@ class ParticipantImportActions(BaseService):
         line = ParticipantLine(id="", name=typed.name, organisation=typed.organisation_name)
         with self._store.read() as unit:
             (match,) = match_participants([line], load_directory_index(unit.session))
-        candidate = match.choices[0]
+        candidate = match.best_choice
 
         if not match.is_sure:
             firm = candidate.organisation_name
@@ -173,7 +165,7 @@ class ParticipantImportActions(BaseService):
 
             planned = plan_participant_import(context, command.answers)
             paid_days = _find_first_paid_days(planned.ticked, context) if command.records_payments else {}
-            ids = _write_registrations(unit, event, planned.ticked, context.today, paid_days)
+            ids = write_planned_registrations(unit, event, planned.ticked, context.today, paid_days)
             if command.records_payments:
                 # Imported here, because every screen of events loads this module.
                 from secretariat.features.events.service.ticket_orders import TicketListRecorder
@@ -190,7 +182,7 @@ class ParticipantImportActions(BaseService):
             return ParticipantImportResult(plan=planned, added_ids=added_ids, promoted=promoted)
 
 
-def _find_listed_waiting_ids(plan: ParticipantImportPlan, ids: Mapping[object, int]) -> set[int]:
+def _find_listed_waiting_ids(plan: ParticipantImportPlan, ids: Mapping[RegistrationKey, int]) -> set[int]:
     """Return the ids of the registrations that the list itself puts on the waiting list, and which stay there."""
     waiting_ids = set()
     for step in plan.steps:
@@ -209,110 +201,14 @@ def _check_not_cancelled(event: Event) -> Event:
 
 def _find_first_paid_days(
     steps: Sequence[ParticipantImportStep], context: ParticipantImportContext
-) -> dict[object, date]:
+) -> dict[RegistrationKey, date]:
     """Return by registration key the day of its first order, so that new debts need not be redated one by one."""
-    days: dict[object, date] = {}
+    days: dict[RegistrationKey, date] = {}
     for step in steps:
         if step.registration is not None and step.sold_for:
             key = step.registration.key
             days[key] = min(context.get_order_date(step.line), days.get(key, date.max))
     return days
-
-
-def _write_registrations(
-    unit: WriteUnit, event: Event, steps: Sequence[ParticipantImportStep], today: date, paid_days: Mapping[object, date]
-) -> dict[object, int]:
-    """Store each registration as its last step leaves it; return the registration ids by key."""
-    registrations = {step.registration.key: step.registration for step in steps if step.registration is not None}
-    person_ids = _write_contacts(unit, [step for step in steps if step.action in ADDING_ACTIONS], today)
-
-    ids: dict[object, int] = {}
-    new: dict[object, dict[str, Any]] = {}
-    for key, registration in registrations.items():
-        values = _build_column_values(registration)
-        if key in person_ids:
-            values["person_id"] = person_ids[key]
-
-        if registration.id is None:
-            new[key] = values | {"event_id": event.id, "registered_at": unit.now}
-        else:
-            _update_registration(unit, unit.get(Registration, registration.id), values)
-            ids[key] = registration.id
-
-    inserted_ids = TicketLedger(unit).insert_registrations(list(new.values()), [paid_days.get(key) for key in new])
-    ids.update(zip(new, inserted_ids, strict=True))
-    return ids
-
-
-def _update_registration(unit: WriteUnit, row: Registration, values: Mapping[str, Any]) -> None:
-    """Give a stored registration new column values. A cancelled one that comes back counts as registered now."""
-    if row.state is RegistrationState.CANCELLED and values["state"] is not RegistrationState.CANCELLED:
-        row.registered_at = unit.now
-        row.is_walk_in = False
-    if values["state"] is not RegistrationState.PRESENT:
-        row.arrived_at = None
-    for name, value in values.items():
-        setattr(row, name, value)
-
-
-def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
-    participant = registration.participant
-    return {
-        "person_id": participant.person_id,
-        "organisation_id": participant.organisation_id,
-        "name": collapse_spaces(participant.name),
-        "folded_name": name_key(participant.name),
-        "organisation_name": collapse_spaces(participant.organisation_name),
-        "email": collapse_spaces(registration.email),
-        "state": registration.state,
-        "price": registration.price,
-        "price_source": registration.price_source,
-        "note": collapse_spaces(registration.note),
-        "channel": registration.channel,
-        "ticket": collapse_spaces(registration.ticket),
-        "tariff": collapse_spaces(registration.tariff),
-        "options": dict(registration.options) or None,
-        "listed_state": registration.listed_state,
-        "listed_at": registration.listed_at,
-    }
-
-
-def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], today: date) -> dict[object, int]:
-    """Create the new contacts, without a role; return their person ids by registration key."""
-    new = [
-        (step.registration, step.line)
-        for step in steps
-        if step.registration and step.registration.participant.kind is ParticipantCandidateKind.NEW_CONTACT
-    ]
-    if not new:
-        return {}
-
-    last_positions = select(Contact.organisation_id, func.max(Contact.position)).group_by(Contact.organisation_id)
-    positions = dict(unit.session.execute(last_positions).all())
-
-    person_ids = {}
-    people = []
-    contacts = []
-    for person_id, (registration, line) in zip(unit.allocate_ids(Party, len(new)), new, strict=True):
-        firm_id = registration.participant.organisation_id
-        assert firm_id is not None  # a new contact is only proposed for a known organisation
-        contact = _build_contact(line)
-        positions[firm_id] = positions.get(firm_id, -1) + 1
-        person_ids[registration.key] = person_id
-        people.append(build_person_values(person_id, contact))
-        contacts.append(build_contact_values(firm_id, person_id, contact, positions[firm_id], today))
-
-    unit.insert_rows(Party, people)
-    unit.insert_rows(Contact, contacts)
-    return person_ids
-
-
-def _build_contact(line: ParticipantLine) -> NewContact:
-    if line.number:  # a file's columns identify the last name
-        first_name = line.name.removesuffix(line.last_name).strip()
-        return NewContact(first_name=first_name, last_name=line.last_name, email=line.own_email)
-    name = split_full_name(line.name)
-    return NewContact(first_name=name.first_name, last_name=name.last_name, email=line.own_email)
 
 
 def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImportPlan) -> None:

@@ -2,32 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
-
-from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_time
-from secretariat.core.name_comparison import is_same_name
-from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
+from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_currency
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance, Registration
+from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.attendance_list import load_attendance_list
-from secretariat.features.events.queries.half_days import (
-    find_checkin_half_day,
-    load_half_day_attendances,
-    load_half_days,
-    load_half_days_detail,
-)
-from secretariat.features.events.queries.participant_search import find_member_organisation_id
 from secretariat.features.events.queries.registrations import (
     find_participant_phone,
     is_member,
@@ -39,12 +29,10 @@ from secretariat.features.events.queries.tickets import (
     AmountLeft,
     load_amounts_left,
     load_event_prices,
-    load_registration_price_category,
 )
 from secretariat.features.events.rows.events import (
     AttendanceListRow,
     EventCheckInResult,
-    HalfDaysDetail,
     PromotedParticipant,
     RegistrationResult,
     RegistrationRow,
@@ -56,10 +44,14 @@ from secretariat.features.events.rules.events import (
     can_promote_waiting,
     count_free_places,
 )
-from secretariat.features.events.rules.half_days import HalfDayHours
 from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory, PriceSource
+from secretariat.features.events.service.half_days import start_half_day_check_in
+from secretariat.features.events.service.new_registrations import (
+    build_registration,
+    load_participant_price_category,
+    prepare_registration,
+)
 from secretariat.features.events.ticket_ledger import TicketLedger
-from secretariat.features.members.models import Party
 
 _SETTABLE_STATES = frozenset(
     {
@@ -69,74 +61,6 @@ _SETTABLE_STATES = frozenset(
         RegistrationState.ABSENT,
     }
 )
-
-
-class HalfDayCheckIn:
-    """Mark attendance at the current half-day. Create it before changing any registration."""
-
-    def __init__(self, unit: WriteUnit, detail: HalfDaysDetail, hours: HalfDayHours, row: HalfDay) -> None:
-        self._unit = unit
-        self._attended = detail.attended
-        self._hours = hours
-        self._id = row.id
-
-    def has_attended(self, person: Registration) -> bool:
-        return self._hours in self._attended.get(person.id, ())
-
-    def has_attended_another(self, person: Registration) -> bool:
-        return any(hours != self._hours for hours in self._attended.get(person.id, ()))
-
-    def mark_present(self, person: Registration) -> None:
-        self._unit.add(HalfDayAttendance(registration_id=person.id, half_day_id=self._id))
-
-    def unmark_present(self, person: Registration) -> None:
-        """Delete the participant's attendance record for this half-day."""
-        query = select(HalfDayAttendance).filter_by(registration_id=person.id, half_day_id=self._id)
-        for attendance in self._unit.session.scalars(query).all():
-            self._unit.delete(attendance)
-
-
-def start_half_day_check_in(unit: WriteUnit, event: Event, at: datetime | None = None) -> HalfDayCheckIn | None:
-    """Return the attendance recorder for the half-day current at ``at`` (default: now).
-
-    Returns None if the event has fewer than two half-days to sign for, or those of the day are over.
-    """
-    if (hours := find_checkin_half_day(unit.session, event, at or unit.now)) is None:
-        return None
-    detail, rows = persist_half_days(unit, event.id)
-    return HalfDayCheckIn(unit, detail, hours, rows[hours])
-
-
-def persist_half_days(unit: WriteUnit, event_id: int) -> tuple[HalfDaysDetail, dict[HalfDayHours, HalfDay]]:
-    """Lock an event and store its guessed half-days and implied attendance.
-
-    Attendance rows that no longer count are deleted. Returns the detail and the half-day records by hours.
-    """
-    unit.session.get(Event, event_id, with_for_update=True)
-    detail = load_half_days_detail(unit.session, event_id, now=unit.now)
-    rows = load_half_days(unit.session, event_id)
-    if not rows:
-        for hours in detail.half_days:
-            half_day = HalfDay(event_id=event_id, days_after=hours.day, starts=hours.starts, ends=hours.ends)
-            rows[hours] = unit.add(half_day)
-
-    missing: set[tuple[int, int]] = set()
-    for registration_id, attended in detail.attended.items():
-        missing.update((registration_id, rows[hours].id) for hours in attended)
-
-    for attendance in load_half_day_attendances(unit.session, event_id):
-        key = (attendance.registration_id, attendance.half_day_id)
-        if key in missing:
-            missing.remove(key)
-        else:
-            unit.delete(attendance)
-    for registration_id, half_day_id in sorted(missing):
-        unit.add(HalfDayAttendance(registration_id=registration_id, half_day_id=half_day_id))
-    return detail, rows
-
-
-class AlreadyRegisteredError(UserError):
-    """Raised when the person is already registered for the event."""
 
 
 class ParticipantAlreadyPresentError(UserError):
@@ -166,15 +90,17 @@ class RegistrationActions(BaseService):
         with self._store.write(N_("{name} registered")) as unit:
             event = lock_event(unit, command.event_id)
             _check_registrations_open(event)
-            row = _build_or_reuse_registration(unit, event, command)
-            if _put_on_list(unit, event, row) is RegistrationState.WAITING:
+            row = prepare_registration(unit, event, command)
+            row.state = RegistrationState.REGISTERED if _has_free_place(unit, event) else RegistrationState.WAITING
+            unit.add(row)
+            if row.state is RegistrationState.WAITING:
                 unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
             else:
                 unit.label(N_("{name} registered for “{title}”"), name=row.name, title=event.title)
 
             return replace(
                 _build_registration_result(unit, row, ()),
-                is_late=_load_price_category(unit, event, row) is ParticipantPriceCategory.LATE,
+                is_late=load_participant_price_category(unit, event, row) is ParticipantPriceCategory.LATE,
             )
 
     def add_walk_in(self, command: RegisterParticipant, at: datetime | None = None) -> EventCheckInResult:
@@ -185,7 +111,7 @@ class RegistrationActions(BaseService):
         with self._store.write(N_("{name} added at the door")) as unit:
             event = lock_event(unit, command.event_id)
             _check_not_cancelled(event)
-            row = _build_or_reuse_registration(unit, event, command)
+            row = prepare_registration(unit, event, command)
 
             half_day = start_half_day_check_in(unit, event, at)
             row.is_walk_in = True
@@ -195,7 +121,7 @@ class RegistrationActions(BaseService):
             unit.add(row)
             if half_day:
                 half_day.mark_present(row)
-            return _build_check_in(unit, row, event)
+            return _finish_check_in(unit, row, event)
 
     def check_in(self, registration_id: int, at: datetime | None = None) -> EventCheckInResult:
         """Record a participant's arrival; a person on the waiting list gets a place.
@@ -224,7 +150,7 @@ class RegistrationActions(BaseService):
             row.arrived_at = _get_arrival_time(unit, event, at)
             if half_day:
                 half_day.mark_present(row)
-            return replace(_build_check_in(unit, row, event), had_waited=had_waited)
+            return replace(_finish_check_in(unit, row, event), had_waited=had_waited)
 
     def undo_check_in(self, registration_id: int, version: int | None = None) -> RegistrationResult:
         """Cancel a participant's check-in; a walk-in's registration is cancelled too.
@@ -356,7 +282,7 @@ class RegistrationActions(BaseService):
             return _build_registration_result(unit, row, promote_waiting(unit, event))
 
 
-def _build_person_key(row: RegistrationRow | AttendanceListRow) -> object:
+def _build_person_key(row: RegistrationRow | AttendanceListRow) -> int | tuple[int | None, str]:
     """Identify somebody by her id in the directory, or else by her organisation and name."""
     return row.person_id or (row.organisation_id, name_key(row.name))
 
@@ -380,7 +306,7 @@ def _apply_tick(
 ) -> Registration:
     """Mark a person as present or no longer so; ``known`` is the person's registration, if any."""
     if known is None:
-        row = _build_registration(unit, event, copy_fields(RegisterParticipant, line, event_id=event.id, note=""))
+        row = build_registration(unit, event, copy_fields(RegisterParticipant, line, event_id=event.id, note=""))
     else:
         row = unit.get(Registration, known.id)
 
@@ -398,7 +324,9 @@ def _apply_tick(
             row.price_source = PriceSource.HAND
         elif charges_price and known and not row.price:
             row.price_source = PriceSource.RATE
-            row.price = load_event_prices(unit.session, event).get_base_price(_load_price_category(unit, event, row))
+            row.price = load_event_prices(unit.session, event).get_base_price(
+                load_participant_price_category(unit, event, row)
+            )
 
     row.state = RegistrationState.PRESENT
     return unit.add(row)
@@ -458,94 +386,6 @@ def _check_not_cancelled(event: Event) -> None:
         raise RegistrationsClosedError(N_("“{title}” is cancelled, so nobody can be checked in."), title=event.title)
 
 
-def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
-    row = Registration(
-        event_id=event.id,
-        person_id=command.person_id,
-        organisation_id=command.organisation_id,
-        name=capitalize_name(collapse_spaces(command.name)),
-        organisation_name=collapse_spaces(command.organisation_name),
-        email=collapse_spaces(command.email),
-        note=collapse_spaces(command.note),
-        registered_at=unit.now,
-        state=RegistrationState.REGISTERED,
-    )
-
-    if command.person_id is not None:
-        person = unit.get(Party, command.person_id)
-        row.name = row.name or person.name
-        row.email = row.email or person.email
-    row.folded_name = name_key(row.name)
-
-    if command.organisation_id is not None and not row.organisation_name:
-        organisation = unit.get(Party, command.organisation_id)
-        # An organisation without a contact registers under its own name: do not repeat that name.
-        row.organisation_name = "" if organisation.folded_name == row.folded_name else organisation.name
-    elif command.organisation_id is None and command.person_id is None:
-        # A stand is often taken under the member's own name.
-        row.organisation_id = find_member_organisation_id(unit.session, row.organisation_name or row.name)
-
-    row.price = load_event_prices(unit.session, event).get_base_price(_load_price_category(unit, event, row))
-    return row
-
-
-def _load_price_category(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
-    return load_registration_price_category(unit.session, row, event, load_event_prices(unit.session, event))
-
-
-def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> RegistrationState:
-    row.state = RegistrationState.REGISTERED if _has_free_place(unit, event) else RegistrationState.WAITING
-    return unit.add(row).state
-
-
-def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
-    """Return a new registration, or the person's cancelled one if it still holds a payment.
-
-    Raises ``AlreadyRegisteredError`` if the person has an active registration.
-    """
-    row = _build_registration(unit, event, command)
-    duplicates = list(_iter_same_person(unit, event, row))
-    if any(duplicate.state is not RegistrationState.CANCELLED for duplicate in duplicates):
-        raise AlreadyRegisteredError(
-            N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title
-        )
-
-    former = next((unit.get(Registration, duplicate.id) for duplicate in duplicates if duplicate.paid), None)
-    if former is None:
-        return row
-
-    former.registered_at = unit.now
-    former.is_walk_in = False
-    former.person_id = row.person_id or former.person_id
-    former.organisation_id = row.organisation_id or former.organisation_id
-    former.organisation_name = row.organisation_name or former.organisation_name
-    former.email = row.email or former.email
-    former.note = row.note or former.note
-    return former
-
-
-def find_duplicate_registration(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
-    """Return another active registration of the same person for the event, or None."""
-    for duplicate in _iter_same_person(unit, event, row):
-        if duplicate.state is not RegistrationState.CANCELLED:
-            return duplicate
-    return None
-
-
-def _iter_same_person(unit: WriteUnit, event: Event, row: Registration) -> Iterator[RegistrationRow]:
-    """Yield the other registrations of the same person, or of the same name and organisation."""
-    for other in load_registration_rows(unit.session, event.id):
-        if other.id == row.id:
-            continue
-        if row.person_id is not None and other.person_id is not None:
-            is_same = other.person_id == row.person_id
-        else:
-            organisations = {name_key(row.organisation_name), name_key(other.organisation_name)}
-            is_same = is_same_name(other.name, row.name) and (len(organisations) == 1 or "" in organisations)
-        if is_same:
-            yield other
-
-
 def _build_registration_result(
     unit: WriteUnit, row: Registration, promoted: tuple[PromotedParticipant, ...]
 ) -> RegistrationResult:
@@ -567,7 +407,8 @@ def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> dat
     return at or (unit.now if unit.now < event.ends_at else None)
 
 
-def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
+def _finish_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
+    """Bring what the place owes up to date, and return the result of its check-in."""
     unit.session.flush()
     left = AmountLeft()
     if row.price:

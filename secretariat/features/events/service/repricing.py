@@ -57,9 +57,10 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
     event_ids = [event.id for event in former_prices]
     paid_ids, invoiced_ids = _load_protected_ids(session, event_ids)
     ledger = TicketLedger(unit)
-    following, protected, unchanged = _sort_changes(ledger, changes, paid_ids | invoiced_ids)
+    following, protected, unchanged = _reprice_cancelled_and_sort(ledger, changes, paid_ids | invoiced_ids)
 
-    if protected and chooses_alternative(_build_question(session, protected)):
+    applies_to_protected = bool(protected) and chooses_alternative(_build_question(session, protected))
+    if applies_to_protected:
         following += protected
     else:
         unchanged += protected
@@ -78,8 +79,10 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
     complete_places(unit, receivable_ids)
 
 
-def _sort_changes(ledger: TicketLedger, changes: Sequence[_PriceChange], protected_ids: set[int]) -> _SortedChanges:
-    """Sort price changes by what is to be done with them. Cancelled places that owe nothing are repriced at once."""
+def _reprice_cancelled_and_sort(
+    ledger: TicketLedger, changes: Sequence[_PriceChange], protected_ids: set[int]
+) -> _SortedChanges:
+    """Reprice the cancelled places that owe nothing, and sort the other changes by what is to be done with them."""
     result = _SortedChanges(following=[], protected=[], fixed=[])
     for change in changes:
         is_protected = change.place.receivable_id in protected_ids

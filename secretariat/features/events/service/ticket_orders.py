@@ -14,6 +14,7 @@ from secretariat.features.events.models import Registration
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     ParticipantImportStep,
+    RegistrationKey,
 )
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
 from secretariat.features.ledger.bank_matches import acquire_bank_lock
@@ -25,7 +26,7 @@ class TicketListRecorder:
     """Record the payments and refunds of a list whose registrations are saved; ``ids`` gives these by key."""
 
     def __init__(
-        self, unit: WriteUnit, event_id: int, context: ParticipantImportContext, ids: Mapping[object, int]
+        self, unit: WriteUnit, event_id: int, context: ParticipantImportContext, ids: Mapping[RegistrationKey, int]
     ) -> None:
         self._unit = unit
         self._event_id = event_id
@@ -88,6 +89,7 @@ class TicketListRecorder:
         )
 
     def _adopt_typed_payment(self, step: ParticipantImportStep) -> None:
+        """Link a payment that was typed by hand to the step's ticket, and move it to the online account if possible."""
         assert step.replaced_payment is not None
         payment = self._unit.get(Transaction, step.replaced_payment.id)
         payment.ticket = step.line.ticket
@@ -113,8 +115,8 @@ class TicketListRecorder:
 
         session = self._unit.session
         sold_ids = set(map(self._get_registration_id, steps))
-        free = session.scalars(select(Registration).filter_by(event_id=self._event_id, receivable_id=None))
-        self._ledger.create_receivables([place for place in free if place.id in sold_ids])
+        without_debt = session.scalars(select(Registration).filter_by(event_id=self._event_id, receivable_id=None))
+        self._ledger.create_receivables([place for place in without_debt if place.id in sold_ids])
         places = select(Registration.id, Registration.receivable_id).filter_by(event_id=self._event_id)
         receivable_ids = dict(session.execute(places).all())
 

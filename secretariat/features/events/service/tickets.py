@@ -44,12 +44,9 @@ from secretariat.features.events.rules.participant_import.match_types import (
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.tickets import PriceSource, TicketType, carry_ticket_types
+from secretariat.features.events.service.new_registrations import AlreadyRegisteredError, find_duplicate_registration
 from secretariat.features.events.service.participant_import import ParticipantImportActions
-from secretariat.features.events.service.registrations import (
-    AlreadyRegisteredError,
-    find_duplicate_registration,
-    lock_event,
-)
+from secretariat.features.events.service.registrations import lock_event
 from secretariat.features.events.service.repricing import reprice_places
 from secretariat.features.events.service.series import choose_following_events
 from secretariat.features.events.ticket_ledger import TicketLedger, check_past_date

@@ -17,12 +17,12 @@ from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.events import OCCUPYING_STATES, EventState, EventStatus
-from secretariat.features.events.rules.tickets import (
+from secretariat.features.events.rules.form_answers import (
     count_catering_requests,
     find_form_answer,
-    is_affirmative_answer,
     list_form_questions,
 )
+from secretariat.features.events.rules.tickets import is_affirmative_answer
 from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.participant_columns import sort_participants
 from secretariat.features.events.ui.shared import event_text

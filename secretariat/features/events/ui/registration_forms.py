@@ -23,15 +23,9 @@ from secretariat.features.events.commands.tickets import (
     RenameReason,
 )
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
+from secretariat.features.events.rules.form_answers import find_form_answer, list_form_questions
 from secretariat.features.events.rules.participant_import.directory_index import KnownEmployers
-from secretariat.features.events.rules.tickets import (
-    YES,
-    ZERO,
-    TicketType,
-    find_form_answer,
-    is_affirmative_answer,
-    list_form_questions,
-)
+from secretariat.features.events.rules.tickets import YES, ZERO, TicketType, is_affirmative_answer
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page

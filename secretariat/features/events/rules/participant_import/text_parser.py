@@ -162,16 +162,13 @@ def _add_line(lines: list[ParticipantLine], line: ParticipantLine, *, is_signatu
 
 
 def _mark_if_declined(line: ParticipantLine, typed: str, start: int) -> ParticipantLine:
-    """Mark a participant as declining if their sentence states it.
-
-    If the participant's span is the whole line, the whole line is searched.
-    """
+    """Mark a participant as declining if their sentence states it. ``start`` is the offset of ``typed`` in the text."""
     if line.span is None:
         return line
 
     begins, ends = (offset - start for offset in line.span)
     if begins == 0 and ends == len(typed):
-        ends = 0
+        ends = 0  # the span is the whole line, all of which is then read as the words after the name
     return replace(line, order=TicketOrderState.DECLINED) if is_declining(typed, begins, ends) else line
 
 
@@ -192,7 +189,10 @@ def is_declining(line: str, start: int, end: int) -> bool:
 
 
 def assign_content_ids(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
-    """Give participant lines ids based on their content, so that decisions survive edits to the text."""
+    """Give the lines of a pasted text ids based on their content, so that decisions survive edits to the text.
+
+    The lines lose their line number, even if they were read as a table.
+    """
     seen: Counter[str] = Counter()
     identified = []
     for line in lines:
@@ -390,9 +390,9 @@ def _build_line(name: str, organisation: str, email: str, span: tuple[int, int])
     name = clean_participant_name(name)
     if not name and not address:
         name = note  # an invalid address is all that identifies the person
-    last_name = name.rpartition(" ")[2]
+    _first_names, _space, last_name = name.rpartition(" ")
     return ParticipantLine(
-        id="",
+        id="",  # set by ``assign_content_ids``
         name=name,
         last_name=last_name,
         organisation=collapse_spaces(organisation),
@@ -419,13 +419,13 @@ def _are_one_name(first: str, second: str, directory: DirectoryIndex) -> bool:
     if directory.find_by_name(f"{first} {second}"):
         return True
 
-    are_short = (
+    is_first_one_word = (
         " " not in clean_participant_name(first)
         and not is_civility(first)
         and _PROSE_WORDS.isdisjoint(split_words(first))
     )
-    is_half = is_first_name(second) or is_first_name(first)
-    return are_short and " " not in second and is_half and directory.find_firm(second) is None
+    has_first_name = is_first_name(second) or is_first_name(first)
+    return is_first_one_word and " " not in second and has_first_name and directory.find_firm(second) is None
 
 
 def _is_name(text: str, directory: DirectoryIndex, *, has_email: bool, is_signature: bool) -> bool:

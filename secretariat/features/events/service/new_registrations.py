@@ -1,0 +1,116 @@
+"""Prepare a person's registration, with its price, and find the one that she may already have."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.name_comparison import is_same_name
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.participant_search import find_member_organisation_id
+from secretariat.features.events.queries.registrations import (
+    load_registration_rows,
+)
+from secretariat.features.events.queries.tickets import (
+    load_event_prices,
+    load_registration_price_category,
+)
+from secretariat.features.events.rows.events import (
+    RegistrationRow,
+)
+from secretariat.features.events.rules.events import (
+    RegistrationState,
+)
+from secretariat.features.events.rules.tickets import ParticipantPriceCategory
+from secretariat.features.members.models import Party
+
+
+class AlreadyRegisteredError(UserError):
+    """Raised when the person is already registered for the event."""
+
+
+def build_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    row = Registration(
+        event_id=event.id,
+        person_id=command.person_id,
+        organisation_id=command.organisation_id,
+        name=capitalize_name(collapse_spaces(command.name)),
+        organisation_name=collapse_spaces(command.organisation_name),
+        email=collapse_spaces(command.email),
+        note=collapse_spaces(command.note),
+        registered_at=unit.now,
+        state=RegistrationState.REGISTERED,
+    )
+
+    if command.person_id is not None:
+        person = unit.get(Party, command.person_id)
+        row.name = row.name or person.name
+        row.email = row.email or person.email
+    row.folded_name = name_key(row.name)
+
+    if command.organisation_id is not None and not row.organisation_name:
+        organisation = unit.get(Party, command.organisation_id)
+        # An organisation without a contact registers under its own name: do not repeat that name.
+        row.organisation_name = "" if organisation.folded_name == row.folded_name else organisation.name
+    elif command.organisation_id is None and command.person_id is None:
+        # A stand is often taken under the member's own name.
+        row.organisation_id = find_member_organisation_id(unit.session, row.organisation_name or row.name)
+
+    row.price = load_event_prices(unit.session, event).get_base_price(load_participant_price_category(unit, event, row))
+    return row
+
+
+def load_participant_price_category(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
+    return load_registration_price_category(unit.session, row, event, load_event_prices(unit.session, event))
+
+
+def prepare_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    """Return a new registration, or the person's cancelled one, brought up to date, if it still holds a payment.
+
+    Raises ``AlreadyRegisteredError`` if the person has an active registration.
+    """
+    row = build_registration(unit, event, command)
+    duplicates = list(_iter_same_person(unit, event, row))
+    if any(duplicate.state is not RegistrationState.CANCELLED for duplicate in duplicates):
+        raise AlreadyRegisteredError(
+            N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title
+        )
+
+    former = next((unit.get(Registration, duplicate.id) for duplicate in duplicates if duplicate.paid), None)
+    if former is None:
+        return row
+
+    former.registered_at = unit.now
+    former.is_walk_in = False
+    former.person_id = row.person_id or former.person_id
+    former.organisation_id = row.organisation_id or former.organisation_id
+    former.organisation_name = row.organisation_name or former.organisation_name
+    former.email = row.email or former.email
+    former.note = row.note or former.note
+    return former
+
+
+def find_duplicate_registration(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
+    """Return another active registration of the same person for the event, or None."""
+    for duplicate in _iter_same_person(unit, event, row):
+        if duplicate.state is not RegistrationState.CANCELLED:
+            return duplicate
+    return None
+
+
+def _iter_same_person(unit: WriteUnit, event: Event, row: Registration) -> Iterator[RegistrationRow]:
+    """Yield the other registrations of the same person, or of the same name and organisation."""
+    for other in load_registration_rows(unit.session, event.id):
+        if other.id == row.id:
+            continue
+        if row.person_id is not None and other.person_id is not None:
+            is_same = other.person_id == row.person_id
+        else:
+            organisations = {name_key(row.organisation_name), name_key(other.organisation_name)}
+            is_same = is_same_name(other.name, row.name) and (len(organisations) == 1 or "" in organisations)
+        if is_same:
+            yield other
