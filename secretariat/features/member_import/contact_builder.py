@@ -12,12 +12,10 @@ from secretariat.features.member_import.line_names import fill_name_parts
 from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES, normalize_phone
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.enum_parsing import is_accounts_function
+from secretariat.features.members.rules.email_owners import is_personal_email
 from secretariat.features.members.rules.members import (
     ContactRoleKind,
     PartyKind,
-)
-from secretariat.features.members.rules.name_parsing import (
-    is_personal_email,
 )
 
 

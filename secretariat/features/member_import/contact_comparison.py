@@ -24,11 +24,11 @@ from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rules.email_owners import is_personal_email
 from secretariat.features.members.rules.members import (
     ROLE_LABELS,
     ContactRoleKind,
 )
-from secretariat.features.members.rules.name_parsing import is_personal_email
 
 _USUAL_ROLES = frozenset((ContactRoleKind.REPRESENTATIVE, ContactRoleKind.INVOICING))
 

@@ -153,7 +153,7 @@ class MembershipRow:
         """Return the state change scheduled for a future date, or None."""
         if not self.states or self.state_since is None:
             return None
-        latest = self.states[0]
+        latest = self.states[0]  # the states are ordered latest first
         return latest if latest.since > self.state_since else None
 
 
@@ -213,6 +213,7 @@ class MemberDetail(PartyFacts):
 
     @property
     def membership(self) -> MembershipRow | None:
+        """Return the current membership, or None for a party who never was a member."""
         return self.memberships[0] if self.memberships else None
 
     @property

@@ -16,10 +16,10 @@ from secretariat.features.members.models import (
     PartyAddress,
 )
 from secretariat.features.members.queries.contacts import load_contact_emails
+from secretariat.features.members.rules.email_owners import is_general_email
 from secretariat.features.members.rules.members import (
     ContactRoleKind,
 )
-from secretariat.features.members.rules.name_parsing import is_general_email
 
 
 def set_roles(unit: WriteUnit, contact: Contact, roles: Sequence[ContactRoleKind], since: date) -> None:

@@ -16,8 +16,8 @@ from secretariat.features.members.models import (
     Party,
 )
 from secretariat.features.members.queries.households import select_deceased_ids
+from secretariat.features.members.rules.email_owners import is_general_email
 from secretariat.features.members.rules.members import ContactRoleKind
-from secretariat.features.members.rules.name_parsing import is_general_email
 
 LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
 """Contact roles that receive an organisation's letters, in order of preference."""

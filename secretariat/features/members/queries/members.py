@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.id_chunks import chunk_ids
+from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.members.models import (
     Membership,
     Party,
@@ -16,7 +19,9 @@ from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.rows import (
     CurrentMembershipRow,
 )
-from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.members import (
+    State,
+)
 
 
 def select_current_memberships(*columns: Any) -> Select[Any]:
@@ -59,3 +64,18 @@ def count_active_members(session: Session, on: date) -> int:
     """Count the active, unarchived members who had joined by a date."""
     query = select_joined_members(on, func.count(Membership.id)).where(Membership.state == State.ACTIVE)
     return session.scalar(query) or 0
+
+
+def load_parties_with_membership(unit: ReadUnit, party_ids: Sequence[int]) -> list[tuple[Party, Membership]]:
+    """Load the given parties, each paired with its latest membership."""
+    latest: dict[int, tuple[Party, Membership]] = {}
+    for chunk in chunk_ids(party_ids):
+        query = (
+            unit.session.query(Party, Membership)
+            .join(Membership, Membership.party_id == Party.id)
+            .filter(Party.id.in_(chunk))
+            .order_by(Membership.id)
+        )
+        for party, membership in query:
+            latest[party.id] = (party, membership)
+    return list(latest.values())

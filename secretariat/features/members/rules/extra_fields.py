@@ -23,6 +23,8 @@ from secretariat.features.association.rules import MembershipPeriod
 _ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _SEASON_ANSWER = re.compile(r"(?:(?:oui|yes) )?\(?(?P<year>20\d\d)(?: ?[-/] ?20\d\d)?\)?", re.IGNORECASE)
 _NUMBER = re.compile(r"[+-]?\d{1,15}(\.\d{1,6})?")
+# The titles of the built-in fields. The charter date is no longer one, but the history of older files still names it.
+_TITLES = {"sponsor": N_("Sponsor"), "second_email": N_("Second e-mail"), "charter_signed_on": N_("Charter signed on")}
 
 
 class ExtraKind(TextChoices):
@@ -114,8 +116,9 @@ class ExtraField:
             return True, False
 
         year = self.season.year
-        earlier_years = range(year - 1, year - 1 - (self.validity_years or 1), -1)
-        yes_answers = [_format_season_answer(self.season, other) for other in (year, year + 1, *earlier_years)]
+        next_year = year + 1  # papers are also handed in ahead, for the coming season
+        earlier_years = [year - age for age in range(1, (self.validity_years or 1) + 1)]
+        yes_answers = [_format_season_answer(self.season, other) for other in (year, next_year, *earlier_years)]
         return (*yes_answers, False)
 
     def _parse_choice(self, text: str) -> str:
@@ -132,9 +135,16 @@ class ExtraField:
         year = read_answer_year(text)
         if self.season is not None and self.has_season_answers and (year or answer in YES_WORDS):
             return _format_season_answer(self.season, year or self.season.year)
-        if answer in YES_WORDS or (year and text[0].isalpha()):
+        is_season_yes = year is not None and text[0].isalpha()  # « Oui (2026) », but not a bare year
+        if answer in YES_WORDS or is_season_yes:
             return True
         raise InvalidExtraValueError(N_("“{text}” is neither yes nor no."), text=text)
+
+
+# Built-in fields stored in Party.extra.
+SPONSOR = ExtraField(name="sponsor")
+SECOND_EMAIL = ExtraField(name="second_email")
+PROGRAM_FIELDS = (SPONSOR, SECOND_EMAIL)
 
 
 def _parse_number(text: str) -> int | float:
@@ -164,14 +174,6 @@ def _format_season_answer(known: MembershipPeriod, year: int) -> str:
     if known.starts_on.year == known.ends_on.year:
         return f"Oui ({year})"
     return f"Oui ({year}-{year + 1})"
-
-
-# Built-in fields stored in Party.extra.
-SPONSOR = ExtraField(name="sponsor")
-SECOND_EMAIL = ExtraField(name="second_email")
-PROGRAM_FIELDS = (SPONSOR, SECOND_EMAIL)
-# The charter date is no longer a field, but the history of older files still names it.
-_TITLES = {"sponsor": N_("Sponsor"), "second_email": N_("Second e-mail"), "charter_signed_on": N_("Charter signed on")}
 
 
 def get_extra_title(name: str) -> str:

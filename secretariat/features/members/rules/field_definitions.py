@@ -108,9 +108,11 @@ def list_fields_tagged(*tags: Mapping[str, str]) -> tuple[str, ...]:
     return tuple(spec.name for spec in fields(MemberFacts) if spec.metadata in tags)
 
 
-_NAMES = ("name", "extra")  # letter templates have dedicated placeholders for these
+_FACTS_WITH_OWN_PLACEHOLDERS = ("name", "extra")
 TEMPLATE_FACTS = tuple(
-    spec.name for spec in fields(PartyFacts) if spec.metadata != RECORD_ONLY and spec.name not in _NAMES
+    spec.name
+    for spec in fields(PartyFacts)
+    if spec.metadata != RECORD_ONLY and spec.name not in _FACTS_WITH_OWN_PLACEHOLDERS
 )
 """Party fields available as placeholders in letter templates."""
 

@@ -1,4 +1,7 @@
-"""Define the enums of members, the allowed state transitions, and the rules for names and numbers."""
+"""Define the vocabulary of members: kinds, states, roles, channels, consents and genders, with their small rules.
+
+The rules for a party's name, number and département follow the enums.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +18,16 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import find_departement, find_province
 from secretariat.core.text_normalization import normalize, sort_name
 
+NUMBER_SERIES = "member"
+_DEFAULT_NUMBER_WIDTH = 4
+_NEW_CALEDONIA_POSTCODE_PREFIX = "988"
+_FRENCH_COUNTRY_CODES = frozenset(("", "FR", "GP", "MQ", "GF", "RE", "YT", "PM", "BL", "MF", "NC", "PF", "WF", "TF"))
+_SOLE_TRADER = re.compile(r"ei(rl)?$|entrepr\w+ individuel|(micro|auto).?entrepr|profession liberale")
+
 
 class PartyKind(TextChoices):
     ORGANISATION = "organisation", N_("Organisation")
     PERSON = "person", N_("Person")
-
-
-_SOLE_TRADER = re.compile(r"ei(rl)?$|entrepr\w+ individuel|(micro|auto).?entrepr|profession liberale")
 
 
 def is_sole_trader(legal_form: str) -> bool:
@@ -174,8 +180,6 @@ STATE_LABELS = get_choice_labels(State)
 ROLE_LABELS = get_choice_labels(ContactRoleKind)
 CHANNEL_LABELS = get_choice_labels(Channel)
 
-NUMBER_SERIES = "member"
-
 
 def compute_number_width(existing: Iterable[str] = ()) -> int:
     """Return the zero-padded width of new member numbers, imitating the existing ones.
@@ -184,7 +188,7 @@ def compute_number_width(existing: Iterable[str] = ()) -> int:
     """
     numbers = [number for number in existing if number.isdecimal()]
     padded = [number for number in numbers if number.startswith("0")]
-    width = max(map(len, padded), default=0 if numbers else 4)
+    width = max(map(len, padded), default=0 if numbers else _DEFAULT_NUMBER_WIDTH)
     unpadded_count = sum(len(number) < width for number in numbers if not number.startswith("0"))
     return width if len(padded) >= unpadded_count else 0
 
@@ -207,18 +211,16 @@ def build_party_sort_key(kind: PartyKind, name: str, first_name: str, last_name:
 def parse_exact_share(text: str) -> Fraction:
     """Parse « 3/5 », « 60 % » or « 0,6 » as an exact fraction. Raises ``UserError`` unless 0 < share <= 1."""
     typed = "".join(text.split()).replace(",", ".")
+    share: Fraction | None
     try:
         share = Fraction(typed.removesuffix("%"))
         if typed.endswith("%"):
             share /= 100
     except (ValueError, ZeroDivisionError):
-        share = Fraction(0)
-    if not 0 < share <= 1:
+        share = None
+    if share is None or not 0 < share <= 1:
         raise UserError(N_("Enter a fraction or a percentage, for example 3/5 or 60 %."))
     return share
-
-
-_FRENCH_COUNTRY_CODES = frozenset(("", "FR", "GP", "MQ", "GF", "RE", "YT", "PM", "BL", "MF", "NC", "PF", "WF", "TF"))
 
 
 def find_departement_or_province(postcode: str, city: str, country: str) -> str:
@@ -228,7 +230,7 @@ def find_departement_or_province(postcode: str, city: str, country: str) -> str:
     """
     if country not in _FRENCH_COUNTRY_CODES:
         return ""
-    if postcode.startswith("988"):
+    if postcode.startswith(_NEW_CALEDONIA_POSTCODE_PREFIX):
         return find_province(postcode, city) or ""
     return find_departement(postcode, city) or ""
 

@@ -191,6 +191,7 @@ def _is_all_caps(word: str) -> bool:
     return _JOINED_PARTICLE.sub("", word).isupper() and len(word) > 1 and "." not in word
 
 
+# The clues of ``_compare_ends``: how a word is written, and what it is known to be.
 _WRITTEN_CLUES: Sequence[Callable[[str], bool]] = (_is_all_caps, lambda word: not _INITIALS.fullmatch(word))
 _GUESSED_CLUES: Sequence[Callable[[str], bool]] = (lambda word: not is_sure_first_name(word), is_particle)
 
@@ -208,33 +209,3 @@ def is_titled_person_name(text: str) -> bool:
 
     is_couple = " " in civility
     return (is_couple or any(map(is_first_name, parts))) and not is_organisation_name(text)
-
-
-_GENERAL_MAILBOX = re.compile(
-    "accueil|admin|administration|bonjour|bureau|commercial|communication|compta|comptabilite|contact|direction"
-    "|facturation|factures?|hello|infos?|mairie|presidence|presidente?|rh|secretariat"
-)
-
-
-def is_general_email(email: str) -> bool:
-    """Return whether an address belongs to an office, as « contact@… » does, and so outlasts whoever reads it."""
-    return any(map(_GENERAL_MAILBOX.fullmatch, split_words(email.partition("@")[0])))
-
-
-def is_personal_email(email: str, first_name: str, last_name: str) -> bool:
-    """Return whether an address is made of a person's family name, first name or initials, as « jd@… » is."""
-    first = split_words(first_name)
-    last = split_words(last_name)
-    if first and last:
-        first_initials = "".join(word[0] for word in first)
-        last_initials = "".join(word[0] for word in last)
-        local_part = "".join(split_words(email.partition("@")[0]))
-        if local_part in (first_initials + last_initials, "".join(first), "".join(first) + last_initials):
-            return True
-    return email_contains_name(email, last_name)
-
-
-def email_contains_name(email: str, last_name: str) -> bool:
-    """Return whether the local part of an e-mail address contains the family name, as in « c.aubert@… »."""
-    name = re.sub(r"\W", "", normalize(last_name))
-    return len(name) > 2 and name in re.sub(r"[\W_]", "", email.partition("@")[0].lower())

@@ -20,6 +20,8 @@ from secretariat.features.members.rules.extra_fields import (
 
 # Families hand in September's papers when they enrol in June.
 _EARLY_MONTHS = 3
+_RANK_OF_NO_PROOF = 0
+_RANK_OF_UNDATED_YES = 1  # below any date
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +87,7 @@ def rank_paper(value: object, today: date) -> int:
         return cell.toordinal()
     if year := read_answer_year(value):
         return date(year, 1, 1).toordinal()
-    return 1 if value is True else 0
+    return _RANK_OF_UNDATED_YES if value is True else _RANK_OF_NO_PROOF
 
 
 def _find_last_valid_day(
@@ -111,17 +113,25 @@ def _find_last_valid_day(
     elif paper.validity is PaperValidity.YEARS:
         starts_on = dated_on
     else:
-        counted_on = add_months(dated_on, _EARLY_MONTHS)
-        starts_on = _get_season_start(season, counted_on.year)
-        if starts_on > counted_on:
-            starts_on = _get_season_start(season, counted_on.year - 1)
-
-        # A newcomer's paper is for the season that she joins, however little is left of it.
-        is_early = dated_on < starts_on
-        if is_early and has_joined_late(add_months(starts_on, -_EARLY_MONTHS), starts_on - timedelta(days=1)):
-            starts_on = add_months(starts_on, -12)
+        starts_on = _find_start_of_season_covered(dated_on, season, has_joined_late)
 
     return add_months(starts_on, 12 * (paper.validity_years or 1)) - timedelta(days=1)
+
+
+def _find_start_of_season_covered(
+    dated_on: date, season: MembershipPeriod, has_joined_late: Callable[[date, date], bool]
+) -> date:
+    """Return the first day of the season for which a paper counts. One from a season's last months is for the next."""
+    counted_on = add_months(dated_on, _EARLY_MONTHS)
+    starts_on = _get_season_start(season, counted_on.year)
+    if starts_on > counted_on:
+        starts_on = _get_season_start(season, counted_on.year - 1)
+
+    # A newcomer's paper is for the season that she joins, however little is left of it.
+    is_early = dated_on < starts_on
+    if is_early and has_joined_late(add_months(starts_on, -_EARLY_MONTHS), starts_on - timedelta(days=1)):
+        return add_months(starts_on, -12)
+    return starts_on
 
 
 def _get_season_start(known: MembershipPeriod, year: int) -> date:

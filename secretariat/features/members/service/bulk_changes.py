@@ -1,18 +1,17 @@
-"""Preview and apply a change to many members in one step, such as their admission by one decision (COT-10)."""
+"""Preview and apply a change to the same fields of many members in one step."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date
 
 from secretariat.core.field_copying import Unchanged
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.queries import load_member_kind
-from secretariat.features.members.commands import AdmitMembers, BulkChange
+from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.models import (
     Activity,
     Category,
@@ -27,88 +26,14 @@ from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.queries.dues_options import load_member_activity_ids
-from secretariat.features.members.rows import AdmissionSummary, BulkLine, BulkSummary
-from secretariat.features.members.rules.errors import WrongStateError
+from secretariat.features.members.queries.members import load_parties_with_membership
+from secretariat.features.members.rows import BulkLine, BulkSummary
 from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.members.rules.members import (
-    ENDED,
     TRANSITIONS,
-    State,
     adapt_state_to_kind,
     get_category_title,
 )
-
-WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
-_MAX_LISTED_NAMES = 5
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _AdmissionGroups:
-    """Group the memberships of an admission by outcome."""
-
-    admitted: list[Membership]
-    completed: list[Membership]
-    known_count: int
-    refused: tuple[str, ...]
-
-
-def summarize_admission(unit: ReadUnit, command: AdmitMembers) -> AdmissionSummary:
-    """Count the members that an admission would change, and name those who cannot be admitted."""
-    groups = _group_by_outcome(unit, command)
-    return AdmissionSummary(
-        admitted_count=len(groups.admitted),
-        completed_count=len(groups.completed),
-        known_count=groups.known_count,
-        refused=groups.refused,
-    )
-
-
-def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
-    """Admit the members and return how many changed. Raises ``WrongStateError`` if one cannot be admitted."""
-    groups = _group_by_outcome(unit, command)
-    if groups.refused:
-        names = ", ".join(groups.refused[:_MAX_LISTED_NAMES])
-        if len(groups.refused) > _MAX_LISTED_NAMES:
-            names += "…"
-        raise WrongStateError(N_("This decision cannot admit {names}. Deselect them first."), names=names)
-
-    assert command.admitted_on is not None
-    for membership in groups.admitted:
-        change_membership_state(
-            unit, membership, State.ACTIVE, command.admitted_on, command.admitted_by, "", today=today
-        )
-    for membership in (*groups.admitted, *groups.completed):
-        membership.admitted_on = command.admitted_on
-        membership.admitted_by = command.admitted_by
-
-    unit.session.flush()
-    return len(groups.admitted) + len(groups.completed)
-
-
-def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups:
-    admitted = []
-    completed = []
-    refused = []
-    already_admitted = 0
-    for party, membership in load_parties_with_membership(unit, command.party_ids):
-        is_waiting = membership.state in WAITING
-        if membership.state in ENDED or (is_waiting and _is_too_early(membership, command.admitted_on)):
-            refused.append(party.name)
-        elif is_waiting:
-            admitted.append(membership)
-        elif membership.admitted_on is None and not membership.admitted_by:
-            completed.append(membership)
-        else:
-            already_admitted += 1
-
-    return _AdmissionGroups(
-        admitted=admitted, completed=completed, known_count=already_admitted, refused=tuple(refused)
-    )
-
-
-def _is_too_early(membership: Membership, on: date | None) -> bool:
-    """Return whether the admission date precedes the candidacy."""
-    return on is not None and membership.state_since is not None and on < membership.state_since
 
 
 def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
@@ -297,29 +222,6 @@ def _change_activities(unit: WriteUnit, command: BulkChange, party_ids: Sequence
             set_activities(unit, party_id, after)
             changed.add(party_id)
     return changed
-
-
-def has_pending_admission(unit: ReadUnit, party_ids: Sequence[int]) -> bool:
-    """Return whether any of the parties is a prospect or candidate without an admission decision."""
-    return any(
-        membership.state in WAITING and not membership.admitted_by and not membership.admitted_on
-        for _party, membership in load_parties_with_membership(unit, party_ids)
-    )
-
-
-def load_parties_with_membership(unit: ReadUnit, party_ids: Sequence[int]) -> list[tuple[Party, Membership]]:
-    """Load the given parties, each paired with its latest membership."""
-    latest: dict[int, tuple[Party, Membership]] = {}
-    for chunk in chunk_ids(party_ids):
-        query = (
-            unit.session.query(Party, Membership)
-            .join(Membership, Membership.party_id == Party.id)
-            .filter(Party.id.in_(chunk))
-            .order_by(Membership.id)
-        )
-        for party, membership in query:
-            latest[party.id] = (party, membership)
-    return list(latest.values())
 
 
 def _load_tags(unit: ReadUnit, party_ids: Sequence[int]) -> dict[int, dict[str, PartyDomain]]:

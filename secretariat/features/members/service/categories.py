@@ -81,11 +81,12 @@ def _build_voting_history(
         return category.former_votes
 
     history = list(category.former_votes or ())
-    if not _ask_whether_correction(unit, category, today):
+    is_correction = _ask_whether_correction(unit, category, today)
+    if not is_correction:
         history.append(
             FormerVotingRight(changed_on=today.isoformat(), is_voting=category.is_voting, votes=category.votes)
         )
-    elif history and right == (history[-1]["is_voting"], history[-1]["votes"]):
+    elif history and right == (history[-1]["is_voting"], history[-1]["votes"]):  # the last change was the mistake
         history.pop()
     return history or None
 

@@ -21,6 +21,9 @@ from secretariat.features.members.mutations.find_or_create_persons import (
 from secretariat.features.members.mutations.party_names import record_rename, update_party_names
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 
+# The other fields are stored on the person.
+_FIELDS_OF_THE_CONTACT = ("function", "email", "phone")
+
 
 class ContactActions(BaseService):
     """Add, change and end contacts and consents."""
@@ -55,8 +58,10 @@ class ContactActions(BaseService):
 
             for name in ("function", *PERSON_FACTS):
                 value = getattr(command, name)
-                if not isinstance(value, Unchanged):  # function, e-mail and phone are stored on the contact
-                    setattr(contact if hasattr(Contact, name) else person, name, value)
+                if isinstance(value, Unchanged):
+                    continue
+                owner = contact if name in _FIELDS_OF_THE_CONTACT else person
+                setattr(owner, name, value)
             update_party_names(person)
             unit.label(N_("Contact {name} changed"), name=person.name)
 
@@ -73,8 +78,8 @@ class ContactActions(BaseService):
             unit.label(N_("Contact {name} removed"), name=unit.get(Party, contact.person_id).name)
             end_contact(unit, contact, on or self._today(unit))
 
-    def add_consent(self, command: AddConsent) -> int:
-        """Record a consent and return its id, or record an opt-out, which ends current consents, and return 0.
+    def add_consent(self, command: AddConsent) -> int | None:
+        """Record a consent and return its id, or record an opt-out, which ends current consents, and return None.
 
         Raises ``ValidationError`` if the date is in the future.
         """
@@ -86,6 +91,6 @@ class ContactActions(BaseService):
             if command.is_refused:
                 unit.label(N_("Refusal of {name} recorded"), name=person.name)
                 withdraw_party_consent(unit, person.id, command.purpose, command.given_on, command.wording)
-                return 0
+                return None
             unit.label(N_("Consent of {name} recorded"), name=person.name)
             return unit.save(Consent, None, command).id

@@ -24,10 +24,11 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.members.models import Contact, Party, PartyAddress
+from secretariat.features.members.rules.email_owners import email_contains_name, is_personal_email
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged
 from secretariat.features.members.rules.members import PartyKind
-from secretariat.features.members.rules.name_parsing import email_contains_name, is_personal_email, split_full_name
+from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.privacy.rules.data_rights import VOUCHER_YEARS, years_after
 from secretariat.features.privacy.rules.personal_traces import (

@@ -22,7 +22,7 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     is_summary_label,
     parse_email_or_note,
 )
-from secretariat.features.members.rules.name_parsing import email_contains_name
+from secretariat.features.members.rules.email_owners import email_contains_name
 from secretariat.formats.table_types import ParsedTable, Row
 
 _CLAUSE_END = re.compile(r"(?<!\bM)[.;!?](?:\s|$)|\bmais\b")
