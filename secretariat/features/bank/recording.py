@@ -30,14 +30,8 @@ from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.promotion_codes import apply_promotion_codes
-from secretariat.features.ledger.bank_matches import (
-    bring_forward,
-    load_later_cheque_dates,
-    load_transfer_splits,
-    move_to_account,
-    redate_transaction,
-    tick_transaction,
-)
+from secretariat.features.ledger.bank_dates import bring_forward, load_later_cheque_dates, redate_transaction
+from secretariat.features.ledger.bank_matches import load_transfer_splits, move_to_account, tick_transaction
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Account, Payment, Receivable, Reversal, Transaction

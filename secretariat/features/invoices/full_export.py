@@ -5,7 +5,8 @@ from functools import partial
 from secretariat.core.i18n import _
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.invoices import FEATURE
-from secretariat.features.invoices.service import InvoicesService, load_invoice_book
+from secretariat.features.invoices.queries import load_invoice_book
+from secretariat.features.invoices.service import InvoicesService
 
 
 @FULL_EXPORT.implement(FEATURE)

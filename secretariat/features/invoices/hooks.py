@@ -38,7 +38,7 @@ CLI_COMMANDS.add(FEATURE, CliCommands(("invoices",), _add_commands, Tab.ACCOUNTS
 
 
 def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.invoices.ui import InvoicesPage
+    from secretariat.features.invoices.ui.page import InvoicesPage
 
     return InvoicesPage
 
@@ -58,7 +58,7 @@ PAGES.add(
 
 @DUE_MENUS.implement(FEATURE)
 def _build_due_menu(view: DuesView) -> DueActionsBuilder:
-    from secretariat.features.invoices.ui import InvoiceMenu
+    from secretariat.features.invoices.ui.due_menu import InvoiceMenu
 
     return InvoiceMenu(view.widget, view.context, view.show_form).build_actions
 
@@ -74,7 +74,7 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
 
 @TIMELINE_ENTRIES.implement(FEATURE)
 def _load_timeline_entries(session: Session, party_id: int, currency: str) -> Iterable[MemberTimelineEntry]:
-    from secretariat.features.invoices.service import iter_invoice_timeline_entries
+    from secretariat.features.invoices.timeline import iter_invoice_timeline_entries
 
     return iter_invoice_timeline_entries(session, party_id, currency)
 

@@ -1,13 +1,12 @@
-"""Keep bank matches and their transactions consistent, even while bank statements are switched off."""
+"""Confirm and unmatch the transactions of bank lines, even while bank statements are switched off."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
-from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -17,11 +16,11 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association, PeriodLock
 from secretariat.features.association.queries import (
-    add_switch_hint,
     load_enabled_features,
     load_first_unlocked_date,
     load_today,
 )
+from secretariat.features.ledger.bank_dates import bring_forward, redate_transaction, restore_cheque_dates
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Account, Payment, Refund, Reversal, Split, Transaction
@@ -30,26 +29,18 @@ from secretariat.features.ledger.mutations import (
     delete_transaction,
     move_amounts,
     reverse_payment,
-    set_booking_date,
 )
 from secretariat.features.ledger.queries.accounts import load_default_account_id
-from secretariat.features.ledger.queries.allocations import is_booked, is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import is_of_payments, load_allocations
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 
 UNMATCH_ACTION = "bank.unmatch"
 _RELEASED = "released bank lines"
-_MOVING_COLUMNS = frozenset(
-    column.key for column in (Transaction.amount, Transaction.account_id, Transaction.booked_on)
-)
 
 
 class PaymentReversedError(UserError):
     """Raised when unmatching a line whose payment was reversed by another line."""
-
-
-class BankMatchConflictError(UserError):
-    """Raised when a change would make a transaction disagree with its bank line."""
 
 
 def acquire_bank_lock(unit: WriteUnit) -> None:
@@ -86,87 +77,6 @@ def move_to_account(unit: WriteUnit, transaction: Transaction, account_id: int, 
     return add_transaction(unit, transfer, [SplitDraft(transaction.amount, account_id=transaction.account_id)])
 
 
-def redate_transaction(unit: WriteUnit, transaction: Transaction, day: date) -> date | None:
-    """Move a transaction to a date and return its previous one.
-
-    Does nothing and returns None if either date is locked, or if the transaction would change places with another step
-    of the same money: a cheque's receipt, its slip, a use of its credit, its refund or its bounce.
-    """
-    session = unit.session
-    before = transaction.booked_on
-    if before is None or day == before or min(day, before) < load_first_unlocked_date(session):
-        return None
-
-    payment = unit.get(Transaction, transaction.payment_id or transaction.id)
-    cheques = select(Transaction.id).where(Transaction.slip_id == transaction.id)
-    is_related = is_of_payments([payment.id]) | is_of_payments(cheques) | (Transaction.id == payment.slip_id)
-    steps = select(Transaction.booked_on, Transaction.id).where(is_related, Transaction.id != transaction.id)
-    for step_on, step_id in session.execute(steps.where(is_booked())):
-        if step_on is None:
-            continue
-        is_earlier_step = (step_on, step_id) < (before, transaction.id)
-        would_change_places = day < step_on if is_earlier_step else day > step_on
-        if would_change_places:
-            return None
-
-    transaction.paid_on = day
-    set_booking_date(unit, transaction, day)
-    return before
-
-
-def bring_forward(unit: WriteUnit, transaction: Transaction, day: date) -> date | None:
-    """Move a transaction back to the open date on which the bank shows it, with the steps that have to precede it.
-
-    Those are a slip's cheques, or the deposit of a cheque that went back. Returns the former date, or None if it stays.
-    """
-    before = transaction.booked_on
-    if before is None or before <= day:
-        return None
-
-    steps = list(unit.session.scalars(select(Transaction).filter_by(slip_id=transaction.id)))
-    if transaction.payment_id is not None:
-        payment = unit.get(Transaction, transaction.payment_id)
-        steps.append(payment)
-        if isinstance(transaction, Reversal) and payment.slip_id is not None:
-            steps.append(unit.get(Transaction, payment.slip_id))
-
-    has_moved_step = False
-    for step in steps:
-        if bring_forward(unit, step, day):
-            has_moved_step = True
-    notice = _("Cheques dated after this bank line now bear its date: {day}.", day=format_short_date(day))
-    if has_moved_step and notice not in unit.notices:
-        unit.notices.append(notice)
-
-    transaction.paid_on = min(transaction.paid_on, day)
-    if transaction.deposit_from is not None:
-        transaction.deposit_from = min(transaction.deposit_from, day)
-    set_booking_date(unit, transaction, day)
-    return before
-
-
-def load_later_cheque_dates(unit: WriteUnit, slip: Transaction, day: date) -> dict[str, dict[str, str]]:
-    """Load the dates of the cheques that would move back to a day with their slip, for ``BankMatch.cheque_dates``."""
-    if slip.booked_on is None or slip.booked_on <= day:
-        return {}
-
-    dates = {}
-    query = select(Transaction).where(Transaction.slip_id == slip.id, Transaction.booked_on > day)
-    for cheque in unit.session.scalars(query):
-        days = {"booked_on": cheque.booked_on, "paid_on": cheque.paid_on, "deposit_from": cheque.deposit_from}
-        dates[str(cheque.id)] = {name: on.isoformat() for name, on in days.items() if on}
-    return dates
-
-
-def _restore_cheque_dates(unit: WriteUnit, slip: Transaction, moved_to: date, dates: Mapping[str, Any]) -> None:
-    """Give a slip's cheques their former dates, unless they were given others since."""
-    for cheque in unit.session.scalars(select(Transaction).filter_by(slip_id=slip.id, booked_on=moved_to)).all():
-        days = {name: date.fromisoformat(text) for name, text in dates.get(str(cheque.id), {}).items()}
-        if days and redate_transaction(unit, cheque, days["booked_on"]):
-            cheque.paid_on = days["paid_on"]
-            cheque.deposit_from = days.get("deposit_from")
-
-
 def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
     """Delete bank matches, withdraw the transactions that they recorded, and untick those that they confirmed.
 
@@ -195,7 +105,7 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
             if typed_on is not None:
                 moved_to = redate_transaction(unit, transaction, typed_on)
                 if moved_to and cheque_dates:
-                    _restore_cheque_dates(unit, transaction, moved_to, cheque_dates)
+                    restore_cheque_dates(unit, transaction, moved_to, cheque_dates)
 
 
 def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:
@@ -301,67 +211,3 @@ def iter_released_line_notices(unit: WriteUnit) -> Iterator[str]:
     if (days := unit.session.info.get(_RELEASED)) and "bank" in load_enabled_features(unit.session):
         for day in days:
             yield _("The bank line of {day} needs matching again.", day=format_short_date(day))
-
-
-def check_not_after_lines(unit: WriteUnit) -> None:
-    """Raise ``BankMatchConflictError`` if an action moves a matched transaction to a date after its line."""
-    if unit.kind != "do":
-        return
-    postponed_ids = [
-        id_
-        for id_, (before, after) in unit.find_changed_rows(Transaction, "booked_on").items()
-        if before.get("booked_on") and after["booked_on"] and before["booked_on"] < after["booked_on"]
-    ]
-
-    for condition in iter_id_filters(Transaction.id, postponed_ids):
-        query = select(BankLine.booked_on).join(BankMatch).join(Transaction)
-        if day := unit.session.scalar(query.where(condition, Transaction.booked_on > BankLine.booked_on).limit(1)):
-            message = N_("The bank shows this transaction on {day}. Enter that date at the latest.")
-            raise BankMatchConflictError(message, day=format_short_date(day))
-
-
-def check_matches_add_up(unit: WriteUnit) -> None:
-    """Raise ``BankMatchConflictError`` unless each matched line's transactions move its account by its amount."""
-    match_ids, transaction_ids = _find_changed_ids(unit)
-    changed = (*iter_id_filters(BankMatch.id, match_ids), *iter_id_filters(BankMatch.transaction_id, transaction_ids))
-    for condition in changed:
-        for line, amount in _sum_matched_amounts(unit, condition).items():
-            if amount != line.amount:
-                message = N_("This transaction is matched with the bank line of {day}. Unmatch that line first.")
-                error = BankMatchConflictError(message, day=format_short_date(line.booked_on))
-                raise add_switch_hint(unit.session, "bank", error)
-
-
-def _find_changed_ids(unit: WriteUnit) -> tuple[set[int], set[int]]:
-    """Return the ids of the matches that an action changed, and of the transactions whose money it moved."""
-    match_ids = set[int]()
-    transaction_ids = set[int]()
-    for change in unit.row_changes:
-        if change.table == BankMatch.__tablename__:
-            match_ids.update(range(change.first_id, change.last_id + 1))
-        elif change.table == Transaction.__tablename__ and change.operation == "update":
-            if not _MOVING_COLUMNS.isdisjoint(change.after):
-                transaction_ids.add(change.first_id)
-        elif change.table == Split.__tablename__:
-            values = change.before or change.after or {}
-            if values.get("account_id"):
-                transaction_ids.add(values.get("transaction_id", 0))
-    return match_ids, transaction_ids
-
-
-def _sum_matched_amounts(unit: WriteUnit, match_condition: ColumnElement[bool]) -> dict[BankLine, Decimal]:
-    """Return, for each line with a match that meets a condition, by how much all its transactions move its account."""
-    is_affected = BankLine.id.in_(select(BankMatch.line_id).where(match_condition).correlate(None))
-    transferred = select(func.sum(Split.amount)).where(
-        Split.transaction_id == Transaction.id, Split.account_id == BankLine.account_id
-    )
-    query = select(BankLine, Transaction, transferred.scalar_subquery()).select_from(BankLine).join(BankMatch)
-    query = query.join(Transaction, Transaction.id == BankMatch.transaction_id).where(is_affected)
-
-    totals: dict[BankLine, Decimal] = {}
-    for line, transaction, transferred_out in unit.session.execute(query):
-        totals.setdefault(line, ZERO)
-        if transaction.booked_on:
-            entered = transaction.amount if transaction.account_id == line.account_id else ZERO
-            totals[line] += entered - (transferred_out or ZERO)
-    return totals

@@ -16,6 +16,12 @@ if TYPE_CHECKING:
     from secretariat.features.ledger.queries.allocations import Allocation
 
 
+# The first digit of the account numbers of each class of the French chart.
+_TREASURY_CLASS = "5"
+_EXPENSE_CLASS = "6"
+_INCOME_CLASS = "7"
+
+
 class SplitDraft(NamedTuple):
     """Hold a split that is yet to be saved. One that names no receivable, category or account is kept as credit."""
 
@@ -65,7 +71,7 @@ class SaveAccount:
         check.parse_choice("kind", AccountKind)
         if self.opening_balance and self.opened_on is None:
             check.add_error("opened_on", N_("Enter the day of this balance."))
-        _check_ledger_number(check, self.ledger_number, "5")
+        _check_ledger_number(check, self.ledger_number, _TREASURY_CLASS)
         check.finish()
 
 
@@ -85,7 +91,8 @@ class SaveFinanceCategory:
         check.collapse_all_spaces()
         check.require("name")
         check.parse_choice("kind", CategoryKind)
-        _check_ledger_number(check, self.ledger_number, "7" if self.kind == CategoryKind.INCOME else "6")
+        first_digit = _INCOME_CLASS if self.kind == CategoryKind.INCOME else _EXPENSE_CLASS
+        _check_ledger_number(check, self.ledger_number, first_digit)
         check.finish()
 
 

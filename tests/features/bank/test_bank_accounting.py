@@ -22,7 +22,7 @@ from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.service.deposits import DepositSlipFinalError
 from secretariat.features.dues.text.payment_phrases import describe_payment_cancellation
-from secretariat.features.ledger.bank_matches import BankMatchConflictError
+from secretariat.features.ledger.bank_match_checks import BankMatchConflictError
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.mutations import CreditedChequeError
 from secretariat.features.ledger.queries.accounts import load_account_balances

@@ -19,7 +19,7 @@ from secretariat.features.bank.text.checks import describe_balance_check
 from secretariat.features.bank.text.matches import format_match_clue
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import AdjustDue, RecordPayment
-from secretariat.features.ledger.bank_matches import BankMatchConflictError
+from secretariat.features.ledger.bank_match_checks import BankMatchConflictError
 from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod

@@ -32,8 +32,9 @@ from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
+from secretariat.features.invoices.issuing import CannotInvoiceError
 from secretariat.features.invoices.rules import compute_net_amounts
-from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.invoicing import InvoiceImmutableError
 from secretariat.features.ledger.queries.entries import load_entries

@@ -56,7 +56,7 @@ from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.answer_forms import open_grant_answers_form
 from secretariat.features.grants.ui.expense_forms import _build_shares_form, open_action_budget_form
 from secretariat.features.grants.ui.forms import open_grant_form, open_grant_step_form
-from secretariat.features.invoices.ui import build_invoice_form
+from secretariat.features.invoices.ui.invoice_form import build_invoice_form
 from secretariat.features.ledger.routes import NewTransactionRoute
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.mail.routes import FailedDeliveriesRoute

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from secretariat.features.gifts.routes import GiftsRoute
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.gifts.ui import forms
+from secretariat.features.gifts.ui.cancellation_form import build_receipt_cancellation_form
+from secretariat.features.gifts.ui.entitlement_form import build_entitlement_form
 from secretariat.features.gifts.ui.page import GiftsPage
+from secretariat.features.gifts.ui.tax_receipt_form import build_tax_receipt_form
+from secretariat.features.gifts.ui.yearly_receipts_form import build_yearly_receipts_form
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services.gifts import DONOR, confirm_entitlement, give, issue
@@ -47,8 +50,8 @@ def _change_entitlement(window: MainWindow) -> None:
 
 
 GIFT_OPENERS = [
-    (forms.build_entitlement_form, _change_entitlement),
-    (forms.build_tax_receipt_form, lambda window: _run_action(window, "Établir le reçu…")),
-    (forms.build_yearly_receipts_form, lambda window: open_gifts_page(window).issue_yearly_receipts()),
-    (forms.build_receipt_cancellation_form, lambda window: _run_action(window, "Annuler le reçu…")),
+    (build_entitlement_form, _change_entitlement),
+    (build_tax_receipt_form, lambda window: _run_action(window, "Établir le reçu…")),
+    (build_yearly_receipts_form, lambda window: open_gifts_page(window).issue_yearly_receipts()),
+    (build_receipt_cancellation_form, lambda window: _run_action(window, "Annuler le reçu…")),
 ]

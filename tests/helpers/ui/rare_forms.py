@@ -39,7 +39,7 @@ from secretariat.features.grants.ui.answer_forms import open_grant_narrative_for
 from secretariat.features.grants.ui.forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.invoices.ui import build_credit_note_form
+from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form
 from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod

@@ -13,7 +13,7 @@ from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.invoices.ui import InvoicesPage
+from secretariat.features.invoices.ui.page import InvoicesPage
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter

@@ -1,0 +1,136 @@
+"""Add an invoice within an action of the service."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import (
+    load_today,
+)
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.invoices.commands import IssueInvoices, SaveDebtor
+from secretariat.features.invoices.lines import build_debt_line, list_due_lines, remove_tax
+from secretariat.features.invoices.parties import build_party_lines, build_traders
+from secretariat.features.invoices.rows import InvoicedDebt
+from secretariat.features.invoices.rules import (
+    combine_debts,
+)
+from secretariat.features.ledger.invoicing import (
+    take_invoice_number,
+)
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Receivable,
+)
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.edit_member import set_departement
+from secretariat.features.members.mutations.party_names import update_party_names
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules.members import PartyKind
+
+
+class CannotInvoiceError(UserError):
+    """Raised when mandatory invoice data is missing or there is nothing to invoice."""
+
+
+def save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> int:
+    """Store a debtor's details in a record without a membership, and return that record's id."""
+    values = asdict(command)
+    if debt.party_id is None:
+        last_name = debt.name if command.kind is PartyKind.PERSON else ""
+        party = Party(name=debt.name, first_name="", last_name=last_name, **values)
+        update_party_names(party)
+    else:
+        party = unit.get(Party, debt.party_id)
+        for field in values.keys() - {"kind"}:
+            setattr(party, field, values[field])
+    set_departement(party)
+    return unit.add(party).id
+
+
+def check_seller(association: AssociationDetail, taxation: Taxation) -> None:
+    """Check that the association may issue an invoice with this tax.
+
+    Raises ``ValidationError`` for a tax of another territory, and ``CannotInvoiceError`` if its address or number is
+    missing.
+    """
+    if taxation.territory is not association.territory:
+        raise ValidationError({"taxation": UserError(N_("Choose one of the listed values."))})
+    if not association.has_address:
+        raise CannotInvoiceError(N_("An invoice must show the association’s address. Enter it in the settings."))
+    if taxation.rate and not (association.siret or association.ridet):
+        raise CannotInvoiceError(N_("An invoice with tax must show the SIRET or RIDET. Enter it in the settings."))
+
+
+def issue_invoice(
+    unit: WriteUnit,
+    command: IssueInvoices,
+    association: AssociationDetail,
+    debts: Sequence[InvoicedDebt],
+    due: DueRow | None,
+    reader: MemberAddressee | None,
+) -> Invoice:
+    """Issue one invoice for a due, a sale, or the places of one debtor at one event.
+
+    Raises ``CannotInvoiceError`` if nothing is owed or the debtor's address is missing, and ``ValidationError`` if the
+    tax does not fit.
+    """
+    debt = combine_debts(debts)
+    if not all(part.is_invoiceable for part in debts):
+        raise CannotInvoiceError(N_("There is nothing to invoice to {name} for this item."), name=debt.name)
+    if reader is None:
+        message = N_("The address of {name} is missing. Issue this invoice on its own to enter it.")
+        raise CannotInvoiceError(message, name=debt.name)
+    if not reader.address_lines:
+        raise CannotInvoiceError(
+            N_("The invoice must show the address of {name}. Complete the record first."), name=debt.name
+        )
+
+    today = load_today(unit)
+    lines = list_due_lines(unit.session, due) if due else [build_debt_line(unit.session, part) for part in debts]
+    net_lines = remove_tax(lines, debt.amount, command.taxation, association.currency)
+    nets = [line.amount for line in net_lines]
+
+    party = unit.get(Party, reader.party_id)
+    # The law asks for a company's head office, wherever its invoices are posted.
+    address = copy_fields(PostalAddress, party) if reader.is_organisation and party.city else reader.address
+    particulars = {
+        "name": party.name,
+        "parties": build_party_lines(association, command.taxation, party, address),
+        "traders": build_traders(association, party, address) if command.taxation.is_vat else [],
+        "lines": [[line.text, str(line.amount)] for line in net_lines],
+        "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
+        "held": str(debt.held),
+    }
+
+    instalments = due.instalments if due else ()
+    invoice = unit.add(
+        Invoice(
+            number=take_invoice_number(unit, "FAC", today),
+            party_id=party.id,
+            issued_on=today,
+            due_on=max(today, debt.due_on, *(part.due_on for part in instalments)),
+            taxation=command.taxation,
+            net=sum(nets, ZERO),
+            tax=debt.amount - sum(nets),
+            order_reference=command.order_reference,
+            particulars=particulars,
+        )
+    )
+
+    # A due is one item whatever its lines, whereas each place or sale has one line.
+    item_nets = [invoice.net] if due else nets
+    for part, net in zip(debts, item_nets, strict=True):
+        unit.add(InvoiceItem(invoice_id=invoice.id, receivable_id=part.id, net=net, tax=part.amount - net))
+        unit.touch(unit.get(Receivable, part.id))  # prevents undoing earlier changes to the debt
+    return invoice

@@ -1,0 +1,103 @@
+"""Build the lines of an invoice."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import NamedTuple
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core import locale_formatting
+from secretariat.core.errors import ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.money import get_currency
+from secretariat.db.column_types import Cents
+from secretariat.features.dues.models import Enrolment, EnrolmentActivity
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.text.dues_phrases import format_due_period
+from secretariat.features.invoices.rows import InvoicedDebt
+from secretariat.features.invoices.rules import (
+    TaxMismatchError,
+    compute_net_amounts,
+)
+from secretariat.features.ledger.models import (
+    ReceivableAdjustment,
+)
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.members.models import Activity
+
+_LINE_LABELS = {
+    AdjustmentKind.ENTRY_FEE: N_("Entry fee"),
+    AdjustmentKind.COMPLEMENT: N_("Complement"),
+    AdjustmentKind.REDUCTION: N_("Reduction"),
+    AdjustmentKind.SETTLED: N_("Already settled"),
+}
+
+
+class InvoiceLineDraft(NamedTuple):
+    text: str
+    amount: Decimal
+
+
+def remove_tax(
+    lines: Sequence[InvoiceLineDraft], owed: Decimal, taxation: Taxation, currency: str
+) -> list[InvoiceLineDraft]:
+    """Return the lines with net amounts that, with tax, add up to what is owed. Raises ``ValidationError``."""
+    amounts = [line.amount for line in lines]
+    try:
+        nets = compute_net_amounts(amounts, owed - sum(amounts), taxation, get_currency(currency))
+    except TaxMismatchError as error:
+        raise ValidationError({"taxation": error}) from error
+    return [InvoiceLineDraft(line.text, net) for line, net in zip(lines, nets, strict=True)]
+
+
+def build_debt_line(session: Session, debt: InvoicedDebt) -> InvoiceLineDraft:
+    """Build the text and the amount of the line for a place or a sale, without any tax that was added to it."""
+    added_tax = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
+    added_tax = added_tax.filter_by(receivable_id=debt.id, kind=AdjustmentKind.VAT)
+
+    dates = format_date(debt.starts_on)
+    if debt.ends_on > debt.starts_on:
+        dates = _("from {first} to {last}", first=dates, last=format_date(debt.ends_on))
+    text = f"{debt.description}, {dates} ({debt.reference})"
+    return InvoiceLineDraft(text, debt.amount - (session.scalar(added_tax) or ZERO))
+
+
+def list_due_lines(session: Session, due: DueRow) -> list[InvoiceLineDraft]:
+    """List the text and the amount of each line for a due, without any tax that was added to it."""
+    changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT]
+    price = due.called - sum(line.amount for line in due.lines)
+    title = _(
+        "Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference
+    )
+
+    if details := _describe_enrolments(session, due):
+        # The details are those of today, so the amount beside them includes what enrolments have changed since.
+        title = " – ".join((title, *details))
+        price += sum(line.amount for line in changes if line.is_automatic)
+        changes = [line for line in changes if not line.is_automatic]
+
+    lines = [InvoiceLineDraft(title, price)]
+    for change in changes:
+        label = _(_LINE_LABELS[change.kind])
+        lines.append(InvoiceLineDraft(f"{label} – {change.reason}" if change.reason else label, change.amount))
+    return lines
+
+
+def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
+    """Name a due's activities and say if it is reduced; empty if its members have no activity or discount."""
+    enrolments = session.scalars(select(Enrolment).where(Enrolment.due_id == due.id)).all()
+    taken = select(EnrolmentActivity.activity_id).join(Enrolment).where(Enrolment.due_id == due.id)
+    names = session.scalars(select(Activity.name).where(Activity.id.in_(taken)).order_by(Activity.position)).all()
+
+    details = []
+    if names:
+        details.append(_("including {activities}", activities=locale_formatting.format_list(names)))
+    # The reason for a discount is private, and an invoice often goes to an employer.
+    if any(enrolment.discount for enrolment in enrolments) or (names and due.reduction):
+        details.append(_("after discount"))
+    return details

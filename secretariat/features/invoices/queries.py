@@ -1,0 +1,128 @@
+"""Load the invoices, and the present state of the debts that they are for."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_currency,
+    load_territory,
+)
+from secretariat.features.dues.models import Due
+from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt
+from secretariat.features.invoices.rules import (
+    combine_debts,
+    get_invoice_key,
+)
+from secretariat.features.ledger.models import (
+    InvoiceItem,
+    Receivable,
+)
+from secretariat.features.ledger.queries.invoices import load_invoice_rows, select_invoiced
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.rules.members import PartyKind
+
+
+def load_invoice_book(session: Session) -> InvoiceBook:
+    """Load all invoices and credit notes, with the tax territory and the currency."""
+    unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
+    unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
+    rows = load_invoice_rows(session)
+
+    # Reading the dues makes the screens load this book again after each payment, so it is avoided without invoices.
+    due_ids = session.scalars(select(Due.id).join(InvoiceItem, InvoiceItem.receivable_id == Due.id)) if rows else ()
+
+    association = load_association_detail(session)
+    return InvoiceBook(
+        unaddressed=frozenset(unaddressed),
+        rows=rows,
+        due_ids=frozenset(due_ids),
+        territory=load_territory(session),
+        currency=load_currency(session).code,
+        has_seller_address=association.has_address,
+        has_iban=bool(association.iban),
+    )
+
+
+def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[InvoicedDebt]:
+    """Load the matching receivables in order of reference."""
+    balances = BalanceSql(Receivable, LATEST, *conditions)
+    query = balances.select(
+        Receivable, Party.name, balances.amount, balances.paid, balances.balance, balances.held, balances.last_paid_on
+    )
+    query = query.outerjoin(Party, Party.id == Receivable.party_id).order_by(Receivable.reference)
+
+    debts = []
+    row: Receivable
+    for row, name, amount, paid, balance, held, last_paid_on in session.execute(query).all():
+        debt = InvoicedDebt(
+            id=row.id,
+            is_due=row.kind is ReceivableKind.DUE,
+            event_id=row.event_id if row.kind is ReceivableKind.TICKET else None,
+            reference=row.reference,
+            description=row.description,
+            party_id=row.party_id or _find_party_id(session, row.counterparty),
+            name=name or row.counterparty,
+            starts_on=row.starts_on,
+            ends_on=row.ends_on,
+            due_on=row.due_on,
+            amount=amount,
+            paid=paid,
+            balance=balance,
+            held=min(held, max(balance, ZERO)),
+            last_paid_on=last_paid_on,
+            is_invoiceable=amount > 0 and row.cancelled_on is None and row.kind is not ReceivableKind.GRANT,
+            non_member=None,
+        )
+        debts.append(debt)
+    return debts
+
+
+def match_with_other_places(receivable_ids: Collection[int]) -> ColumnElement[bool]:
+    """Build the SQL condition for some receivables and for all the places at their events."""
+    is_place = Receivable.kind == ReceivableKind.TICKET
+    events = select(Receivable.event_id).where(is_place, Receivable.id.in_(receivable_ids)).correlate(None)
+    return Receivable.id.in_(receivable_ids) | (is_place & Receivable.event_id.in_(events))
+
+
+def load_debts_to_invoice(session: Session, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
+    """Load the receivables that have no invoice in force, with the other places that go on their invoices."""
+    invoiced = select_invoiced(InvoiceItem.receivable_id).correlate(None)
+    debts = load_debts(session, match_with_other_places(receivable_ids), Receivable.id.not_in(invoiced))
+    asked_ids = set(receivable_ids)
+    keys = {get_invoice_key(debt) for debt in debts if debt.id in asked_ids}
+    return [debt for debt in debts if debt.id in asked_ids or (debt.is_invoiceable and get_invoice_key(debt) in keys)]
+
+
+def load_debts_by_invoice(session: Session, rows: Collection[InvoiceRow]) -> dict[int, InvoicedDebt]:
+    """Load the present state of each invoice's debts, added up, by invoice id."""
+    ids = [row.id for row in rows]
+    covered = select(InvoiceItem.receivable_id).where(
+        InvoiceItem.invoice_id.between(min(ids, default=0), max(ids, default=0))
+    )
+    debts = {debt.id: debt for debt in load_debts(session, Receivable.id.in_(covered.correlate(None)))}
+    return {row.id: combine_debts([debts[id_] for id_ in row.receivable_ids]) for row in rows}
+
+
+def _find_party_id(session: Session, name: str) -> int | None:
+    """Find the only record with a debtor's name, which may have been created after the debt."""
+    ids = session.scalars(select(Party.id).where(Party.folded_name == name, ~Party.is_archived).limit(2)).all()
+    return ids[0] if name and len(ids) == 1 else None
+
+
+def load_non_member(session: Session, debt: InvoicedDebt) -> DebtorDetails | None:
+    """Load what is known of a debtor who is not in the directory; None for one who is."""
+    if debt.party_id is None:
+        return DebtorDetails()
+    if session.scalar(select(Membership.id).filter_by(party_id=debt.party_id).limit(1)):
+        return None
+    party = session.get_one(Party, debt.party_id)
+    return copy_fields(DebtorDetails, party, country="" if party.country == "FR" else party.country)

@@ -1,0 +1,1 @@
+"""Define the screens of invoices."""

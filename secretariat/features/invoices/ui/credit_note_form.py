@@ -1,0 +1,58 @@
+"""Build the form that cancels an invoice by a credit note."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.form_panel import FormPanel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    pass
+
+
+def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> FormPanel:
+    """Build the form that cancels an invoice by a credit note."""
+    form = FormWidget()
+    form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("Printed on the credit note."))
+
+    answers = [
+        (None, _("To choose")),
+        ("no", _("No, it is no longer owed")),
+        ("yes", _("Yes, I will invoice it again")),
+    ]
+    form.add(
+        "is_still_owed", _("Is the amount still owed?"), ComboField(answers), missing=_("Say if it is still owed.")
+    )
+    if len(invoice.receivable_ids) > 1:
+        hint = _("To remove a single place, cancel that registration in the event instead.")
+        form.add_widget(label(hint, "small", wrap=True))
+
+    total = format_money(invoice.total, currency_code)
+    sentence = _(
+        "The credit note cancels all of invoice {number} of {total}, issued to {name}.",
+        number=invoice.number,
+        total=total,
+        name=invoice.name,
+    )
+
+    def build_command(values: Mapping[str, Any]) -> CreditInvoice:
+        return CreditInvoice(id=invoice.id, reason=values["reason"], is_still_owed=values["is_still_owed"] == "yes")
+
+    return FormPanel(
+        form,
+        build_command,
+        title=_("Credit note"),
+        hint=sentence,
+        verb=_("Issue the credit note"),
+        drafts=drafts,
+        draft_name=f"invoice-credited:{invoice.id}",
+    )

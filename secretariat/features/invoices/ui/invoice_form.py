@@ -1,0 +1,137 @@
+"""Build the form that issues invoices."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, fields
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.features.association.routes import IdentitySettingsRoute
+from secretariat.features.association.rules import Territory
+from secretariat.features.invoices.commands import IssueInvoices, SaveDebtor
+from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt
+from secretariat.features.invoices.rules import group_by_invoice
+from secretariat.features.invoices.text import IBAN_MISSING, format_undeliverable_invoice_warning
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import button, label
+from secretariat.ui.widgets.form_panel import FormPanel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    pass
+
+
+def _list_addressed(offered: Sequence[InvoicedDebt]) -> Sequence[InvoicedDebt]:
+    """List the debts whose address need not be typed, or else those of the first invoice."""
+    addressed = [debt for debt in offered if debt.non_member is None or debt.non_member.street]
+    return addressed or group_by_invoice(offered)[0]
+
+
+def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Territory, *, is_new: bool) -> None:
+    if is_new:
+        kinds = [(PartyKind.ORGANISATION, _("A business")), (PartyKind.PERSON, _("An individual"))]
+        form.add("kind", _("Issued to"), ComboField(kinds))
+    form.add_text("street", _("Address"), required=True)
+    form.add_text("postcode", _("Postcode"), span=4)
+    form.add_text("city", _("Town"), span=8, required=True)
+    form.add_text("country", _("Country"), help=_("Leave empty for France."))
+    if territory is Territory.METROPOLE:
+        form.add_text("siret", _("SIRET"), help=_("Optional"))
+    form.add_text("email", _("E-mail"), help=_("Optional"))
+    form.set_values({key: value for key, value in asdict(details).items() if key in form.fields})
+
+
+def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> FormPanel:
+    """Build the form that issues invoices, preselecting the tax of the last one alike."""
+    debts = _list_addressed(offered)
+    count = len(group_by_invoice(debts))
+    non_member = debts[0].non_member if count == 1 else None
+
+    form = FormWidget()
+    _add_seller_warnings(form, book, context)
+    taxes = _add_tax_field(form, book, is_for_dues=debts[0].is_due)
+    if count == 1:
+        form.add_text("order_reference", _("Order number"), help=_("Optional"))
+    if non_member is not None:
+        _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
+
+    left_out = ", ".join(dict.fromkeys(debt.name for debt in offered if debt not in debts))
+    if left_out:
+        missing = _("Invoice these one by one, to type their address: {names}.", names=left_out)
+        form.add_widget(label(missing, "small", tone="warn", wrap=True))
+    _add_tax_notices(form, taxes, debts, book)
+
+    def build_command(values: Mapping[str, Any]) -> IssueInvoices:
+        debtor_keys = {field.name for field in fields(DebtorDetails)}
+        debtor_values = {key: value for key, value in values.items() if key in debtor_keys}
+        invoice_values = {key: value for key, value in values.items() if key not in debtor_keys}
+        debtor = None if non_member is None else SaveDebtor(**asdict(non_member) | debtor_values)
+        return IssueInvoices(due_ids=tuple(debt.id for debt in debts), debtor=debtor, **invoice_values)
+
+    return FormPanel(
+        form,
+        build_command,
+        title=_("Invoice") if count == 1 else _("Invoices"),
+        hint=_describe_invoices(debts, count, book.currency),
+        verb=ngettext("Issue the invoice", "Issue the invoices", count),
+        drafts=context.drafts,
+        draft_name=f"due-invoiced:{debts[0].id}:{len(debts)}",
+    )
+
+
+def _add_seller_warnings(form: FormWidget, book: InvoiceBook, context: UiContext) -> None:
+    if not book.has_seller_address:
+        form.add_widget(label(_("The address of the association is missing."), "small", tone="warn", wrap=True))
+        form.add_widget(button(_("Give the address"), on=lambda: context.go_to(IdentitySettingsRoute())))
+    if not book.has_iban:
+        form.add_widget(label(_(IBAN_MISSING), "small", tone="warn", wrap=True))
+        form.add_widget(button(_("Give the IBAN"), on=lambda: context.go_to(IdentitySettingsRoute())))
+
+
+def _add_tax_field(form: FormWidget, book: InvoiceBook, *, is_for_dues: bool) -> ComboField:
+    taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is book.territory])
+    last_taxation = book.find_last_taxation(is_for_dues=is_for_dues)
+    taxes.setCurrentIndex(taxes.findData(last_taxation) if last_taxation else -1)
+    form.add(
+        "taxation",
+        _("VAT") if book.territory is Territory.METROPOLE else _("TGC"),
+        taxes,
+        required=True,
+        help=_("If in doubt, ask your accountant. The amount owed does not change: it includes the tax."),
+    )
+    return taxes
+
+
+def _add_tax_notices(form: FormWidget, taxes: ComboField, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
+    """Add the notice and the warning about electronic invoicing, which follow the chosen tax."""
+    notice = label("", "small", wrap=True)
+    warning = label("", "small", tone="warn", wrap=True)
+    form.add_widget(notice)
+    form.add_widget(warning)
+
+    def update_notices() -> None:
+        taxation = Taxation(taxes.currentData()) if taxes.currentIndex() >= 0 else None
+        notice.setText(_(taxation.e_invoicing_notice) if taxation else "")
+        warning.setText(format_undeliverable_invoice_warning(debts, book, taxation) if taxation else "")
+
+    taxes.currentIndexChanged.connect(lambda _index: update_notices())
+    update_notices()
+
+
+def _describe_invoices(debts: Sequence[InvoicedDebt], invoice_count: int, currency: str) -> str:
+    name = debts[0].name
+    if len(debts) > 1:
+        name += ", " + ngettext("{count} place", "{count} places", len(debts))
+    return ngettext(
+        "{name}, {total}. The invoice gets its number now. Only a credit note can cancel it.",
+        "{count} invoices, {total}. They get their numbers now. Only credit notes can cancel them.",
+        invoice_count,
+        name=name,
+        total=format_money(sum((debt.amount for debt in debts), ZERO), currency),
+    )
