@@ -54,6 +54,9 @@ from secretariat.features.ledger.rules.kinds import (
 )
 from secretariat.features.ledger.rules.numbering import format_serial_number
 
+ANY_TICKET_SITE = ""
+"""The name given to a new online account: none, because a list may come from any ticket site."""
+
 _SERIES = "BIL"
 
 _Place = Registration | SimpleNamespace
@@ -211,7 +214,7 @@ class TicketLedger:
         for row in self._session.execute(query).all():
             if row.id not in receivable_ids:
                 continue
-            event = self._get_event(row.event_id)
+            event = self._load_event(row.event_id)
             registered_on = get_registration_day(row.registered_at, event.first_day, event.time_zone)
             day = max(self.open_on, min(registered_on, row.paid_on or date.max))
             if day < row.called_on or (day > row.called_on and not row.has_history):
@@ -276,8 +279,8 @@ class TicketLedger:
         )
         debts = {row.registration_id: row for row in self._session.execute(query)}
 
-        # The file may come from any ticket site, so a new account gets no name.
-        online_id = get_online_account_id(self._unit, "") if any(entry.is_online for entry in entries) else None
+        has_online_money = any(entry.is_online for entry in entries)
+        online_id = get_online_account_id(self._unit, ANY_TICKET_SITE) if has_online_money else None
 
         incoming = []
         for entry in entries:
@@ -310,7 +313,7 @@ class TicketLedger:
     def _insert_receivables(self, rows: Sequence[_Place], paid_days: Sequence[date | None] = ()) -> list[int]:
         values = []
         for row, reference, paid_on in zip_longest(rows, self._take_references(len(rows)), paid_days):
-            event = self._get_event(row.event_id)
+            event = self._load_event(row.event_id)
             day = event.first_day
             called_on = self._find_open_date(get_registration_day(row.registered_at, day, event.time_zone))
             if paid_on is not None:
@@ -320,10 +323,10 @@ class TicketLedger:
                 {
                     "kind": ReceivableKind.TICKET,
                     "reference": reference,
-                    "party_id": row.organisation_id or row.person_id,
+                    "party_id": _get_debtor_id(row),
                     "counterparty": _get_counterparty(row),
                     "description": _describe(event, row),
-                    "finance_category_id": self._get_category_id(event),
+                    "finance_category_id": self._load_category_id(event),
                     "event_id": event.id,
                     "amount": self._compute_owed(row),
                     "called_on": called_on,
@@ -336,10 +339,10 @@ class TicketLedger:
 
     def _update_labels(self, row: Registration, receivable: TicketReceivable) -> None:
         """Update a receivable's text, debtor, dates and category, as far as the lock allows."""
-        event = self._get_event(row.event_id)
+        event = self._load_event(row.event_id)
         receivable.description = _describe(event, row)
 
-        party_id = row.organisation_id or row.person_id
+        party_id = _get_debtor_id(row)
         if party_id != receivable.party_id:
             self._change_debtor(receivable, party_id)
         if receivable.party_id == party_id:
@@ -354,7 +357,7 @@ class TicketLedger:
             receivable.ends_on = _get_last_day(event)
             receivable.due_on = max(day, receivable.called_on)
 
-        category_id = self._get_category_id(event)
+        category_id = self._load_category_id(event)
         if receivable.finance_category_id != category_id and self._is_unlocked(receivable):
             receivable.finance_category_id = category_id
 
@@ -427,7 +430,7 @@ class TicketLedger:
 
     def _compute_owed(self, row: _Place, former: Decimal = ZERO) -> Decimal:
         """Return what a place owes, given what it owed so far."""
-        event = self._get_event(row.event_id)
+        event = self._load_event(row.event_id)
         if event.state is EventState.CANCELLED:
             return ZERO
 
@@ -438,12 +441,12 @@ class TicketLedger:
             is_charged = event.kind is EventKind.TRAINING or bool(self._session.scalar(select(is_invoiced)))
         return Decimal(row.price) if is_charged else ZERO
 
-    def _get_event(self, event_id: int) -> Event:
+    def _load_event(self, event_id: int) -> Event:
         if event_id not in self._events:
             self._events[event_id] = self._session.get_one(Event, event_id, populate_existing=True)
         return self._events[event_id]
 
-    def _get_category_id(self, event: Event) -> int:
+    def _load_category_id(self, event: Event) -> int:
         key = CategoryKey.SERVICES if event.kind is EventKind.TRAINING else CategoryKey.EVENTS
         if key not in self._category_ids:
             self._category_ids[key] = load_category_id(self._session, key)
@@ -468,9 +471,15 @@ def _get_last_day(event: Event) -> date:
     return event.ends_at.astimezone(ZoneInfo(event.time_zone)).date()
 
 
+def _get_debtor_id(row: _Place) -> int | None:
+    """Return the party that is charged for a place: the organisation, else the person; None for a guest."""
+    party_id: int | None = row.organisation_id or row.person_id
+    return party_id
+
+
 def _get_counterparty(row: _Place) -> str:
     """Return the name under which a guest is charged; empty for a party of the directory."""
-    if row.organisation_id or row.person_id:
+    if _get_debtor_id(row) is not None:
         return ""
     return row.organisation_name or row.name
 

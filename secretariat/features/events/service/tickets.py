@@ -36,20 +36,14 @@ from secretariat.features.events.queries.tickets import (
 )
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import get_registration_day, local_time_to_utc
-from secretariat.features.events.rules.participant_import.directory_index import DirectoryIndex, KnownEmployers
-from secretariat.features.events.rules.participant_import.match_types import (
-    ParticipantCandidate,
-    ParticipantCandidateKind,
-)
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import match_participants
+from secretariat.features.events.rules.participant_import.directory_index import KnownEmployers
 from secretariat.features.events.rules.tickets import PriceSource, TicketType, carry_ticket_types
-from secretariat.features.events.service.new_registrations import AlreadyRegisteredError, find_duplicate_registration
 from secretariat.features.events.service.participant_import import ParticipantImportActions
+from secretariat.features.events.service.registration_holders import relink_registration, rename_person
 from secretariat.features.events.service.registrations import lock_event
 from secretariat.features.events.service.repricing import reprice_places
 from secretariat.features.events.service.series import choose_following_events
-from secretariat.features.events.ticket_ledger import TicketLedger, check_past_date
+from secretariat.features.events.ticket_ledger import ANY_TICKET_SITE, TicketLedger, check_past_date
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import Payment, TicketReceivable, Transaction
@@ -61,9 +55,6 @@ from secretariat.features.ledger.mutations import (
 from secretariat.features.ledger.queries.accounts import load_account_id_for
 from secretariat.features.ledger.receiving import get_online_account_id
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.models import Party
-from secretariat.features.members.mutations.party_names import record_rename, update_party_names
-from secretariat.features.members.rules.name_parsing import split_full_name
 
 
 class NoOverpaymentError(UserError):
@@ -93,10 +84,14 @@ class TicketsService(ParticipantImportActions):
             check_past_date("registered_on", command.registered_on, self._today(unit))
 
             email = command.email
-            if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
-                email = _relink_registration(unit, row, command)
+            is_other_holder = (name_key(command.name), command.organisation_name) != (
+                row.folded_name,
+                row.organisation_name,
+            )
+            if is_other_holder:
+                email = relink_registration(unit, row, command)
             elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
-                _rename_person(unit, row.person_id, command.name)
+                rename_person(unit, row.person_id, command.name)
 
             row.name = capitalize_name(command.name)
             row.folded_name = name_key(command.name)
@@ -140,7 +135,7 @@ class TicketsService(ParticipantImportActions):
             debt = unit.get(TicketReceivable, row.receivable_id)
             account_id = load_account_id_for(unit.session, command.method)
             if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
-                account_id = get_online_account_id(unit, "")
+                account_id = get_online_account_id(unit, ANY_TICKET_SITE)
 
             refund = Transaction(
                 account_id=account_id,
@@ -224,7 +219,9 @@ def _write_ticket_types(unit: WriteUnit, event: Event, ticket_types: Sequence[Ti
 
     for index, ticket_type in enumerate(ticket_types):
         row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
-        row.name, row.price, row.is_tariff = ticket_type
+        row.name = ticket_type.name
+        row.price = ticket_type.price
+        row.is_tariff = ticket_type.is_tariff
         unit.add(row)
 
 
@@ -291,70 +288,3 @@ def _validate_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
         return check_amount(amount, get_currency(load_zone_and_currency(unit.session).currency))
     except UserError as error:
         raise ValidationError({field: error}) from error
-
-
-def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegistration) -> str:
-    """Link a registration to the person with its new name and organisation, if the match is certain.
-
-    Returns the e-mail address to use, which is never that of the replaced person.
-    """
-    is_renamed = name_key(command.name) != row.folded_name
-    if row.person_id is not None and is_renamed and command.renaming is None:
-        raise ValidationError(
-            {"renaming": UserError(N_("Choose whether the name was misspelt or somebody else is coming instead."))}
-        )
-
-    index = load_directory_index(unit.session)
-    person_id = row.person_id
-    email = command.email
-    organisation_name = command.organisation_name
-    firm_id = row.organisation_id
-    if organisation_name != row.organisation_name:
-        firm = index.find_firm(organisation_name)
-        firm_id = firm.id if firm else None
-
-    if person_id is None or (is_renamed and command.renaming is RenameReason.REPLACED):
-        if person_id is not None and email == row.email:
-            email = ""
-        person_id = None
-        line = ParticipantLine(id="", name=command.name, organisation=organisation_name, email=email)
-        if candidate := _find_known_candidate(line, index):
-            person_id = candidate.person_id
-            firm_id = candidate.organisation_id
-            organisation_name = candidate.organisation_name or organisation_name
-            if not email and candidate.emails:
-                email = candidate.emails[0]
-    elif is_renamed:
-        _rename_person(unit, person_id, command.name)
-
-    after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
-    _check_not_duplicate(unit, unit.get(Event, row.event_id), after)
-
-    row.person_id = person_id
-    row.organisation_id = firm_id
-    row.organisation_name = organisation_name
-    return email
-
-
-def _find_known_candidate(line: ParticipantLine, index: DirectoryIndex) -> ParticipantCandidate | None:
-    """Return whom a line certainly names in the directory, or None."""
-    (match,) = match_participants([line], index)
-    candidate = match.choices[0]
-    return candidate if match.is_sure and candidate.kind is ParticipantCandidateKind.KNOWN else None
-
-
-def _check_not_duplicate(unit: WriteUnit, event: Event, row: Registration) -> None:
-    if find_duplicate_registration(unit, event, row) is not None:
-        message = N_("{name} is already on the list of “{title}”.")
-        error = AlreadyRegisteredError(message, name=capitalize_name(row.name), title=event.title)
-        raise ValidationError({"name": error})
-
-
-def _rename_person(unit: WriteUnit, person_id: int, name: str) -> None:
-    person = unit.get(Party, person_id)
-    parts = split_full_name(capitalize_name(name))
-    before = person.name
-    person.first_name = parts.first_name
-    person.last_name = parts.last_name
-    update_party_names(person)
-    record_rename(unit, person, before)

@@ -42,12 +42,12 @@ class EventAttendanceDialog(ModalDialog):
 
         self.search = SearchField(_("Find a member, or type a guest’s name"))
         self.add_guest = button(_("Add as a guest"), icon="plus", on=self._add_guest)
-        self.tick_all = button(_("Tick all"), on=lambda: self._tick(self.model.shown_rows(), True))
-        self.untick_all = button(_("Untick all"), on=lambda: self._tick(self.model.shown_rows(), False))
-        self.shows_all = QCheckBox(
+        self.tick_all = button(_("Tick all"), on=lambda: self._tick(self.model.shown_rows(), is_ticked=True))
+        self.untick_all = button(_("Untick all"), on=lambda: self._tick(self.model.shown_rows(), is_ticked=False))
+        self.show_all_box = QCheckBox(
             _("Also show the members who do not take “{name}”", name=detail.activity.replace("&", "&&"))
         )
-        self.count = label("", "strong")
+        self.count_label = label("", "strong")
 
         self.model = RowTableModel(
             (
@@ -59,21 +59,21 @@ class EventAttendanceDialog(ModalDialog):
         self.table = CheckableTableView(self.model, self._is_ticked, row_height=30, name=_("Attendance"), lead=12)
         self.table.horizontalHeader().hide()
 
-        self.charges_price = QCheckBox(_format_price_option(detail))
+        self.charge_price_box = QCheckBox(_format_price_option(detail))
         self.problems = FormErrorSummary()
 
         self.body.setSpacing(8)
-        self.body.addLayout(row(self.tick_all, self.untick_all, None, self.count))
+        self.body.addLayout(row(self.tick_all, self.untick_all, None, self.count_label))
         self.body.addLayout(row((self.search, 1), self.add_guest))
         self.body.addWidget(wrap_in_card(self.table), 1)
-        self.body.addWidget(self.shows_all)
-        self.body.addWidget(self.charges_price)
+        self.body.addWidget(self.show_all_box)
+        self.body.addWidget(self.charge_price_box)
         self.body.addWidget(self.problems)
-        self.charges_price.setVisible(bool(detail.member_price or detail.guest_price))
-        self.save = self.add_form_buttons(_("Save"), on=self._save)
+        self.charge_price_box.setVisible(bool(detail.member_price or detail.guest_price))
+        self.save_button = self.add_form_buttons(_("Save"), on=self._save)
 
-        self.shows_all.setVisible(not all(person.is_expected for person in people))
-        self.shows_all.toggled.connect(self._show_people)
+        self.show_all_box.setVisible(not all(person.is_expected for person in people))
+        self.show_all_box.toggled.connect(self._show_people)
         self.table.ticked.connect(self._tick)
         self.table.clicked.connect(self._on_cell_clicked)
         self.search.textChanged.connect(self._show_people)
@@ -88,7 +88,7 @@ class EventAttendanceDialog(ModalDialog):
 
     def _list_group(self) -> list[AttendanceListRow]:
         """List the people shown without a search: those expected and those ticked, or everybody on request."""
-        if self.shows_all.isChecked():
+        if self.show_all_box.isChecked():
             return self._people
         return [person for person in self._people if person.is_expected or self._is_ticked(person)]
 
@@ -108,7 +108,7 @@ class EventAttendanceDialog(ModalDialog):
     def _show_count(self) -> None:
         count = len(self._ticked)
         total = len(self._list_group())
-        self.count.setText(
+        self.count_label.setText(
             ngettext("{count} present of {registered}", "{count} present of {registered}", count, registered=total)
         )
         self.table.viewport().update()
@@ -138,7 +138,7 @@ class EventAttendanceDialog(ModalDialog):
         if len(matches) > 1:
             self.table.setFocus()
         elif matches:
-            self._tick(matches, True)
+            self._tick(matches, is_ticked=True)
             self.search.setFocus()
             self.search.selectAll()  # the tick stays in sight until the next name is typed
         else:
@@ -162,7 +162,7 @@ class EventAttendanceDialog(ModalDialog):
     def _save(self) -> None:
         events = self._context.opened.events
         changes = self._list_changes()
-        charges = self.charges_price.isChecked()
+        charges = self.charge_price_box.isChecked()
         if not changes:
             self.accept()
             return
@@ -177,14 +177,18 @@ class EventAttendanceDialog(ModalDialog):
 
     def reject(self) -> None:
         """Close the dialog, after a confirmation if ticks would be lost."""
-        if not self._list_changes() or self._context.ask(
+        may_close = not self._list_changes() or self._confirm_losing_ticks()
+        if may_close:
+            super().reject()
+
+    def _confirm_losing_ticks(self) -> bool:
+        return self._context.ask(
             self,
             _("Close without saving?"),
             _("Your ticks will be lost."),
             verb=_("Close without saving"),
             safe=_("Go back"),
-        ):
-            super().reject()
+        )
 
 
 def _format_origin(person: AttendanceListRow) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import Any
+from typing import TypeVar
 
 from PySide6.QtCore import QObject, Signal
 
@@ -34,6 +34,9 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs
 
+_T = TypeVar("_T")
+_OnNext = Callable[[], object] | None
+
 
 class EventCheckInController(QObject):
     """Run registrations and check-ins.
@@ -57,10 +60,12 @@ class EventCheckInController(QObject):
         result.undo_requested.connect(self._undo_last)
         context.feed.changed.connect(self._on_data_changed)
 
-    def show_message(self, message: checkin_messages.CheckInMessage, **follow_up: Any) -> None:
-        """Show a message below the scan field; ``follow_up`` takes ``next_text`` and ``on_next``."""
+    def show_message(
+        self, message: checkin_messages.CheckInMessage, *, next_text: str = "", on_next: _OnNext = None
+    ) -> None:
+        """Show a message below the scan field; ``next_text`` labels a link that calls ``on_next``."""
         self._last_checked_in_id = None
-        self._result.show_message(*message, **follow_up)
+        self._result.show_message(*message, next_text=next_text, on_next=on_next)
 
     @needs(Permission.SECRETARIAT)
     def identify(self, text: str) -> None:
@@ -70,9 +75,11 @@ class EventCheckInController(QObject):
             self._run(lambda app: app.events.identify_card_holder(detail.row.id, text), self._on_identified)
 
     @needs(Permission.SECRETARIAT)
-    def check_in(self, registration_id: int, **error_follow_up: Any) -> None:
-        """Check in a participant; ``error_follow_up`` defines the link shown with an error."""
-        self._run(lambda app: app.events.check_in(registration_id), self._on_checked_in, **error_follow_up)
+    def check_in(self, registration_id: int, *, next_text: str = "", on_next: _OnNext = None) -> None:
+        """Check in a participant; ``next_text`` and ``on_next`` define the link shown with a refusal."""
+        self._run(
+            lambda app: app.events.check_in(registration_id), self._on_checked_in, next_text=next_text, on_next=on_next
+        )
 
     @needs(Permission.SECRETARIAT)
     def add(self, build_command: Callable[[], RegisterParticipant], *, is_here: bool) -> None:
@@ -139,10 +146,16 @@ class EventCheckInController(QObject):
             self._result.hide()
 
     def _run(
-        self, work: Callable[[Application], Any], on_done: Callable[[Any], object], **error_follow_up: Any
+        self,
+        work: Callable[[Application], _T],
+        on_done: Callable[[_T], object],
+        *,
+        next_text: str = "",
+        on_next: _OnNext = None,
     ) -> None:
+        """Run an action; a refusal is shown with the link that ``next_text`` and ``on_next`` define."""
         app = self._context.app
-        on_error = partial(self._show_error, **error_follow_up)
+        on_error = partial(self._show_error, next_text=next_text, on_next=on_next)
         if app is not None:
             act(self._context, lambda _progress: work(app), on_done=on_done, on_refused=on_error, owner=self)
 
@@ -155,11 +168,12 @@ class EventCheckInController(QObject):
     def _on_checked_in(self, check_in: EventCheckInResult) -> None:
         self._last_checked_in_id = check_in.registration_id
         message = checkin_messages.build_arrival_message(check_in)
-        follow_up = dict[str, Any]()
         if check_in.left and self.detail is not None:
             message = checkin_messages.add_amount_due(message, check_in, self.detail.currency)
-            follow_up = {"next_text": _("Paid…"), "on_next": partial(self._open_payment_form, check_in.registration_id)}
-        self._result.show_message(*message, can_undo=True, **follow_up)
+            open_payment_form = partial(self._open_payment_form, check_in.registration_id)
+            self._result.show_message(*message, can_undo=True, next_text=_("Paid…"), on_next=open_payment_form)
+        else:
+            self._result.show_message(*message, can_undo=True)
         self.done.emit()
 
     @needs(Permission.MONEY)
@@ -182,8 +196,8 @@ class EventCheckInController(QObject):
         elif result.state is RegistrationState.WAITING:
             self.show_message(checkin_messages.build_registered_message(result))
 
-    def _show_error(self, error: UserError, **follow_up: Any) -> None:
-        self.show_message(checkin_messages.CheckInMessage("warn", str(error)), **follow_up)
+    def _show_error(self, error: UserError, *, next_text: str, on_next: _OnNext) -> None:
+        self.show_message(checkin_messages.CheckInMessage("warn", str(error)), next_text=next_text, on_next=on_next)
         self.refused.emit()
 
     @needs(Permission.SECRETARIAT)

@@ -264,8 +264,13 @@ class EventCheckInPanel(QWidget):
         return "" if self._detail is None else event_text.format_participant_subtitle(row, self._detail)
 
     @property
+    def _accepts_input(self) -> bool:
+        """Return whether names may be entered: the field is disabled for a cancelled event, or by the user's role."""
+        return self.field.isEnabled()
+
+    @property
     def can_import(self) -> bool:
-        return self._detail is not None and self.field.isEnabled()
+        return self._detail is not None and self._accepts_input
 
     @needs(Permission.SECRETARIAT)
     def open_import(self, source: Path | str) -> None:
@@ -367,7 +372,7 @@ class EventCheckInPanel(QWidget):
         def find_choices(_progress: object) -> Sequence[ParticipantSuggestion] | None:
             if command is not None:
                 matches = app.tickets.preview_import(command).context.lines
-                if any(match.choices[0].kind is ParticipantCandidateKind.NEW_CONTACT for match in matches):
+                if any(match.best_choice.kind is ParticipantCandidateKind.NEW_CONTACT for match in matches):
                     return None
             return app.events.search_people(_get_typed_name(text))
 
@@ -522,7 +527,7 @@ class EventCheckInPanel(QWidget):
         """Handle an event of the participant list, and return whether it was consumed."""
         kind = event.type()
         typed = event.text() if isinstance(event, QKeyEvent) and kind == QEvent.Type.KeyPress else ""
-        if typed.strip() and typed.isprintable() and self.field.isEnabled():
+        if typed.strip() and typed.isprintable() and self._accepts_input:
             self.field.setFocus()
             self.field.setText(typed)
             return True

@@ -28,7 +28,7 @@ from secretariat.core.date_arithmetic import add_months
 from secretariat.core.date_parsing import clamp_date
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
-from secretariat.features.events.ui.calendar_entries import group_entries_by_date, shorten_similar_titles
+from secretariat.features.events.ui.entry_headings import group_entries_by_date, shorten_similar_titles
 from secretariat.features.events.ui.event_columns import build_event_columns
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry

@@ -27,12 +27,12 @@ from secretariat.features.events.ui.calendar_entries import (
     YearCalendar,
     filter_entries_by_group,
     find_next_event,
-    get_entry_heading,
     get_filter_group,
     load_year_calendar,
 )
 from secretariat.features.events.ui.detail_panel import EventPanel
 from secretariat.features.events.ui.editor import EventEditor, open_duplicate_dialog
+from secretariat.features.events.ui.entry_headings import get_entry_heading
 from secretariat.features.events.ui.event_actions import EventActions
 from secretariat.features.events.ui.month_view import EventViewSwitcher, MonthView
 from secretariat.features.events.ui.shared import event_text

@@ -77,14 +77,14 @@ def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
 
     user.click(dialog.tick_all)
     user.click(dialog.table.viewport(), QPoint(150, 10))
-    assert dialog.count.text() == "3 présents sur 4"
+    assert dialog.count_label.text() == "3 présents sur 4"
 
     user.type("bert", into=dialog.search)
     assert [person.name for person in dialog.model.shown_rows()] == ["Catherine Bertin", "Camille Robert"]
 
     dialog.search.setText("paul visiteur")
     user.click(dialog.add_guest)
-    user.click(dialog.save)
+    user.click(dialog.save_button)
     screen.settle()
 
     assert list_present(app, concert) == ["Catherine Bertin", "Yves Briand", "Camille Robert", "Paul Visiteur"]
@@ -207,10 +207,10 @@ def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
 
     user.type("clermont", into=dialog.search)
     user.press("Return")
-    assert dialog.count.text() == "0 présent sur 1"
+    assert dialog.count_label.text() == "0 présent sur 1"
 
     dialog.search.clear()
-    dialog.shows_all.click()
+    dialog.show_all_box.click()
     assert dialog.model.shown_count() == 6
     dialog.reject()
 
