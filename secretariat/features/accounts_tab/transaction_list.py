@@ -34,7 +34,6 @@ from secretariat.features.association.queries import (
 from secretariat.features.dues.queries import load_payer_rows
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
-from secretariat.features.ledger.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.models import (
     Transaction,
     VatLiability,
@@ -45,6 +44,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_category_rows,
     load_default_account_id,
 )
+from secretariat.features.ledger.queries.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.rows.book import (
     ReceivableFilter,

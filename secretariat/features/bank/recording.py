@@ -35,16 +35,11 @@ from secretariat.features.ledger.bank_matches import load_transfer_splits, move_
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Account, Payment, Receivable, Reversal, Transaction
-from secretariat.features.ledger.mutations import (
-    add_account,
-    add_transaction,
-    refund_credit,
-    reserve_credit,
-    reverse_payment,
-)
+from secretariat.features.ledger.mutations import add_account, add_transaction, reserve_credit
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.receiving import MoneySource, receive_money
 from secretariat.features.ledger.refunds import find_returned_gift, refund_income
+from secretariat.features.ledger.reversals import refund_credit, reverse_payment
 from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,

@@ -50,10 +50,10 @@ from secretariat.features.ledger.models import (
     Split,
     TicketReceivable,
 )
-from secretariat.features.ledger.mutations import reallocate
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.reallocations import reallocate
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
 from secretariat.features.mail.queries.contents import load_personal_document

@@ -24,15 +24,12 @@ from secretariat.features.ledger.bank_dates import bring_forward, redate_transac
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Account, Payment, Refund, Reversal, Split, Transaction
-from secretariat.features.ledger.mutations import (
-    add_transaction,
-    delete_transaction,
-    move_amounts,
-    reverse_payment,
-)
+from secretariat.features.ledger.mutations import add_transaction, delete_transaction
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.allocations import is_of_payments, load_allocations
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.reallocations import move_amounts
+from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 
 UNMATCH_ACTION = "bank.unmatch"

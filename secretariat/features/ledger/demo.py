@@ -145,6 +145,7 @@ def _iter_items(
         for month in item.months:
             yield SaveTransaction(
                 paid_on=add_months(year.first_on, month) + timedelta(days=4 + 2 * position),
+                # A transaction cannot be of zero, so a share that rounds to it becomes an expense of one unit.
                 splits=(
                     SplitDraft(Decimal(round(item.share * thousandth) or -1), category_id=categories[item.category]),
                 ),

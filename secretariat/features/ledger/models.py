@@ -58,7 +58,7 @@ class Account(Record):
     # An upgrade sets this so that locked totals stay: the opening balance shows even before the account is in use.
     shows_opening_early: Mapped[bool] = mapped_column(default=False)
     number: Mapped[str] = mapped_column(default="")
-    currency: Mapped[str] = mapped_column(default="")
+    currency: Mapped[str] = mapped_column(default="")  # empty stands for the association's
     is_closed: Mapped[bool] = mapped_column(default=False)
 
     @property

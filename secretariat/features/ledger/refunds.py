@@ -16,7 +16,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Receivable, Refund, Split, Transaction
-from secretariat.features.ledger.mutations import add_refund
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import (
     is_booked,
@@ -26,6 +25,7 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
+from secretariat.features.ledger.reversals import add_refund
 from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
 

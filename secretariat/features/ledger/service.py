@@ -46,7 +46,6 @@ from secretariat.features.ledger.commands import (
     WaiveClaim,
     clean_cheque_number,
 )
-from secretariat.features.ledger.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.corrections import (
     ask_new_fact_date,
     choose_change_date,
@@ -73,7 +72,6 @@ from secretariat.features.ledger.mutations import (
     add_transaction,
     delete_transaction,
     replace_splits,
-    reverse_payment,
 )
 from secretariat.features.ledger.opening_dates import confirm_early_bank_money
 from secretariat.features.ledger.queries.accounts import (
@@ -83,6 +81,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_category_id,
     load_category_rows,
 )
+from secretariat.features.ledger.queries.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.queries.entries import load_accounting_basis
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
@@ -91,6 +90,7 @@ from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.ledger.receiving import name_payer, receive_money
 from secretariat.features.ledger.refunds import check_expense_refund, refund_income
+from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rows.book import SplitRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import (

@@ -24,8 +24,8 @@ from secretariat.features.dues.service.deposits import DepositSlipFinalError
 from secretariat.features.dues.text.payment_phrases import describe_payment_cancellation
 from secretariat.features.ledger.bank_match_checks import BankMatchConflictError
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.ledger.mutations import CreditedChequeError
 from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.reversals import CreditedChequeError
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.periods import AccountingPeriod

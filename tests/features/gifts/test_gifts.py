@@ -36,7 +36,7 @@ from secretariat.features.ledger.commands import (
     SplitDraft,
     WaiveClaim,
 )
-from secretariat.features.ledger.mutations import move_amounts
+from secretariat.features.ledger.reallocations import move_amounts
 from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.kinds import (
     AccountingBasis,

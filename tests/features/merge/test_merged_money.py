@@ -13,7 +13,7 @@ from secretariat.db.change_journal import journal_change
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.models import Payment, Receivable, Transaction
-from secretariat.features.ledger.mutations import refund_credit
+from secretariat.features.ledger.reversals import refund_credit
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.kinds import PaymentMethod, ReceivableKind
 from secretariat.features.members.rules.errors import InUseError

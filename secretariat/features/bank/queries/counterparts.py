@@ -5,7 +5,6 @@ from __future__ import annotations
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_currency
 from secretariat.features.bank.rules.matching_types import (
     Counterpart,
 )
@@ -14,6 +13,7 @@ from secretariat.features.ledger.models import (
     FinanceCategory,
 )
 from secretariat.features.ledger.queries.accounts import (
+    is_in_own_currency,
     load_category_rows,
 )
 from secretariat.features.ledger.rules.kinds import (
@@ -29,7 +29,7 @@ def load_counterparts(session: Session) -> tuple[dict[int, Counterpart], dict[in
         for row in load_category_rows(session)
     }
 
-    query = select(Account).where(Account.currency.in_(("", load_currency(session).code))).order_by(Account.id)
+    query = select(Account).where(is_in_own_currency(session)).order_by(Account.id)
     accounts = {
         account.id: Counterpart(account.display_name, account_id=account.id, account_kind=account.kind)
         for account in session.scalars(query)

@@ -11,14 +11,14 @@ from decimal import Decimal
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_currency, load_financial_years, load_first_unlocked_date
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
 from secretariat.features.bank.queries.conditions import build_unmatched_filter
 from secretariat.features.bank.queries.statements import load_bank_statements
 from secretariat.features.bank.rows import BankReconciliation, OutstandingItem, StatementRow
 from secretariat.features.bank.rules.statement_checks import find_opening_balance
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
-from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.queries.accounts import is_in_own_currency, load_account_balances
 from secretariat.features.ledger.queries.allocations import is_booked
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
 from secretariat.features.members.models import Party
@@ -36,7 +36,7 @@ def load_reconciliations(session: Session, until: date = LATEST) -> dict[int, Ba
     """
     query = select(Account).where(
         Account.kind.in_(STATEMENT_ACCOUNT_KINDS),
-        Account.currency.in_(("", load_currency(session).code)),
+        is_in_own_currency(session),
         Account.id.in_(select(BankStatement.account_id).where(BankStatement.first_on <= until)),
     )
     return {

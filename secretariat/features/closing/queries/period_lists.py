@@ -6,7 +6,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.queries import load_currency
 from secretariat.features.closing.queries.booked_parties import MemberNames, booked_party_id
 from secretariat.features.closing.rows import (
     PeriodBankLineRow,
@@ -26,6 +25,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
+from secretariat.features.ledger.queries.accounts import is_in_own_currency
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentReversal
@@ -127,7 +127,7 @@ def list_period_bank_lines(session: Session, span: AccountingPeriod) -> tuple[Pe
         .add_columns(BankStatement.file_name)
         .join(Account, Account.id == BankLine.account_id)
         .join(BankStatement, BankStatement.id == BankLine.statement_id)
-        .where(Account.currency.in_(("", load_currency(session).code)), BankLine.booked_on.between(*span))
+        .where(is_in_own_currency(session), BankLine.booked_on.between(*span))
         .order_by(BankLine.booked_on, BankLine.id)
     )
     return tuple(

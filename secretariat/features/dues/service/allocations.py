@@ -15,7 +15,7 @@ from secretariat.features.ledger.corrections import (
     find_correction_date,
 )
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.ledger.mutations import reallocate, reserve_credit
+from secretariat.features.ledger.mutations import reserve_credit
 from secretariat.features.ledger.queries.allocations import (
     Allocation,
     PaymentCredit,
@@ -24,6 +24,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_unspent_credit_date,
     select_splits,
 )
+from secretariat.features.ledger.reallocations import reallocate
 
 
 def apply_credit(

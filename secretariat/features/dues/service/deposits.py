@@ -44,15 +44,7 @@ from secretariat.features.ledger.models import (
     Reversal,
     Transaction,
 )
-from secretariat.features.ledger.mutations import (
-    add_transaction,
-    allocate_anew,
-    delete_reallocations,
-    delete_transaction,
-    reallocate,
-    reverse_payment,
-    set_booking_date,
-)
+from secretariat.features.ledger.mutations import add_transaction, delete_transaction, set_booking_date
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.allocations import (
     check_not_refunded,
@@ -61,7 +53,9 @@ from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
 from secretariat.features.ledger.queries.payers import PayingAdults
+from secretariat.features.ledger.reallocations import allocate_anew, delete_reallocations, reallocate
 from secretariat.features.ledger.receiving import name_payer
+from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.pdf.atomic_file_output import Target

@@ -33,7 +33,7 @@ from secretariat.features.ledger.corrections import (
 )
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import InvoiceItem, Reallocation, ReceivableAdjustment, Split
-from secretariat.features.ledger.mutations import delete_transaction, reallocate, reassign_to_party
+from secretariat.features.ledger.mutations import delete_transaction, reassign_to_party
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import (
     list_usable_credits,
@@ -42,6 +42,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_held_amounts,
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.reallocations import reallocate
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
 from secretariat.features.ledger.rules.numbering import format_serial_number
 

@@ -20,13 +20,11 @@ from secretariat.features.ledger.models import (
     Invoice,
     Split,
 )
-from secretariat.features.ledger.mutations import (
-    reallocate,
-)
 from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.reallocations import reallocate
 from secretariat.features.ledger.rules.kinds import ZERO
 
 

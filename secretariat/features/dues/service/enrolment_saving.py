@@ -21,7 +21,7 @@ from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quo
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
 from secretariat.features.dues.service.repricing import Repricing
-from secretariat.features.ledger.mutations import refund_credit
+from secretariat.features.ledger.reversals import refund_credit
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.ledger.service import check_field_amount
 from secretariat.features.members.models import Category, Party

@@ -22,10 +22,8 @@ from secretariat.features.dues.service.order_money import (
 )
 from secretariat.features.ledger.bank_models import BankMatch
 from secretariat.features.ledger.models import Account, Payment, Transaction
-from secretariat.features.ledger.mutations import (
-    reverse_payment,
-)
 from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import (
     AccountKind,
     PaymentMethod,

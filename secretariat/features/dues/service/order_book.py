@@ -26,17 +26,13 @@ from secretariat.features.dues.service.order_money import (
 from secretariat.features.ledger.bank_models import BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Payment, Receivable, Refund, Reversal, Split, Transaction
-from secretariat.features.ledger.mutations import (
-    add_transaction,
-    delete_transaction,
-    move_amounts,
-    refund_credit,
-    reverse_payment,
-)
+from secretariat.features.ledger.mutations import add_transaction, delete_transaction
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations, select_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.reallocations import move_amounts
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
+from secretariat.features.ledger.reversals import refund_credit, reverse_payment
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
     CategoryKey,

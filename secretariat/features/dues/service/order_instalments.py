@@ -25,10 +25,8 @@ from secretariat.features.ledger.bank_matches import move_to_account
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Payment, Transaction
-from secretariat.features.ledger.mutations import (
-    replace_splits,
-    reverse_payment,
-)
+from secretariat.features.ledger.mutations import replace_splits
+from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
 )

@@ -67,12 +67,7 @@ from secretariat.features.ledger.models import (
     Reversal,
     Transaction,
 )
-from secretariat.features.ledger.mutations import (
-    add_transaction,
-    allocate_anew,
-    replace_splits,
-    set_booking_date,
-)
+from secretariat.features.ledger.mutations import add_transaction, replace_splits, set_booking_date
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
 from secretariat.features.ledger.queries.allocations import (
     UNKNOWN_PAYER_ID,
@@ -80,6 +75,7 @@ from secretariat.features.ledger.queries.allocations import (
     is_of_payments,
     load_allocations,
 )
+from secretariat.features.ledger.reallocations import allocate_anew
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
 from secretariat.features.members.models import Party

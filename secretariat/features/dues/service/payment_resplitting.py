@@ -26,7 +26,7 @@ from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
-from secretariat.features.ledger.mutations import allocate_anew, replace_splits, reserve_credit
+from secretariat.features.ledger.mutations import replace_splits, reserve_credit
 from secretariat.features.ledger.queries.allocations import (
     UNKNOWN_PAYER_ID,
     check_not_refunded,
@@ -34,6 +34,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.reallocations import allocate_anew
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Membership, Party
 

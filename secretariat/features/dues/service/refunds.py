@@ -14,10 +14,8 @@ from secretariat.features.ledger.models import (
     Payment,
     Refund,
 )
-from secretariat.features.ledger.mutations import (
-    delete_transaction,
-    refund_credit,
-)
+from secretariat.features.ledger.mutations import delete_transaction
+from secretariat.features.ledger.reversals import refund_credit
 
 
 class RefundActions(DepositSlipActions):

@@ -47,13 +47,10 @@ from secretariat.features.events.ticket_ledger import ANY_TICKET_SITE, TicketLed
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import Payment, TicketReceivable, Transaction
-from secretariat.features.ledger.mutations import (
-    add_transaction,
-    delete_transaction,
-    reverse_payment,
-)
+from secretariat.features.ledger.mutations import add_transaction, delete_transaction
 from secretariat.features.ledger.queries.accounts import load_account_id_for
 from secretariat.features.ledger.receiving import get_online_account_id
+from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 

@@ -1,0 +1,87 @@
+"""Change what a payment pays."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import func, select
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import (
+    Payment,
+    Reallocation,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.mutations import add_transaction, delete_transaction, replace_splits
+from secretariat.features.ledger.queries.allocations import (
+    Allocation,
+    is_of_payments,
+    select_splits,
+)
+from secretariat.features.ledger.rules.kinds import ZERO
+
+
+def reallocate(
+    unit: WriteUnit, allocation: Allocation, parts: Mapping[int, Decimal], on: date, *, is_automatic: bool = False
+) -> None:
+    """Move an allocation to ``parts`` (amounts by receivable id) from a date on; the rest becomes credit."""
+    moves = [SplitDraft(amount, receivable_id) for receivable_id, amount in parts.items()]
+    rest = SplitDraft(allocation.amount - sum(parts.values(), ZERO))
+    taken = SplitDraft.from_allocation(allocation, -allocation.amount)
+    move_amounts(unit, allocation.payment_id, [taken, *moves, rest], on, is_automatic=is_automatic)
+
+
+def move_amounts(
+    unit: WriteUnit, payment_id: int, moves: Collection[SplitDraft], on: date, *, is_automatic: bool = False
+) -> None:
+    """Change what a payment pays from a date on; ``moves`` add up to zero. Earlier dates are unaffected.
+
+    The date is never before the last change that a user chose; automatic ones are redone around it. A held cheque has
+    counted on no date, so it is changed in place.
+    """
+    payment = unit.get(Transaction, payment_id)
+    if payment.booked_on is None:
+        replace_splits(unit, payment, [*load_net_splits(unit, payment), *moves])
+        return
+
+    on = max(on, _load_last_date(unit, payment))
+    change = Reallocation(payment_id=payment_id, paid_on=on, amount=ZERO, is_automatic=is_automatic)
+    add_transaction(unit, change, moves)
+
+    # Moves that offset each other leave no split.
+    if unit.session.scalar(select(Split.id).where(Split.transaction_id == change.id).limit(1)) is None:
+        unit.delete(change)
+
+
+def allocate_anew(unit: WriteUnit, payment: Payment, splits: Collection[SplitDraft], open_on: date) -> None:
+    """Make a payment pay ``splits`` since it was received, or from ``open_on`` if that date is locked."""
+    delete_reallocations(unit, payment, open_on)
+    if payment.booked_on is None or payment.booked_on >= open_on:
+        replace_splits(unit, payment, splits)
+    else:
+        move_amounts(unit, payment.id, [*load_net_splits(unit, payment, sign=-1), *splits], open_on)
+
+
+def delete_reallocations(unit: WriteUnit, payment: Transaction, since: date = date.min) -> None:
+    """Delete the changes made to what a payment pays, from a date on."""
+    query = select(Reallocation).where(Reallocation.payment_id == payment.id, Reallocation.booked_on >= since)
+    for reallocation in unit.session.scalars(query).all():
+        delete_transaction(unit, reallocation)
+
+
+def load_net_splits(unit: WriteUnit, payment: Transaction, sign: int = 1) -> list[SplitDraft]:
+    """Load the splits of a payment and of all that followed it, each multiplied by ``sign``."""
+    query = select_splits(Split).where(is_of_payments([payment.id])).order_by(Split.id)
+    return [
+        SplitDraft(sign * split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
+        for split in unit.session.scalars(query)
+    ]
+
+
+def _load_last_date(unit: WriteUnit, payment: Transaction) -> date:
+    query = select(func.max(Transaction.booked_on)).where(is_of_payments([payment.id]), ~Transaction.is_automatic)
+    return unit.session.scalar(query) or payment.paid_on
