@@ -22,13 +22,13 @@ from secretariat.db import backup_mirror
 from secretariat.db.backup import (
     Backup,
     BackupSource,
-    export_database_copy,
     find_backup_folder,
     list_backups,
     make_backup,
     read_backup_folder_info,
     update_backup_folder_info,
 )
+from secretariat.db.earlier_copies import export_database_copy
 from secretariat.db.file_encryption import list_set_aside_files
 from secretariat.db.file_lineage_check import (
     has_journal_entry,

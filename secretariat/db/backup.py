@@ -9,7 +9,7 @@ import os
 import re
 import shutil
 import sqlite3
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -20,12 +20,11 @@ from secretariat.core.encryption import EncryptionKey, KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder, safe_file_name
-from secretariat.core.i18n import N_
 from secretariat.core.lock_preserving_file_reads import is_database
-from secretariat.core.unsafe_locations import is_synchronised
 from secretariat.core.user_dirs import backups_root
 from secretariat.db.engines import SUFFIX, get_database_name
-from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
+from secretariat.db.error_translation import translate_access_error
+from secretariat.db.errors import DamagedFileError
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,
@@ -34,10 +33,14 @@ from secretariat.db.file_lineage_check import (
     read_last_entry_key,
     scan_file_fingerprints,
 )
-from secretariat.db.kept_versions import find_versions_folder, is_named_as_conflict, list_conflicted_copies
+from secretariat.db.kept_versions import find_versions_folder
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.server_lineage import ServerDatabase
-from secretariat.db.verified_copy import DamagedSourceError, check_different_files, copy_database, is_intact
+from secretariat.db.verified_copy import (
+    DamagedSourceError,
+    copy_database_under_key,
+    is_intact,
+)
 
 logger = logging.getLogger(__name__)
 
@@ -49,7 +52,6 @@ _UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
-_REPLACED_FILE_NAME = re.compile(rf"(?P<stem>.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
 _LEGACY_FOLDER_NAME = re.compile(r"(?P<stem>.+)-[0-9a-f]{8}")  # named after the path of the file
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
 
@@ -89,71 +91,10 @@ class Backup:
     is_other_version: bool = False
 
 
-def export_database_copy(source: Path, target: Path) -> None:
-    """Write a verified copy of the database to a path chosen by the user.
-
-    Raises ``WrongFileError`` if the target exists and is not an earlier copy of the source.
-    """
-    check_different_files(source, target)
-    if target.exists() and not is_earlier_copy(source, target):
-        raise WrongFileError(
-            N_("“{name}” already exists and is not a backup of this association. Choose another name."),
-            name=target.name,
-        )
-    copy_database(source, target)
-
-
-def is_earlier_copy(source: Path, target: Path) -> bool:
-    """Return whether ``source`` contains the whole history of ``target``, and ``target`` is not open."""
-    if Path(f"{target}-wal").exists():
-        return False
-    try:
-        with raw_connection(target, mode="ro&immutable=1") as connection:  # creates no sidecar files
-            entry = read_last_entry_key(connection)
-    except (sqlite3.Error, KeyRequiredError):
-        return False
-    with raw_connection(source) as connection:
-        return entry is not None and has_journal_entry(connection, entry)
-
-
 def is_backup(file: Path) -> bool:
     """Return whether a file is in a backup folder, where it may be pruned and must not be worked in."""
     folder = file.absolute().parent
     return re.fullmatch(r".+-[0-9a-f]{16}", folder.name) is not None and file.absolute() in _iter_backup_files(folder)
-
-
-def find_original_database(file: Path, known_paths: Collection[str]) -> Path | None:
-    """Return the known database of which a file is an earlier copy, or None.
-
-    A file set aside by a restore, a repair or a synchronisation program also counts as a copy.
-    """
-    if str(file) in known_paths:  # a normal start must not wait for USB drives or network shares
-        return None
-    existing = [Path(path) for path in known_paths if os.path.exists(path)]
-    if not os.path.exists(file) or any(path.samefile(file) for path in existing):
-        return None
-
-    replaced_match = _REPLACED_FILE_NAME.fullmatch(file.stem)
-    for candidate in existing:
-        if replaced_match and candidate.stem == replaced_match["stem"]:
-            return candidate
-        with contextlib.suppress(sqlite3.Error, KeyRequiredError):
-            if is_earlier_copy(candidate, file):
-                return candidate
-    return _find_conflict_winner(file)
-
-
-def _find_conflict_winner(file: Path) -> Path | None:
-    """Return the file of the same association beside which a synchronisation program left ``file``, or None."""
-    if not (is_synchronised(file) or is_named_as_conflict(file)):
-        return None
-    for neighbour in sorted(file.parent.glob(f"*{SUFFIX}"), key=lambda path: len(path.name)):
-        if file in list_conflicted_copies(neighbour):
-            read_file_key(file)  # the caller asks for a missing key, then tries again
-            with contextlib.suppress(sqlite3.Error, KeyRequiredError):
-                if read_association_identity(neighbour) == read_association_identity(file):
-                    return neighbour
-    return None
 
 
 def find_backup_folder(file: BackupSource) -> Path:
@@ -298,7 +239,7 @@ def store_upgrade_backup(
     folder = ensure_folder(find_backup_folder(file))
     previous = next(iter(list_folder_backups(folder)), None)
     target = _choose_backup_path(folder, made_at, may_replace=False)
-    copy_database(source, target, is_checked=False, key=read_file_key(file) or read_file_key(source))
+    copy_database_under_key(source, target, read_file_key(file) or read_file_key(source), is_checked=False)
 
     # No original is named: a file copied from elsewhere must still be recognised as new to this computer.
     backup = Backup(
@@ -312,17 +253,17 @@ def store_upgrade_backup(
     return target
 
 
-def _choose_backup_path(folder: Path, moment: datetime, *, may_replace: bool) -> Path:
+def _choose_backup_path(folder: Path, made_at: datetime, *, may_replace: bool) -> Path:
     """Name a backup after a time, or a later second if needed. One made before an upgrade is never replaced."""
     while True:
-        path = folder / f"{moment.strftime(BACKUP_TIME_FORMAT)}{SUFFIX}"
+        path = folder / f"{made_at.strftime(BACKUP_TIME_FORMAT)}{SUFFIX}"
         try:
             existing = read_backup(path)
         except FileNotFoundError:
             return path
         if may_replace and not existing.is_before_upgrade:
             return path
-        moment += timedelta(seconds=1)
+        made_at += timedelta(seconds=1)
 
 
 def _write_backup_metadata(backup: Backup, previous: Backup | None, content: sqlite3.Connection) -> None:
@@ -346,7 +287,7 @@ def write_backup(source: Path, new_backup: Backup, key: EncryptionKey | None) ->
     """Copy a database to a backup's path under ``key``, write its metadata file and prune the folder."""
     target = new_backup.path
     previous = next(iter(list_folder_backups(target.parent)), None)
-    copy_database(source, target, key=key)
+    copy_database_under_key(source, target, key)
     logger.info("wrote a backup: manual=%s before_upgrade=%s", new_backup.is_manual, new_backup.is_before_upgrade)
 
     # Another window closing at the same time may already have pruned this backup.
@@ -481,9 +422,9 @@ def select_retained_backups(stamps: Iterable[datetime]) -> set[datetime]:
     Only periods that have a backup count.
     """
     newest_first = sorted(stamps, reverse=True)
-    daily = _keep_one_per_period(newest_first, DAILY_BACKUPS, lambda moment: moment.date())
-    weekly = _keep_one_per_period(newest_first, WEEKLY_BACKUPS, lambda moment: moment.isocalendar()[:2])
-    monthly = _keep_one_per_period(newest_first, MONTHLY_BACKUPS, lambda moment: (moment.year, moment.month))
+    daily = _keep_one_per_period(newest_first, DAILY_BACKUPS, lambda stamp: stamp.date())
+    weekly = _keep_one_per_period(newest_first, WEEKLY_BACKUPS, lambda stamp: stamp.isocalendar()[:2])
+    monthly = _keep_one_per_period(newest_first, MONTHLY_BACKUPS, lambda stamp: (stamp.year, stamp.month))
     return daily | weekly | monthly
 
 
@@ -511,7 +452,8 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
     of_today = sorted(
         backup.created_at for backup in earlier if backup.created_at.date() == new_backup.created_at.date()
     )
-    retained |= set({moment.hour: moment for moment in reversed(of_today)}.values())
+    first_by_hour = {stamp.hour: stamp for stamp in reversed(of_today)}
+    retained.update(first_by_hour.values())
 
     for backup in earlier:
         age = new_backup.created_at - (backup.collected_at or backup.created_at)

@@ -34,23 +34,29 @@ logger = logging.getLogger(__name__)
 
 _MIRROR_FAILED = N_("The backup is made on this computer, but not in “{place}”. {reason}")
 
+# Keys in the information of the local backup folder.
+_MIRROR = "elsewhere"  # its path; empty if the user chose to have none, and absent until she decides
+_FORMER_MIRRORS = "former_mirrors"
+_LAST_MIRRORED = "served"  # when the last backup copied there was made; empty if there is none yet
+
 
 def get_backup_mirror(file: BackupSource) -> Path | None:
     """Return the mirror folder configured for a database file, even if it is unavailable; None if unset."""
-    path = read_backup_folder_info(find_backup_folder(file)).get("elsewhere")
+    path = read_backup_folder_info(find_backup_folder(file)).get(_MIRROR)
     return Path(path) if path else None
 
 
 def set_backup_mirror(file: BackupSource, folder: Path | None) -> None:
     """Set the folder that backups are mirrored to; None turns mirroring off."""
     former = [str(mirror) for mirror in list_known_mirrors(file) if mirror != folder]
-    update_backup_folder_info(find_backup_folder(file), elsewhere=str(folder or ""), served="", former_mirrors=former)
+    values: dict[str, str | list[str]] = {_MIRROR: str(folder or ""), _LAST_MIRRORED: "", _FORMER_MIRRORS: former}
+    update_backup_folder_info(find_backup_folder(file), **values)
 
 
 def list_known_mirrors(file: BackupSource) -> list[Path]:
     """List the current mirror and the former ones, whose backups stay where they are."""
     info = read_backup_folder_info(find_backup_folder(file))
-    return [Path(path) for path in (info.get("elsewhere"), *info.get("former_mirrors", ())) if path]
+    return [Path(path) for path in (info.get(_MIRROR), *info.get(_FORMER_MIRRORS, ())) if path]
 
 
 def list_known_mirror_backups(file: BackupSource) -> list[Backup]:
@@ -74,7 +80,7 @@ def list_former_mirrors(file: BackupSource) -> list[Path]:
 
 def is_mirror_decided(file: BackupSource) -> bool:
     """Return whether the user has chosen a mirror on this computer, or has chosen to have none."""
-    return "elsewhere" in read_backup_folder_info(find_backup_folder(file))
+    return _MIRROR in read_backup_folder_info(find_backup_folder(file))
 
 
 def resume_cloud_mirror(file: Path, backup: Path) -> None:
@@ -83,7 +89,7 @@ def resume_cloud_mirror(file: Path, backup: Path) -> None:
     update_backup_folder_info(folder, file=str(file))
     if is_synchronised(backup) and not is_mirror_decided(file):
         made_at = read_backup(backup).created_at
-        update_backup_folder_info(folder, elsewhere=str(backup.parent.parent), served=made_at.isoformat())
+        update_backup_folder_info(folder, **{_MIRROR: str(backup.parent.parent), _LAST_MIRRORED: made_at.isoformat()})
 
 
 def record_mirror_info(file: BackupSource, key: str, value: str) -> None:
@@ -125,14 +131,14 @@ def sync_backup_mirror(file: BackupSource) -> Backup | None:
     except InfrastructureError as error:
         raise InfrastructureError(_MIRROR_FAILED, place=folder.parent.name or folder.parent, reason=error) from error
 
-    update_backup_folder_info(find_backup_folder(file), served=mirrored.created_at.isoformat())
+    update_backup_folder_info(find_backup_folder(file), **{_LAST_MIRRORED: mirrored.created_at.isoformat()})
     logger.info("copied the backup to its second folder")
     return mirrored
 
 
 def get_last_mirrored_time(file: BackupSource) -> datetime | None:
     """Return the creation time of the last mirrored backup, even while the mirror is unavailable."""
-    timestamp = read_backup_folder_info(find_backup_folder(file)).get("served")
+    timestamp = read_backup_folder_info(find_backup_folder(file)).get(_LAST_MIRRORED)
     return datetime.fromisoformat(timestamp).astimezone() if timestamp else None
 
 

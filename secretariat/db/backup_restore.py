@@ -27,7 +27,7 @@ from secretariat.db.shared_folder import update_link
 from secretariat.db.verified_copy import (
     DamagedSourceError,
     check_different_files,
-    copy_database,
+    copy_database_under_key,
     move_database_into_place,
 )
 from secretariat.db.writer_note import check_no_other_writer
@@ -40,7 +40,8 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
 
-    Raises ``WrongFileError`` if the backup is damaged, or if the target holds another association.
+    Raises ``WrongFileError`` if the backup is damaged or is the target itself, or if the target holds another
+    association; ``InfrastructureError`` if the target is open or cannot be written; and ``KeyRequiredError``.
     """
     check_different_files(source, target)
     check_no_other_writer(target)
@@ -67,7 +68,7 @@ def stage_backup(backup: Path, staged: Path, key: EncryptionKey | None = None) -
     try:
         with mark_backup_on_damage(backup), readable_file(backup) as readable:
             check_database_file(readable)
-            copy_database(readable, staged, key=key or ...)
+            copy_database_under_key(readable, staged, key or read_file_key(readable))
     except DamagedSourceError as error:
         raise WrongFileError(N_("The backup “{name}” is damaged. Choose an older one."), name=backup.name) from error
 

@@ -184,13 +184,13 @@ def unpack_row_values(packed: bytes | None) -> Any:
 
 def collect_changed_ids(row_changes: Sequence[RowChange]) -> dict[str, frozenset[int]]:
     """Return the changed ids by table; a bulk insert gives an empty set, meaning the whole table."""
-    ids: dict[str, set[int] | None] = {}
+    ids: dict[str, set[int]] = {}
+    bulk_tables = set()
     for change in row_changes:
+        ids.setdefault(change.table, set()).add(change.first_id)
         if change.operation == "block":
-            ids[change.table] = None
-        elif (table_ids := ids.setdefault(change.table, set())) is not None:
-            table_ids.add(change.first_id)
-    return {table: frozenset(row_ids or ()) for table, row_ids in ids.items()}
+            bulk_tables.add(change.table)
+    return {table: frozenset(() if table in bulk_tables else row_ids) for table, row_ids in ids.items()}
 
 
 def load_row_changes(session: Session, entry_id: int) -> list[RowChange]:
@@ -246,15 +246,17 @@ def load_journal_history(
 ) -> list[HistoryRow]:
     """Load the latest journal entries, newest first, except unlabelled automatic ones.
 
-    With ``table`` and ``row_id``, load only that row's entries, with the changed fields.
+    With ``table`` and ``row_id``, load only that row's entries, with the changed fields. With ``before_id``, load only
+    the entries older than that one.
     """
     entry = journal_entry
     change = journal_change
+    is_of_one_row = bool(table) and row_id is not None
 
     query = select(*HISTORY_COLUMNS).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
     if before_id:
         query = query.where(entry.c.id < before_id)
-    if table:
+    if is_of_one_row:
         of_row = (change.c.table_name == table) & (change.c.first_id <= row_id) & (change.c.last_id >= row_id)
         query = (
             query.add_columns(change.c.operation.label("done"), change.c.before, change.c.after)
@@ -265,7 +267,7 @@ def load_journal_history(
     rows = []
     for row in session.execute(query):
         changed: dict[str, tuple[Any, Any]] = {}
-        if table and row.done == "update":
+        if is_of_one_row and row.done == "update":
             old = unpack_row_values(row.before) or {}
             new = unpack_row_values(row.after) or {}
             changed = {name: (old.get(name), new.get(name)) for name in new}

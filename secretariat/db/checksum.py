@@ -40,6 +40,7 @@ _EXCLUDED_RANGES = (
     (92, 100),  # version-valid-for number and library version
 )
 HEADER_SIZE = 100
+NO_CHECKSUM = 0  # as stored in a header that never had one, and as computed for a file that is too large
 _ALTERED = -1
 _MAX_FILE_SIZE = 1 << 30
 _MAX_IN_MEMORY_SIZE = 1 << 26  # serialize() holds all pages in memory twice: larger files are read in chunks
@@ -58,14 +59,14 @@ class ChecksumStatus(Enum):
 def compute_database_checksum(connection: sqlite3.Connection, copy_to: Path | None = None) -> int:
     """Compute the checksum of all pages visible to the connection.
 
-    Returns a value from 2 to 2³¹ − 1, or 0 if the file is too large. The pages are also written to ``copy_to``, if
-    given. Raises ``sqlite3.Error`` and ``OSError``.
+    Returns a value from 2 to 2³¹ − 1, or ``NO_CHECKSUM`` if the file is too large. The pages of a plain file that is
+    not too large are also written to ``copy_to``, if given. Raises ``sqlite3.Error`` and ``OSError``.
     """
     if is_encrypted(connection):
         return _draw_mark(_read_user_version(connection))
     size = _read_size(connection)
     if size > _MAX_FILE_SIZE:
-        return 0
+        return NO_CHECKSUM
 
     _index, _name, file = connection.execute("PRAGMA database_list").fetchone()
     if size > _MAX_IN_MEMORY_SIZE and _is_wal_empty(file):  # the file cannot change during this read
@@ -111,7 +112,7 @@ def compute_stream_checksum(file: BinaryIO, size: int = sys.maxsize, copy_to: Pa
             chunk = file.read(min(_CHUNK_SIZE, size))
             crc = zlib.crc32(chunk, crc)
 
-    # The value must be positive, and differ from « none » (0) and, once negated, from ``_ALTERED``.
+    # The value must be positive, and differ from ``NO_CHECKSUM`` and, once negated, from ``_ALTERED``.
     return max(crc & 0x7FFFFFFF, 2)
 
 
@@ -127,23 +128,23 @@ def _is_wal_empty(file: str) -> bool:
         return True
 
 
-def mark_copy_standalone(copy: Path, checksum: int) -> None:
-    """Turn off WAL mode in the header of a database copy, and store its checksum unless that is 0."""
+def mark_copy_standalone(copy: Path, checksum: int | None) -> None:
+    """Turn off WAL mode in the header of a database copy, and store ``checksum`` there if it is given."""
     with copy.open("rb+") as file:
         file.seek(_FORMAT_VERSIONS_OFFSET)
         file.write(b"\x01\x01")
-        if checksum:
+        if checksum is not None:
             file.seek(_USER_VERSION_OFFSET)
             file.write(checksum.to_bytes(4, "big"))
 
 
-def write_checksum(file: Path, copy_to: Path | None = None) -> int:
-    """Store a new checksum in a changed database file, without blocking writers.
+def write_checksum(file: Path, copy_to: Path | None = None) -> int | None:
+    """Store a new checksum in a changed database file, without blocking writers, and return it.
 
-    Returns the checksum, or 0 if none was stored; a concurrent writer stores it later. The pages are also written to
-    ``copy_to``, if given.
+    Returns None if the file is unchanged, flagged as altered or too large, or if another connection is writing, which
+    stores the checksum later. With a checksum, the pages of a plain file are also written to ``copy_to``, if given.
     """
-    checksum = 0
+    checksum = None
     with raw_connection(file, mode="rw") as connection:
         connection.isolation_level = None
         connection.execute("PRAGMA wal_autocheckpoint=0")
@@ -157,19 +158,24 @@ def write_checksum(file: Path, copy_to: Path | None = None) -> int:
 
             connection.execute("BEGIN")
             mark = _read_user_version(connection)
-            if mark <= 0 and mark != _ALTERED:
+            if not _is_up_to_date(mark) and mark != _ALTERED:
                 checksum = compute_database_checksum(connection, copy_to)
                 # SQLite rejects this if another connection wrote since the transaction began.
                 connection.execute(f"PRAGMA user_version={checksum}")
             connection.execute("COMMIT")
         except sqlite3.OperationalError:
             logger.info("the checksum was not written", exc_info=True)
-            checksum = 0
+            checksum = None
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
 
         _checkpoint_wal(connection)
-    return checksum
+    return None if checksum == NO_CHECKSUM else checksum
+
+
+def _is_up_to_date(mark: int) -> bool:
+    """Return whether a ``user_version`` is the checksum of the whole file, with nothing written since."""
+    return mark > 0
 
 
 def _checkpoint_wal(connection: sqlite3.Connection) -> None:
@@ -181,7 +187,8 @@ def _checkpoint_wal(connection: sqlite3.Connection) -> None:
 
 def invalidate_checksum(execute: Callable[[str], Any], file: Path) -> None:
     """Mark the stored checksum as out of date, from within a write transaction."""
-    if (mark := execute("PRAGMA user_version").fetchone()[0]) > 0:
+    mark = execute("PRAGMA user_version").fetchone()[0]
+    if _is_up_to_date(mark):
         execute(f"PRAGMA user_version={-abs(_read_user_version_without_wal(file, mark))}")
 
 
@@ -196,7 +203,7 @@ def is_unaltered(connection: sqlite3.Connection, checksum: int) -> bool:
     mark = _read_user_version(connection)
     if is_encrypted(connection):
         return mark != _ALTERED and _has_intact_pages(connection)
-    return mark != _ALTERED and (mark <= 0 or mark == checksum)
+    return mark != _ALTERED and (not _is_up_to_date(mark) or mark == checksum)
 
 
 def is_marked_altered(connection: sqlite3.Connection) -> bool:
@@ -206,8 +213,8 @@ def is_marked_altered(connection: sqlite3.Connection) -> bool:
 def has_checksum(connection: sqlite3.Connection, checksum: int) -> bool:
     """Return whether the file's header holds this valid checksum."""
     if is_encrypted(connection):
-        return _read_user_version(connection) > 0 and _has_intact_pages(connection)
-    return checksum > 0 and _read_user_version(connection) == checksum
+        return _is_up_to_date(_read_user_version(connection)) and _has_intact_pages(connection)
+    return checksum != NO_CHECKSUM and _read_user_version(connection) == checksum
 
 
 def needs_checksum(file: Path) -> bool:
@@ -216,7 +223,7 @@ def needs_checksum(file: Path) -> bool:
     False if the WAL next to it belongs to another file, because writing would merge that WAL into the file.
     """
     with suppress(sqlite3.Error), raw_connection(file) as connection:
-        return _read_user_version(connection) <= 0 and verify_checksum(file) is ChecksumStatus.UNKNOWN
+        return not _is_up_to_date(_read_user_version(connection)) and verify_checksum(file) is ChecksumStatus.UNKNOWN
     return False
 
 
@@ -235,9 +242,9 @@ def verify_checksum(file: Path) -> ChecksumStatus:
             if is_encrypted(connection) and _is_wal_empty(str(file.resolve())):
                 if not _has_intact_pages(connection):
                     raise sqlite3.DatabaseError("an encrypted page is corrupt")
-                if mark > 0:
+                if _is_up_to_date(mark):
                     return ChecksumStatus.UNCHANGED
-            if mark > 0 and not is_encrypted(connection):
+            if _is_up_to_date(mark) and not is_encrypted(connection):
                 checksum = compute_database_checksum(connection)
                 return ChecksumStatus.UNCHANGED if checksum == mark else ChecksumStatus.ALTERED
             if mark == _ALTERED:
@@ -246,7 +253,8 @@ def verify_checksum(file: Path) -> ChecksumStatus:
             # No checksum applies: check at least that the WAL belongs to this file.
             main_file_mark = abs(_read_user_version_without_wal(file, mark))
             connection.execute("COMMIT")
-            is_next_mark = mark > 0 and main_file_mark % _MARK_RANGE == mark // _MARK_RANGE  # see ``_draw_mark``
+            # See ``_draw_mark``.
+            is_next_mark = _is_up_to_date(mark) and main_file_mark % _MARK_RANGE == mark // _MARK_RANGE
             if main_file_mark == abs(mark) or is_next_mark:
                 return ChecksumStatus.UNKNOWN
             if mark == _read_user_version(connection):  # otherwise a checksum was written between the two reads

@@ -12,6 +12,7 @@ from urllib.parse import unquote, urlsplit
 from sqlalchemy import Connection, Engine, create_engine, event, func, select
 from sqlalchemy.engine import URL
 from sqlalchemy.exc import InternalError, ProgrammingError
+from sqlalchemy.pool import QueuePool
 
 from secretariat.core.credentials import get_password
 from secretariat.core.errors import InfrastructureError, UserError
@@ -55,12 +56,12 @@ def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
         creator=lambda: connect_to_file(resolved, mode="ro" if read_only else "rw", check_same_thread=False),
         pool_size=5,
         query_cache_size=2_000,  # the program has more statements than the default of 500
-        poolclass=_queue_pool(),
+        poolclass=QueuePool,
         hide_parameters=True,  # keep personal data out of logged errors
     )
 
     @event.listens_for(engine, "connect")
-    def _on_connect(connection: Any, _record: object) -> None:
+    def _on_connect(connection: sqlite3.Connection, _record: object) -> None:
         connection.isolation_level = None
         cursor = connection.cursor()
         cursor.execute("PRAGMA foreign_keys=ON")
@@ -86,17 +87,11 @@ def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
             connection.exec_driver_sql("BEGIN")
 
     @event.listens_for(engine, "checkin")
-    def _on_checkin(connection: Any, _record: object) -> None:
+    def _on_checkin(connection: sqlite3.Connection | None, _record: object) -> None:
         if connection is not None and connection.in_transaction:
             connection.rollback()  # a failed commit leaves its transaction open
 
     return engine
-
-
-def _queue_pool() -> Any:
-    from sqlalchemy.pool import QueuePool
-
-    return QueuePool
 
 
 def create_server_engine(target: str, password: str = "") -> Engine:

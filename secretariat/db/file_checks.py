@@ -11,7 +11,8 @@ from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.db.engines import APPLICATION_ID, URL_PATTERN
-from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
+from secretariat.db.error_translation import translate_access_error
+from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.raw_sqlite import has_trigger_or_view, raw_connection, read_file_key
 from secretariat.db.writer_note import check_no_other_writer
 
@@ -19,7 +20,8 @@ from secretariat.db.writer_note import check_no_other_writer
 def check_database_file(file: Path) -> None:
     """Raise ``WrongFileError`` if a file is missing, is not our database, or has a trigger or view.
 
-    Files of other programs are never modified. Raises ``KeyRequiredError`` for a file whose key is unknown.
+    Files of other programs are never modified. Raises ``KeyRequiredError`` for a file whose key is unknown, and
+    ``InfrastructureError`` for one that cannot be read.
     """
     exists = os.path.exists(file)  # does not raise for an unreachable share or a forbidden folder
     if URL_PATTERN.match(str(file)) and not exists:

@@ -29,15 +29,15 @@ from secretariat.db.backup_mirror import list_known_mirror_backups
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import write_checksum
 from secretariat.db.engines import create_sqlite_engine
-from secretariat.db.errors import translating_database_errors
+from secretariat.db.error_translation import translating_database_errors
 from secretariat.db.file_checks import check_database_file, check_file_not_open
-from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
+from secretariat.db.file_lineage_check import JournalEntryKey, are_different_associations, read_last_entry_key
 from secretariat.db.journal_actions import KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, UNPROTECTED_MESSAGE
 from secretariat.db.kept_versions import list_conflicted_copies, list_version_files
 from secretariat.db.key_history import FORMER_KEY, read_expected_identifier, remember_file_key, weakens_protection
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import rewrite_action_details
-from secretariat.db.verified_copy import copy_database, is_intact, translate_copy_error
+from secretariat.db.verified_copy import copy_database_under_key, is_intact, translate_copy_error
 from secretariat.db.writer_note import check_no_other_writer
 
 KEY_MESSAGES = (PROTECTED_MESSAGE, KEY_CHANGED_MESSAGE, UNPROTECTED_MESSAGE)
@@ -118,7 +118,7 @@ def rewrite_under_key(file: Path, key: EncryptionKey | None, *, now: datetime, a
         finally:
             engine.dispose()
         # A full disk would leave the entry in the WAL, which is not renamed.
-        if not write_checksum(staged) or Path(f"{staged}-wal").exists() or not is_intact(staged):
+        if write_checksum(staged) is None or Path(f"{staged}-wal").exists() or not is_intact(staged):
             raise InfrastructureError(N_("The disk is full. Free some space, then try again: nothing was lost."))
 
     with raw_connection(file, mode="rw") as last_reader:  # closed last, it removes the WAL that readers leave behind
@@ -192,7 +192,7 @@ def _rewrite(file: Path, key: EncryptionKey | None, *, is_checked: bool) -> Iter
     staged = register_temp_path(file.with_name(f"{file.stem}.{uuid4().hex[:8]}.partial"))
     try:
         last_entry = _read_last_entry(file)
-        copy_database(file, staged, is_checked=is_checked, key=key)
+        copy_database_under_key(file, staged, key, is_checked=is_checked)
         yield staged
 
         shutil.copymode(file, staged)  # preserve colleagues' access rights
@@ -210,6 +210,6 @@ def _rewrite(file: Path, key: EncryptionKey | None, *, is_checked: bool) -> Iter
                 Path(f"{staged}{ending}").unlink(missing_ok=True)
 
 
-def _read_last_entry(file: Path) -> object:
+def _read_last_entry(file: Path) -> JournalEntryKey | None:
     with raw_connection(file) as connection:
         return read_last_entry_key(connection)

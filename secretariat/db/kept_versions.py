@@ -135,7 +135,7 @@ def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
     Call it before replacing a file; a version whose actions are all in the current file is never reported. ``origin``
     is the name under which the user knows the version. Raises ``InfrastructureError`` if it was not stored.
     """
-    from secretariat.db.verified_copy import copy_database, translate_copy_error
+    from secretariat.db.verified_copy import copy_database_under_key, translate_copy_error
 
     try:
         with raw_connection(version) as connection:
@@ -147,7 +147,7 @@ def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
     if find_version_file(folder, last) is None:
         name = f"{hash_name(last)}-{origin[:_MAX_ORIGIN_LENGTH]}" if origin else hash_name(last)
         target = folder / f"{name}{SUFFIX}"
-        copy_database(version, target, key=read_file_key(current) or read_file_key(version))
+        copy_database_under_key(version, target, read_file_key(current) or read_file_key(version))
 
 
 def list_conflicted_copies(file: Path) -> list[Path]:

@@ -27,7 +27,7 @@ from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encr
 from secretariat.db.seen_actions import accept_replacement
 from secretariat.db.shared_folder import update_link
 from secretariat.db.store import Store
-from secretariat.db.verified_copy import copy_database, read_schema
+from secretariat.db.verified_copy import copy_database_under_key, read_schema
 from secretariat.db.writer_note import check_no_other_writer
 
 UNRECOVERABLE_MESSAGE = N_("“{name}” is unreadable and no backup was found. Choose another file.")
@@ -98,7 +98,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
 
             # Salvaging failed: fall back on the whole backup.
             repaired_path.unlink()
-            copy_database(backup.path, repaired_path, key=read_file_key(file) or ...)
+            copy_database_under_key(backup.path, repaired_path, read_file_key(file) or read_file_key(backup.path))
             salvager.count_as_restored(repaired_path)
 
         update_link(file, is_repaired=True)

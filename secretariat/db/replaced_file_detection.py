@@ -31,7 +31,7 @@ from secretariat.db.checksum import (
     is_marked_altered,
     verify_checksum,
 )
-from secretariat.db.errors import is_corruption_error
+from secretariat.db.error_translation import is_corruption_error
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     get_file_signature,

@@ -18,7 +18,7 @@ from psycopg import pq
 from psycopg.conninfo import make_conninfo
 
 from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES
-from secretariat.db.errors import ConnectionFailure
+from secretariat.db.error_translation import ConnectionFailure
 
 CONNECT_TIMEOUT_S = 8
 _PQERRORS_SQLSTATE = 3

@@ -11,7 +11,8 @@ from secretariat.core.errors import InfrastructureError, UserError, ValidationEr
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Role
 from secretariat.db.engines import create_server_engine
-from secretariat.db.errors import NO_ACCESS_MESSAGE, MissingDatabaseError, translating_database_errors
+from secretariat.db.error_translation import NO_ACCESS_MESSAGE, translating_database_errors
+from secretariat.db.errors import MissingDatabaseError
 
 _SHORTEST_PASSWORD = 8
 _MAX_LOGIN_BYTES = 63  # PostgreSQL's limit on names

@@ -33,7 +33,8 @@ from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
 from secretariat.db.engines import SUFFIX, create_private_file
-from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, ReadOnlyError, WrongFileError
+from secretariat.db.error_translation import DAMAGED_FILE_MESSAGE
+from secretariat.db.errors import DamagedFileError, ReadOnlyError, WrongFileError
 from secretariat.db.file_checks import check_file_not_open
 from secretariat.db.file_encryption import (
     KEY_MESSAGES,

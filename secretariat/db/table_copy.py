@@ -37,7 +37,8 @@ from secretariat.db.engines import (
     is_server,
     normalize_database_target,
 )
-from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, WrongFileError, translating_database_errors
+from secretariat.db.error_translation import DAMAGED_FILE_MESSAGE, translating_database_errors
+from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.file_checks import check_database_file, passes_integrity_check
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, read_file_key

@@ -12,7 +12,8 @@ from sqlalchemy import Engine
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import SecretariatError
 from secretariat.core.user_dirs import cache_folder
-from secretariat.db.backup import is_earlier_copy, store_upgrade_backup
+from secretariat.db.backup import store_upgrade_backup
+from secretariat.db.earlier_copies import is_earlier_copy
 from secretariat.db.errors import WrongFileError
 from secretariat.db.migrate import migrate
 

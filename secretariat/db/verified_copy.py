@@ -9,7 +9,6 @@ import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from itertools import zip_longest
 from pathlib import Path
-from types import EllipsisType
 from uuid import uuid4
 
 from secretariat.core.atomic_write import build_write_error, replace_file
@@ -19,6 +18,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.write_access import is_writable
 from secretariat.db.checksum import (
+    NO_CHECKSUM,
     ChecksumStatus,
     compute_database_checksum,
     compute_stream_checksum,
@@ -31,7 +31,8 @@ from secretariat.db.checksum import (
     write_checksum,
 )
 from secretariat.db.engines import APPLICATION_ID, create_private_file
-from secretariat.db.errors import WrongFileError, is_corruption_error, translate_access_error
+from secretariat.db.error_translation import is_corruption_error, translate_access_error
+from secretariat.db.errors import WrongFileError
 from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.raw_sqlite import connect_to_file, has_trigger_or_view, raw_connection, read_file_key
 
@@ -47,17 +48,29 @@ class DamagedSourceError(InfrastructureError):
     """Raised when the database to copy is damaged, so that no copy of it is taken for a good one."""
 
 
-def copy_database(
-    source: Path, target: Path, *, is_checked: bool = True, key: EncryptionKey | EllipsisType | None = ...
-) -> None:
-    """Copy a live database atomically; an existing target is replaced only at the end.
+def copy_database(source: Path, target: Path, *, is_checked: bool = True) -> None:
+    """Copy a live database atomically, under its own key if it has one. An existing target is replaced only at the end.
 
-    The copy is read back and compared with the original. With ``is_checked``, indexes and foreign keys are verified
-    too, and a damaged original raises ``DamagedSourceError``. The copy has the key of the original, unless ``key``
-    gives another or None. Raises ``KeyRequiredError``.
+    The copy is read back and compared with the original, unless it is a plain file too large for a checksum. With
+    ``is_checked``, the original's checksum, indexes and foreign keys are verified too.
+
+    Raises:
+        WrongFileError: The target is the original itself.
+        KeyRequiredError: The key of the original was not given.
+        DamagedSourceError: The original is unreadable or, with ``is_checked``, fails a check.
+        InfrastructureError: The original is locked, or the copy cannot be written or does not read back as written.
     """
     check_different_files(source, target)
-    key = read_file_key(source) if key is ... else key
+    _copy(source, target, read_file_key(source), is_checked=is_checked)
+
+
+def copy_database_under_key(source: Path, target: Path, key: EncryptionKey | None, *, is_checked: bool = True) -> None:
+    """Copy a database as :func:`copy_database` does, with the same errors, but under ``key``; in clear for None."""
+    check_different_files(source, target)
+    _copy(source, target, key, is_checked=is_checked)
+
+
+def _copy(source: Path, target: Path, key: EncryptionKey | None, *, is_checked: bool) -> None:
     if key is not None:
         register_key(key)
 
@@ -80,9 +93,10 @@ def _copy_and_verify(
     try:
         create_private_file(partial)
         if key is None and read_file_key(source) is None:
-            expected = _copy_snapshot(source, partial, is_checked=is_checked, writes_checksum=writes_checksum)
+            checksum_to_compare = _copy_plain(source, partial, is_checked=is_checked, writes_checksum=writes_checksum)
         else:
-            expected = 0
+            # Here the copy's bytes need not be the original's, so it is read back through SQLite instead.
+            checksum_to_compare = None
             _copy_with_key(source, partial, key, is_checked=is_checked)
             if not _reads_back(partial):
                 raise InfrastructureError(_DIFFERENT, name=target.name)
@@ -91,7 +105,7 @@ def _copy_and_verify(
         with ThreadPoolExecutor() as executor, partial.open("rb+") as written:
             is_sound = executor.submit(lambda: not is_checked or _passes_integrity_checks(partial))
             os.fsync(written.fileno())
-            if expected and expected != compute_stream_checksum(written):
+            if checksum_to_compare is not None and compute_stream_checksum(written) != checksum_to_compare:
                 raise InfrastructureError(_DIFFERENT, name=target.name)
         if not is_sound.result():
             raise DamagedSourceError(_ALTERED, name=source.name)
@@ -114,28 +128,36 @@ def move_database_into_place(ready: Path, target: Path) -> None:
     replace_file(ready, target)
 
 
-def _copy_snapshot(source: Path, partial: Path, *, is_checked: bool, writes_checksum: bool) -> int:
-    """Copy a consistent snapshot and return the checksum of its pages, or 0 if there is none.
+def _copy_plain(source: Path, partial: Path, *, is_checked: bool, writes_checksum: bool) -> int | None:
+    """Copy a plain file to a plain file, and return the checksum of its pages; None if it is too large for one."""
+    # When the source's checksum is written now, the same read also produces the copy.
+    checksum = write_checksum(source, copy_to=partial) if writes_checksum else None
+    if checksum is None:
+        checksum = _copy_snapshot(source, partial, is_checked=is_checked)
+    if checksum is None:
+        return None
 
-    When the source's checksum is written now, the same read also produces the copy.
-    """
-    expected = write_checksum(source, copy_to=partial) if writes_checksum else 0
-    if not expected:
-        with raw_connection(source) as origin:
-            origin.isolation_level = None
-            origin.execute("BEGIN")
-            expected = compute_database_checksum(origin, copy_to=partial)
-            if is_checked and not is_unaltered(origin, expected):
-                raise DamagedSourceError(_ALTERED, name=source.name)
+    # A stored checksum vouches for a file, so an unchecked copy is given no new one.
+    mark_copy_standalone(partial, checksum if is_checked else None)
+    return checksum
 
-            if not expected:  # too large for a checksum, so nothing was copied yet
-                with contextlib.closing(sqlite3.connect(partial)) as copy:
-                    origin.backup(copy)
-                    copy.execute("PRAGMA journal_mode=DELETE")
-                return 0
 
-    mark_copy_standalone(partial, expected if is_checked else 0)
-    return expected
+def _copy_snapshot(source: Path, partial: Path, *, is_checked: bool) -> int | None:
+    """Copy a plain file within one read transaction, and return its checksum; None if it is too large for one."""
+    with raw_connection(source) as origin:
+        origin.isolation_level = None
+        origin.execute("BEGIN")
+        checksum = compute_database_checksum(origin, copy_to=partial)
+        if is_checked and not is_unaltered(origin, checksum):
+            raise DamagedSourceError(_ALTERED, name=source.name)
+        if checksum != NO_CHECKSUM:
+            return checksum
+
+        # No checksum was computed, so nothing was copied yet.
+        with contextlib.closing(sqlite3.connect(partial)) as copy:
+            origin.backup(copy)
+            copy.execute("PRAGMA journal_mode=DELETE")
+        return None
 
 
 def _copy_with_key(source: Path, partial: Path, key: EncryptionKey | None, *, is_checked: bool) -> None:
@@ -157,7 +179,7 @@ def _copy_with_key(source: Path, partial: Path, key: EncryptionKey | None, *, is
         else:
             _copy_rows(origin, copy)
 
-        copy.execute("PRAGMA user_version=0")  # no WAL of the original may pass for that of the copy
+        copy.execute(f"PRAGMA user_version={NO_CHECKSUM}")  # no WAL of the original may pass for that of the copy
         copy.execute(f"PRAGMA user_version={compute_database_checksum(copy)}")
     if is_altered:
         mark_altered(partial)

@@ -19,13 +19,14 @@ from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey, register_key
 from secretariat.core.i18n import set_language
 from secretariat.core.workstation_settings import Settings
-from secretariat.db.backup import find_original_database, list_backups, make_backup
+from secretariat.db.backup import list_backups, make_backup
+from secretariat.db.earlier_copies import find_original_database
 from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import acknowledge_reports, list_version_files
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.shared_folder import get_notes_folder, start_sharing
-from secretariat.db.verified_copy import copy_database
+from secretariat.db.verified_copy import copy_database_under_key
 from secretariat.features.members.commands import NewMemberData, SaveCategory
 from secretariat.features.members.rules.members import PartyKind, State
 from tests.helpers.encrypted_files import needs_sqlcipher
@@ -212,6 +213,6 @@ def test_an_old_upgrade_copy_is_kept_for_a_year_after_it_was_moved(tmp_path: Pat
 def test_a_protected_upgrade_copy_of_a_plain_file_stays_protected(tmp_path: Path) -> None:
     file = create_club(tmp_path / "Club.secretariat", Settings())
     key = EncryptionKey.generate()
-    copy_database(file, file.with_stem("Club-avant-0048"), key=key)
+    copy_database_under_key(file, file.with_stem("Club-avant-0048"), key=key)
     bootstrap.open_association(file, Settings()).close()
     assert [read_file_key(backup.path) for backup in list_backups(file) if backup.is_before_upgrade] == [key]

@@ -18,7 +18,7 @@ from sqlalchemy.exc import OperationalError
 
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.workstation_settings import Settings
-from secretariat.db import engines, errors
+from secretariat.db import engines, error_translation
 from secretariat.db.backup import list_backups, make_backup
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.errors import WrongFileError
@@ -148,7 +148,7 @@ def test_unreachable_network_share_is_skipped_at_startup_and_refused_on_opening(
 
 def test_malformed_database_error_is_not_translated_as_an_access_error() -> None:
     error = sqlite3.DatabaseError("database disk image is malformed")
-    assert errors.translate_access_error(error, Path("amis")) is None
+    assert error_translation.translate_access_error(error, Path("amis")) is None
 
 
 @pytest.mark.postgresql

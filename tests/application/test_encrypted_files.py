@@ -26,14 +26,15 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_intact_backup, list_backups, make_backup
 from secretariat.db.backup_mirror import list_mirrored_backups, set_backup_mirror, sync_backup_mirror
 from secretariat.db.backup_restore import restore_backup
-from secretariat.db.errors import DamagedFileError, translate_access_error
+from secretariat.db.error_translation import translate_access_error
+from secretariat.db.errors import DamagedFileError
 from secretariat.db.file_encryption import change_file_key, list_outdated_copies, reencrypt_copies
 from secretariat.db.kept_versions import keep_version
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.repair import repair_file
 from secretariat.db.secure_erase import wipe_file
 from secretariat.db.store import Store
-from secretariat.db.verified_copy import DamagedSourceError, copy_database
+from secretariat.db.verified_copy import DamagedSourceError, copy_database, copy_database_under_key
 from secretariat.features.members.models import Category
 from tests.helpers.encrypted_files import PAGE_SIZE, encrypt_file, needs_sqlcipher, read_clear_pages
 from tests.helpers.shared_association import create_club
@@ -90,8 +91,8 @@ def _dump(file: Path) -> dict[str, list[Any]]:
 
 
 def test_encrypted_then_decrypted_copy_has_the_same_rows(demo: Path, tmp_path: Path) -> None:
-    copy_database(demo, tmp_path / "protected", key=EncryptionKey.generate())
-    copy_database(tmp_path / "protected", tmp_path / "plain", key=None)
+    copy_database_under_key(demo, tmp_path / "protected", key=EncryptionKey.generate())
+    copy_database_under_key(tmp_path / "protected", tmp_path / "plain", key=None)
     assert _dump(demo) == _dump(tmp_path / "protected") == _dump(tmp_path / "plain")
     assert read_file_key(tmp_path / "plain") is None
 
@@ -279,7 +280,7 @@ def test_an_open_encrypted_file_keeps_its_locks_and_is_neither_read_nor_overwrit
         pass
 
     make_backup(file, now=NOW, member_count=0)
-    copy_database(file, file.with_stem("plain"), key=None)
+    copy_database_under_key(file, file.with_stem("plain"), key=None)
     assert wipe_file(file)
 
     script = "import sys, pathlib, secretariat.db.file_checks as m; m.check_file_not_open(pathlib.Path(sys.argv[1]))"

@@ -14,8 +14,9 @@ from sqlalchemy import text
 
 from secretariat.application import Application
 from secretariat.core.errors import InfrastructureError, SecretariatError
-from secretariat.db.backup import export_database_copy, list_backups, make_backup, select_retained_backups
+from secretariat.db.backup import list_backups, make_backup, select_retained_backups
 from secretariat.db.backup_restore import restore_backup
+from secretariat.db.earlier_copies import export_database_copy
 from secretariat.db.engines import APPLICATION_ID
 from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.file_checks import check_database_file

@@ -14,10 +14,11 @@ import pytest
 
 from secretariat.__main__ import main
 from secretariat.core.errors import SecretariatError
-from secretariat.db.backup import find_intact_backup, find_original_database, list_backups, make_backup
+from secretariat.db.backup import find_intact_backup, list_backups, make_backup
 from secretariat.db.backup_mirror import list_mirrored_backups, set_backup_mirror, sync_backup_mirror
 from secretariat.db.backup_restore import restore_backup, stage_backup
 from secretariat.db.checksum import write_checksum
+from secretariat.db.earlier_copies import find_original_database
 from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.raw_sqlite import connect_to_file

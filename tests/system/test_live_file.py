@@ -11,8 +11,6 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-import secretariat.features.meetings.finished_minutes.fingerprint_log
-import secretariat.features.meetings.minute_book.service.filing_pack
 
 import secretariat.bootstrap
 import secretariat.core.atomic_write
@@ -59,6 +57,8 @@ import secretariat.features.invoices.service
 import secretariat.features.mail.sent_mail_log
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
+import secretariat.features.meetings.finished_minutes.fingerprint_log
+import secretariat.features.meetings.minute_book.service.filing_pack
 import secretariat.features.meetings.ui.attachment_actions
 import secretariat.features.members_tab.ui.notes_controller
 import secretariat.features.mobile_checkin.web_page
@@ -84,8 +84,8 @@ from secretariat.application import Application
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
 from secretariat.core.lock_preserving_file_reads import check_not_database, is_database, read_user_file
-from secretariat.db.backup import export_database_copy
 from secretariat.db.backup_restore import restore_backup
+from secretariat.db.earlier_copies import export_database_copy
 from secretariat.db.file_checks import check_database_file, passes_integrity_check
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database

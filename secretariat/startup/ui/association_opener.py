@@ -598,7 +598,8 @@ class AssociationOpener(QObject):
 
 def _check_not_a_copy(file: Path, settings: Settings) -> None:
     """Raise ``_StrayCopyError`` or ``_FileIsCopyError`` for a file that should only be viewed."""
-    from secretariat.db.backup import find_original_database, is_backup
+    from secretariat.db.backup import is_backup
+    from secretariat.db.earlier_copies import find_original_database
     from secretariat.db.shared_folder import STRAY_COPY_MESSAGE, find_shared_original
 
     if shared_file := find_shared_original(file, settings.moved_files):
