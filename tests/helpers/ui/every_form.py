@@ -49,8 +49,9 @@ from secretariat.features.dues.ui.side_forms import (
     build_debtor_note_form,
     build_instalments_form,
 )
-from secretariat.features.events.ui.editor import EventForm, _DuplicateForm
-from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
+from secretariat.features.events.ui.duplicate_dialog import _DuplicateForm
+from secretariat.features.events.ui.event_form import EventForm
+from secretariat.features.events.ui.half_day_form import open_half_day_form
 from secretariat.features.events.ui.ticket_types_form import open_ticket_types_form
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.answer_forms import open_grant_answers_form
@@ -83,7 +84,7 @@ from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeeting
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.members.rules.members import Channel, State
-from secretariat.features.members.ui.shared.consents import open_consent_dialog
+from secretariat.features.members.ui.shared.consent_dialog import open_consent_dialog
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog

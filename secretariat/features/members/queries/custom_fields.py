@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.features.members.models import CustomField, Party
-from secretariat.features.members.queries.season_members import load_season_finder
+from secretariat.features.members.queries.season_members import load_common_season
 from secretariat.features.members.rows import CustomFieldRow
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
 
@@ -45,6 +45,6 @@ def load_extra_fields(session: Session, day: date | None = None) -> tuple[ExtraF
     custom = [copy_fields(ExtraField, row, choices=tuple(row.choices)) for row in rows]
 
     if day is not None and any(field.has_season_answers for field in custom):
-        season = load_season_finder(session, day)(None)
+        season = load_common_season(session, day)
         custom = [replace(field, season=season) for field in custom]
     return (*PROGRAM_FIELDS, *custom)

@@ -51,6 +51,8 @@ class State(TextChoices):
 
 ENDED = frozenset({State.RESIGNED, State.STRUCK_OFF, State.EXCLUDED, State.DISSOLVED, State.DECEASED})
 
+AWAITING_ADMISSION = frozenset({State.PROSPECT, State.CANDIDATE})
+
 # States that only an organ of the association can decide, with a reason (COT-9).
 DECIDED = frozenset({State.STRUCK_OFF, State.EXCLUDED})
 

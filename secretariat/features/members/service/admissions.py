@@ -17,11 +17,11 @@ from secretariat.features.members.queries.members import load_parties_with_membe
 from secretariat.features.members.rows import AdmissionSummary
 from secretariat.features.members.rules.errors import WrongStateError
 from secretariat.features.members.rules.members import (
+    AWAITING_ADMISSION,
     ENDED,
     State,
 )
 
-WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
 _MAX_LISTED_NAMES = 5
 
 
@@ -74,7 +74,7 @@ def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups
     refused = []
     already_admitted = 0
     for party, membership in load_parties_with_membership(unit, command.party_ids):
-        is_waiting = membership.state in WAITING
+        is_waiting = membership.state in AWAITING_ADMISSION
         if membership.state in ENDED or (is_waiting and _is_too_early(membership, command.admitted_on)):
             refused.append(party.name)
         elif is_waiting:
@@ -101,6 +101,6 @@ def _is_too_early(membership: Membership, on: date | None) -> bool:
 def has_pending_admission(unit: ReadUnit, party_ids: Sequence[int]) -> bool:
     """Return whether any of the parties is a prospect or candidate without an admission decision."""
     return any(
-        membership.state in WAITING and not _has_admission_decision(membership)
+        membership.state in AWAITING_ADMISSION and not _has_admission_decision(membership)
         for _party, membership in load_parties_with_membership(unit, party_ids)
     )

@@ -21,9 +21,6 @@ from secretariat.features.members.mutations.find_or_create_persons import (
 from secretariat.features.members.mutations.party_names import record_rename, update_party_names
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 
-# The other fields are stored on the person.
-_FIELDS_OF_THE_CONTACT = ("function", "email", "phone")
-
 
 class ContactActions(BaseService):
     """Add, change and end contacts and consents."""
@@ -60,7 +57,8 @@ class ContactActions(BaseService):
                 value = getattr(command, name)
                 if isinstance(value, Unchanged):
                     continue
-                owner = contact if name in _FIELDS_OF_THE_CONTACT else person
+                # The function, the e-mail and the phone are stored on the contact, and the rest on the person.
+                owner = contact if name in Contact.__table__.columns else person
                 setattr(owner, name, value)
             update_party_names(person)
             unit.label(N_("Contact {name} changed"), name=person.name)

@@ -19,7 +19,10 @@ from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import CustomField, Party, SavedList
 from secretariat.features.members.queries import custom_fields as queries
-from secretariat.features.members.queries.season_members import load_season_finder, load_season_members
+from secretariat.features.members.queries.season_members import (
+    load_common_season,
+    load_season_members,
+)
 from secretariat.features.members.rules.errors import NameTakenError
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, format_extra_value
 from secretariat.importing.headers import normalize_header
@@ -71,14 +74,15 @@ def _rename_criterion_field(criterion: list[Any], old_name: str, new_name: str) 
 
 def _choose_season_of_answers(unit: WriteUnit, name: str, today: date) -> MembershipPeriod:
     """Ask which season the plain yeses of a field were given for, if it has any. The default is the running one."""
-    running = load_season_finder(unit.session, today)(None)
+    running = load_common_season(unit.session, today)
     answers = {normalize(str(values.get(name))) for values in queries.load_extra_values(unit.session).values()}
     if answers.isdisjoint(YES_WORDS):
         return running
 
-    other = load_season_finder(unit.session, running.ends_on + timedelta(days=1))(None)
+    # The alternative is the next season if enrolments for it have begun, else the previous one.
+    other = load_common_season(unit.session, running.ends_on + timedelta(days=1))
     if not any(member.is_enrolled for member in load_season_members(unit.session, other.year).values()):
-        other = load_season_finder(unit.session, running.starts_on - timedelta(days=1))(None)
+        other = load_common_season(unit.session, running.starts_on - timedelta(days=1))
 
     question = ActionQuestion(
         title=_("For which season were these papers handed in?"),

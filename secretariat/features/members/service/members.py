@@ -66,6 +66,7 @@ from secretariat.features.members.rows import AdmissionSummary, BulkSummary, Mem
 from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError
 from secretariat.features.members.rules.members import (
+    AWAITING_ADMISSION,
     ENDED,
     NUMBER_SERIES,
     PartyKind,
@@ -74,7 +75,7 @@ from secretariat.features.members.rules.members import (
     format_party_name,
 )
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
-from secretariat.features.members.service import bulk_changes
+from secretariat.features.members.service import admissions, bulk_changes
 from secretariat.features.members.service.categories import CategoryAndCollegeActions
 from secretariat.features.members.service.contacts import ContactActions
 from secretariat.features.members.service.custom_fields import CustomFieldActions
@@ -238,7 +239,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             unit.load(Membership, membership.id, command.version)
             unit.label(N_("{name}: state “{state}”"), name=party.name, state=_(command.state.label))
 
-            if command.state is State.ACTIVE and membership.state in (State.PROSPECT, State.CANDIDATE):
+            if command.state is State.ACTIVE and membership.state in AWAITING_ADMISSION:
                 is_decided = bool(command.decided_by or membership.admitted_by or membership.admitted_on)
                 self._check_admission_decided(unit, is_decided)
 
@@ -330,7 +331,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
         Raises ``WrongStateError`` or ``NotAdmittedError``.
         """
         with self._store.write(N_("{count} members changed"), count=len(command.party_ids)) as unit:
-            if command.state is State.ACTIVE and bulk_changes.has_pending_admission(unit, command.party_ids):
+            if command.state is State.ACTIVE and admissions.has_pending_admission(unit, command.party_ids):
                 self._check_admission_decided(unit, bool(command.decided_by))
             changed = bulk_changes.apply_bulk_change(unit, command, self._today(unit))
 
@@ -345,14 +346,14 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
     def preview_admission(self, command: AdmitMembers) -> AdmissionSummary:
         """Summarize the effect of admitting several members without applying it."""
         with self._store.read() as unit:
-            return bulk_changes.summarize_admission(unit, command)
+            return admissions.summarize_admission(unit, command)
 
     def admit_members(self, command: AdmitMembers) -> int:
         """Admit several members by one decision and return how many changed. Raises ``WrongStateError``."""
         with self._store.write() as unit:
-            assert command.admitted_on is not None
+            assert command.admitted_on is not None  # the command requires it
             self._check_not_future(unit, command.admitted_on)
-            changed = bulk_changes.apply_admission(unit, command, self._today(unit))
+            changed = admissions.apply_admission(unit, command, self._today(unit))
             if len(command.party_ids) == 1:
                 unit.label(N_("{name} admitted"), name=unit.get(Party, command.party_ids[0]).name)
             else:
@@ -377,8 +378,10 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
 
 def _insert_member(unit: WriteUnit, member: NewMemberData, today: date) -> int:
     """Insert a member and return the party id. A parent who joins keeps the record that she had as a guardian."""
-    if isinstance(member, AddMember) and (guardian := find_joining_guardian(unit, member, today)):
-        return make_person_member(unit, guardian, member, today)
+    if isinstance(member, AddMember):
+        guardian = find_joining_guardian(unit, member, today)  # may ask the user
+        if guardian is not None:
+            return make_person_member(unit, guardian, member, today)
     return insert_members(unit, [member], today)[0]
 
 

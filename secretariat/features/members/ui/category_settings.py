@@ -93,17 +93,18 @@ class _GroupCard(RecordEditCard):
 
     def finish(self, draft: str, boxes: Mapping[str, QCheckBox]) -> QPushButton:
         """Add the footer with the member count, once the fields are filled, and return the remove button."""
-        used = self.record.used_count if self.record is not None else 0
-        remove = self.add_footer(draft, ngettext("{count} member", "{count} members", used), boxes)
-        remove.setEnabled(not used)
-        return remove
+        used_count = self.record.used_count if self.record is not None else 0
+        remove_button = self.add_footer(draft, ngettext("{count} member", "{count} members", used_count), boxes)
+        remove_button.setEnabled(used_count == 0)
+        return remove_button
 
 
 class MemberCategoryCard(_GroupCard):
     """Edit a member category and its voting rights."""
 
     def __init__(self, section: CategoriesSection, record: CategoryRow | None, position: int, draft: str) -> None:
-        super().__init__(section, record, position, is_rate=section.is_club and record is not None)
+        is_rate = section.is_club and record is not None  # a club names and removes its rates on the page of rates
+        super().__init__(section, record, position, is_rate=is_rate)
         votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
         self.form.add("votes", _("Number of votes"), votes, 4)
@@ -113,10 +114,10 @@ class MemberCategoryCard(_GroupCard):
         self.is_voting.setChecked(record is None or record.is_voting)
         self.is_honorary.setChecked(record is not None and record.is_honorary)
 
-        remove = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
-        if section.is_club and record is not None:
-            remove.hide()
-            if not record.is_honorary:  # a club has a free rate instead
+        remove_button = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
+        if is_rate:
+            remove_button.hide()
+            if record is not None and not record.is_honorary:  # a club has a free rate instead
                 self.is_honorary.hide()
 
     def build_command(self, row_id: int | None, version: int | None) -> SaveCategory:

@@ -11,11 +11,8 @@ from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.members import ENDED, ROLE_LABELS, STATE_LABELS
-from secretariat.features.members.ui.shared.consents import (
-    ConsentHistoryWidget,
-    list_unused_purposes,
-    open_consent_dialog,
-)
+from secretariat.features.members.ui.shared.consent_dialog import open_consent_dialog
+from secretariat.features.members.ui.shared.consents import ConsentHistoryWidget, list_unused_purposes
 from secretariat.features.members_tab.ui import cell_values
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.indicator_painting import PillSpec

@@ -16,11 +16,8 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.rules.kinds import ACCESS_ANSWER_KIND
-from secretariat.features.members.ui.shared.consents import (
-    ConsentHistoryWidget,
-    list_unused_purposes,
-    open_consent_dialog,
-)
+from secretariat.features.members.ui.shared.consent_dialog import open_consent_dialog
+from secretariat.features.members.ui.shared.consents import ConsentHistoryWidget, list_unused_purposes
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
 from secretariat.features.privacy.text import format_retention

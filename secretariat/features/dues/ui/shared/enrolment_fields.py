@@ -25,7 +25,8 @@ from secretariat.features.dues.ui.shared.season_field import SeasonField
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.ui.shared.dues_option_fields import ActivitiesField, DiscountField
+from secretariat.features.members.ui.shared.activities_field import ActivitiesField
+from secretariat.features.members.ui.shared.discount_field import DiscountField
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer

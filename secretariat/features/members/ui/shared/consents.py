@@ -1,26 +1,20 @@
-"""Show the consent history of a party and record a new consent or opt-out."""
+"""Show the consent history of a party, with the buttons that record a new consent or opt-out."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from functools import partial
-from typing import Any
 
-from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _, for_document
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission
-from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.rows import ConsentRow
 from secretariat.features.members.rules.consents import format_consent_answer
-from secretariat.features.members.rules.members import DEFAULT_CONSENT_TEXTS, Purpose
-from secretariat.ui.dialogs.form import FormDialog
+from secretariat.features.members.rules.members import Purpose
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
-from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 PURPOSES: dict[str, str] = {purpose.value: purpose.label for purpose in Purpose}
 _OPT_OUT_PURPOSES = (Purpose.NEWSLETTER, Purpose.TENDERS)
@@ -43,7 +37,7 @@ class ConsentHistoryWidget(QWidget):
     """
 
     def __init__(
-        self, consents: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None, unused: Collection[str]
+        self, consents: Sequence[ConsentRow], on_record: Callable[[str, bool], object] | None, unused: Collection[str]
     ) -> None:
         super().__init__()
         box = column(spacing=8)
@@ -57,7 +51,7 @@ class ConsentHistoryWidget(QWidget):
 
 
 def _build_purpose_line(
-    purpose: str, history: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None
+    purpose: str, history: Sequence[ConsentRow], on_record: Callable[[str, bool], object] | None
 ) -> QWidget:
     name = _(PURPOSES.get(purpose, purpose))
     if history:
@@ -90,36 +84,3 @@ def _format_consent(consent: ConsentRow) -> str:
     quoted_text = _("“{text}”", text=consent.wording) if consent.wording else ""
     dates_text = format_consent_answer(consent.given_on, consent.withdrawn_on, consent.is_undated)
     return join_details(dates_text, quoted_text)
-
-
-def open_consent_dialog(
-    page: Any, party_id: int, name: str, purpose: str, *, is_refused: bool, then: Callable[[], Any] | None = None
-) -> FormDialog:
-    """Open the dialog that records a consent (date and exact text) or an opt-out (date only)."""
-    context = page.context
-    form = FormWidget(context)
-    form.add_date("given_on", _("Day"), context.today(), tense=DateTense.PAST, span=5, required=True)
-    if not is_refused:
-        form.add_paragraphs(
-            "wording",
-            _("Text shown to the person"),
-            for_document(_(DEFAULT_CONSENT_TEXTS[Purpose(purpose)])) if purpose in PURPOSES else "",
-            required=True,
-            help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
-        )
-
-    verb = _("Record the refusal") if is_refused else _("Record the consent")
-    dialog = FormDialog(
-        page,
-        form,
-        title=_(PURPOSES.get(purpose, purpose)),
-        subtitle=name,
-        verb=verb,
-        then=then,
-        size=QSize(520, 250 if is_refused else 390),
-        send=context.opened.members.add_consent,
-        make=lambda values: AddConsent(party_id=party_id, purpose=purpose, is_refused=is_refused, **values),
-        draft_name=f"consent:{party_id}:{purpose}:{is_refused}",
-    )
-    dialog.begin()
-    return dialog

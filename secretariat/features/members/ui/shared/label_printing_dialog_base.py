@@ -14,13 +14,13 @@ from pathlib import Path
 from typing import Any, BinaryIO, Self
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _, for_document, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_number
 from secretariat.core.progress import Progress
+from secretariat.features.members.ui.shared.millimetre_edit import MillimetreEdit
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, LabelSheet
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -41,7 +41,6 @@ MAX_PREVIEW_CELLS = 400
 # Later than this, the same labels are for another mailing, and go on the partly used sheet.
 _REPRINT_DELAY = timedelta(days=3)
 _FORM_WIDTH = 330
-_MAX_OFFSET_MM = 5
 _ALIGNMENT_KEYS = ("right", "down", "outlines")
 
 
@@ -71,31 +70,6 @@ def _hash_items(items: Sequence[object]) -> str:
     for item in items:
         digest.update(repr(item).encode())
     return digest.hexdigest()
-
-
-class MillimetreEdit(QLineEdit):
-    """Edit a length in millimetres, with a decimal comma or point."""
-
-    def value(self) -> float:
-        """Return the length in millimetres, or 0 if the text is invalid."""
-        try:
-            return self.checked_value()
-        except UserError:
-            return 0.0
-
-    def checked_value(self) -> float:
-        """Return the length in millimetres. Raises ``UserError`` unless it is a number from -5 to 5."""
-        text = self.text().strip().replace(",", ".").replace("−", "-")
-        try:
-            length = float(text or 0)
-        except ValueError:
-            length = math.inf  # refused below
-        if abs(length) > _MAX_OFFSET_MM:
-            raise UserError(N_("Enter an offset between −5 and 5 mm, for example 1.5."))
-        return length
-
-    def set_value(self, length: float) -> None:
-        self.setText(f"{length:g}".replace(".", ","))
 
 
 class LabelSheetDialog(ModalDialog):
@@ -167,7 +141,7 @@ class LabelSheetDialog(ModalDialog):
         self.form.finish()
 
     def _restore_settings(self, default_format: str) -> None:
-        saved = self._saved_settings()
+        saved = self._get_or_create_settings()
         sheet = saved.get(self._format_key, default_format)
         self.form.set_values(
             {
@@ -264,17 +238,20 @@ class LabelSheetDialog(ModalDialog):
         if not is_cell_typed:
             self._propose_start_cell()
 
-        count = len(items)
         self._today = today
-        self._count = count
+        self._count = len(items)
         self.summary_label.setText(summary)
         self.left_out.setText(left_out)
         self.left_out.setVisible(bool(missing))
-        self.save.setEnabled(bool(count))
-        self.print_button.setEnabled(bool(count))
-        self.page_count_label.setVisible(bool(count))
-        if count:
+        self.save.setEnabled(self._has_items)
+        self.print_button.setEnabled(self._has_items)
+        self.page_count_label.setVisible(self._has_items)
+        if self._has_items:
             self.show_preview()
+
+    @property
+    def _has_items(self) -> bool:
+        return self._count > 0
 
     def build_placement(self) -> LabelPlacement | None:
         """Return the sheet format, first cell and offset from the form, or None if a field is invalid."""
@@ -292,7 +269,7 @@ class LabelSheetDialog(ModalDialog):
         """Render the first sheets in the preview and show how many sheets are needed."""
         self._preview_timer.stop()
         placement = self.build_placement()
-        if placement is None or not self.save.isEnabled():
+        if placement is None or not self._has_items:
             return
 
         cells = LABEL_SHEETS[placement.sheet].cell_count
@@ -359,14 +336,20 @@ class LabelSheetDialog(ModalDialog):
 
     # Remembered settings
 
-    def _saved_settings(self) -> dict[str, Any]:
+    def _get_or_create_settings(self) -> dict[str, Any]:
+        """Return the workstation's settings for sheets, in which changes are remembered.
+
+        Besides the offset and the formats, each sheet format has keys that end with its reference: ``batch_``,
+        ``start_`` and ``reprint_until_`` describe the last batch, and ``next_`` is the first unused cell in the season
+        ``season_``.
+        """
         settings = self.context.settings
         saved = settings.ui.setdefault("sheets", {}) if settings is not None else {}
         return saved if isinstance(saved, dict) else {}
 
     def _find_start_cell(self, sheet: str) -> int:
         """Return the cell to propose, from 1: that of the last batch for a reprint, else the first unused one."""
-        saved = self._saved_settings()
+        saved = self._get_or_create_settings()
         is_same_batch = saved.get(f"batch_{sheet}") == self._batch_key
         if is_same_batch and self.context.today().isoformat() <= str(saved.get(f"reprint_until_{sheet}", "")):
             cell = saved.get(f"start_{sheet}")
@@ -384,7 +367,7 @@ class LabelSheetDialog(ModalDialog):
 
     def _save_settings(self, placement: LabelPlacement, *, is_complete: bool) -> None:
         """Remember the format, the offset and the cells used. A partial job or a test with outlines uses no cell."""
-        saved = self._saved_settings()
+        saved = self._get_or_create_settings()
         sheet = placement.sheet
         right, down = placement.offset_mm
         saved.update({self._format_key: sheet, "right": right, "down": down})

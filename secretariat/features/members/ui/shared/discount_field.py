@@ -1,10 +1,10 @@
-"""Provide the inputs for a member's activities and discount. Both work alone or as a field of a form."""
+"""Provide the input for a member's discount, which works alone or as a field of a form."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
@@ -15,70 +15,11 @@ from secretariat.features.association.rules.statutory_dates import MembershipPer
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.text import format_discount, format_only_season
 from secretariat.ui.widgets.basic_controls import row, with_accessible_name
-from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _PERCENT = "percent"
+
 _AMOUNT = "amount"
-
-
-class ActivitiesField(QWidget):
-    """Offer one check box per activity. The value is the ticked ids, sorted.
-
-    For several members, the box of an activity that only some of them take is mixed.
-    """
-
-    value_changed = Signal(object)
-
-    def __init__(self, labels: Mapping[int, str]) -> None:
-        super().__init__()
-        self._labels = dict(labels)
-        self.boxes = {id_: QCheckBox(text.replace("&", "&&")) for id_, text in labels.items()}
-        layout = FlowLayout(self, spacing=12)
-        for box in self.boxes.values():
-            layout.addWidget(box)
-            box.clicked.connect(self._emit_value)
-        if self.boxes:
-            self.setFocusProxy(next(iter(self.boxes.values())))
-
-    def value(self) -> tuple[int, ...]:
-        return tuple(sorted(id_ for id_, box in self.boxes.items() if box.checkState() is Qt.CheckState.Checked))
-
-    def get_mixed_ids(self) -> frozenset[int]:
-        return frozenset(id_ for id_, box in self.boxes.items() if box.checkState() is Qt.CheckState.PartiallyChecked)
-
-    def set_value(self, activity_ids: Collection[int], mixed_ids: Collection[int] = ()) -> None:
-        for id_, box in self.boxes.items():
-            box.setTristate(id_ in mixed_ids)
-            if id_ in mixed_ids:
-                box.setCheckState(Qt.CheckState.PartiallyChecked)
-            else:
-                box.setCheckState(Qt.CheckState.Checked if id_ in activity_ids else Qt.CheckState.Unchecked)
-
-    def get_raw_input(self) -> tuple[int, ...]:
-        """Return for a draft the ticked ids, then the mixed ones negated, which is how drafts store them."""
-        return (*self.value(), *sorted(-id_ for id_ in self.get_mixed_ids()))
-
-    def set_raw_input(self, raw_input: Sequence[int]) -> None:
-        """Show again what :meth:`get_raw_input` returned."""
-        ticked_ids = [id_ for id_ in raw_input if id_ > 0]
-        mixed_ids = [-id_ for id_ in raw_input if id_ < 0]
-        self.set_value(ticked_ids, mixed_ids)
-
-    def show_prices(self, prices: Mapping[int, str]) -> None:
-        """Write prices beside the activities, by id. One without a price is not offered: untick and hide it."""
-        for id_, box in self.boxes.items():
-            box.setVisible(id_ in prices)
-            if id_ in prices:
-                box.setText(f"{self._labels[id_]} ({prices[id_]})".replace("&", "&&"))
-            else:
-                box.setCheckState(Qt.CheckState.Unchecked)
-
-    def describe_value(self) -> str:
-        return ", ".join(self._labels[id_] for id_ in self.value())
-
-    def _emit_value(self) -> None:
-        self.value_changed.emit(self.value())
 
 
 class DiscountField(QWidget):
@@ -148,7 +89,7 @@ class DiscountField(QWidget):
     def describe_value(self) -> str:
         return format_discount(self.value(), self._currency, self._season)
 
-    def get_raw_input(self) -> tuple[Any, ...]:
+    def get_raw_input(self) -> tuple[str, str, int | None, str]:
         """Return (number, unit, season's starting year or None, reason) as typed, valid or not, for a draft."""
         return self.number.text(), self.unit.value(), self.duration.value(), self.reason.text()
 
