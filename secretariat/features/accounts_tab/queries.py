@@ -30,7 +30,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_category_rows,
 )
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.queries.entries import load_accounting_basis, load_entries, load_money_held
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.rows.book import (

@@ -17,7 +17,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import is_booked
+from secretariat.features.ledger.queries.conditions import is_booked
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import (
     TransactionFilter,

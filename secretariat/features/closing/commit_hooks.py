@@ -38,7 +38,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.rules.kinds import AccountKind, ReceivableKind, TransactionKind
 from secretariat.features.ledger.rules.periods import DAY
 

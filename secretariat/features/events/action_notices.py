@@ -25,7 +25,7 @@ from secretariat.features.events.rules.events import (
     local_time_to_utc,
 )
 from secretariat.features.ledger.models import Split, Transaction
-from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.queries.conditions import select_splits
 from secretariat.features.members.queries.departures import find_departures
 
 _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}

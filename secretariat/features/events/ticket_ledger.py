@@ -28,7 +28,7 @@ from secretariat.features.events.rules.events import (
     get_registration_day,
 )
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.corrections import find_correction_date, is_new_fact
+from secretariat.features.ledger.corrections import ask_if_new_fact, find_correction_date
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
     Invoice,
@@ -41,9 +41,9 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.accounts import (
     load_category_id,
 )
-from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.queries.conditions import select_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.receiving import IncomingMoney, get_online_account_id, receive_money_in_bulk
+from secretariat.features.ledger.receiving import IncomingMoney, find_or_add_online_account_id, receive_money_in_bulk
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AdjustmentKind,
@@ -280,7 +280,7 @@ class TicketLedger:
         debts = {row.registration_id: row for row in self._session.execute(query)}
 
         has_online_money = any(entry.is_online for entry in entries)
-        online_id = get_online_account_id(self._unit, ANY_TICKET_SITE) if has_online_money else None
+        online_id = find_or_add_online_account_id(self._unit, ANY_TICKET_SITE) if has_online_money else None
 
         incoming = []
         for entry in entries:
@@ -396,7 +396,7 @@ class TicketLedger:
         """Return ``fact_on`` for a mistake, or today. The answer serves all the places of a financial year."""
         year_start = self._financial_years.find(max(fact_on, self.open_on)).starts_on
         if year_start not in self._is_new_fact_by_year:
-            self._is_new_fact_by_year[year_start] = is_new_fact(self._unit, fact_on)
+            self._is_new_fact_by_year[year_start] = ask_if_new_fact(self._unit, fact_on)
         return self._today if self._is_new_fact_by_year[year_start] else fact_on
 
     @cached_property

@@ -26,7 +26,7 @@ from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod, TransactionKind
 from secretariat.features.members.models import Erasure, Party

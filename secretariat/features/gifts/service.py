@@ -52,7 +52,7 @@ from secretariat.features.gifts.rules import (
 from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.ledger.models import Transaction
-from secretariat.features.ledger.queries.allocations import is_of_payments
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.mail.addressees import build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.queries.messages import load_messages_by_document
 from secretariat.features.mail.rows import Addressee

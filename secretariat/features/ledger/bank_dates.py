@@ -17,7 +17,7 @@ from secretariat.features.ledger.models import Reversal, Transaction
 from secretariat.features.ledger.mutations import (
     set_booking_date,
 )
-from secretariat.features.ledger.queries.allocations import is_booked, is_of_payments
+from secretariat.features.ledger.queries.conditions import is_booked, is_of_payments
 
 
 def redate_transaction(unit: WriteUnit, transaction: Transaction, day: date) -> date | None:

@@ -26,7 +26,8 @@ from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Account, Payment, Refund, Reversal, Split, Transaction
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction
 from secretariat.features.ledger.queries.accounts import load_default_account_id
-from secretariat.features.ledger.queries.allocations import is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.reallocations import move_amounts
 from secretariat.features.ledger.reversals import reverse_payment

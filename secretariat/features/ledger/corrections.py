@@ -18,7 +18,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.queries.conditions import select_splits
 
 
 def find_correction_date(unit: WriteUnit, fact_on: date) -> date:
@@ -33,7 +33,7 @@ def find_correction_date(unit: WriteUnit, fact_on: date) -> date:
     return open_on
 
 
-def is_new_fact(unit: WriteUnit, fact_on: date) -> bool:
+def ask_if_new_fact(unit: WriteUnit, fact_on: date) -> bool:
     """Ask whether a change corrects a mistake made on a date or happens today, if the financial year would differ.
 
     Otherwise, and with nobody to ask, it is a mistake.
@@ -58,13 +58,13 @@ def is_new_fact(unit: WriteUnit, fact_on: date) -> bool:
 
 def ask_new_fact_date(unit: WriteUnit, fact_on: date, changed_on: date | None) -> date | None:
     """Return the date typed for a change, else today if the user calls it a new fact; None for a mistake."""
-    if changed_on is None and is_new_fact(unit, fact_on):
+    if changed_on is None and ask_if_new_fact(unit, fact_on):
         return load_today(unit)
     return changed_on
 
 
 def choose_change_date(unit: WriteUnit, fact_on: date, changed_on: date | None = None) -> date:
-    """Return the date of a change to what dates from ``fact_on``: the one typed, else as :func:`is_new_fact` decides.
+    """Return the date of a change to what dates from ``fact_on``: the one typed, else as the user decides.
 
     Raises ``ValidationError`` on ``changed_on`` if it is before ``fact_on`` or in the future.
     """
@@ -72,7 +72,7 @@ def choose_change_date(unit: WriteUnit, fact_on: date, changed_on: date | None =
     fact_on = min(fact_on, today)
 
     if changed_on is None:
-        changed_on = today if is_new_fact(unit, fact_on) else fact_on
+        changed_on = today if ask_if_new_fact(unit, fact_on) else fact_on
     elif not fact_on <= changed_on <= today:
         message = N_("This amount dates from {date}. Enter a date between then and today.")
         raise ValidationError({"changed_on": UserError(message, date=format_short_date(fact_on))})

@@ -19,9 +19,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import (
-    select_splits,
-)
+from secretariat.features.ledger.queries.conditions import select_splits
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
 

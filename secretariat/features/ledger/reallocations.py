@@ -17,11 +17,8 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction, replace_splits
-from secretariat.features.ledger.queries.allocations import (
-    Allocation,
-    is_of_payments,
-    select_splits,
-)
+from secretariat.features.ledger.queries.allocations import Allocation
+from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO
 
 

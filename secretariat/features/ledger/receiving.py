@@ -94,7 +94,10 @@ def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> 
 def _build_transaction_values(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> list[dict[str, Any]]:
     """Build the column values of each entry, completed with its account, its dates and its payer."""
     routing = _Routing(unit, MoneySource.FILE)
-    party_ids = [entries[0].values.get("party_id") or 0] if len(entries) == 1 else None
+    party_ids = None  # all of them, unless there is a single entry
+    if len(entries) == 1:
+        party_id = entries[0].values.get("party_id")
+        party_ids = [party_id] if party_id else []
     adults = PayingAdults(unit.session, party_ids)
 
     rows = []
@@ -137,7 +140,7 @@ def name_payer(unit: WriteUnit, money: Transaction, typed_name: str = "") -> Non
             money.guardian_id, money.payer_name = adults.identify_payer(money.party_id, money.paid_on, typed_name)
 
 
-def get_online_account_id(unit: WriteUnit, name: str = "HelloAsso") -> int:
+def find_or_add_online_account_id(unit: WriteUnit, name: str = "HelloAsso") -> int:
     """Return the account in which money paid online awaits its payout; if there is none, create it under ``name``."""
     query = select(Account.id).filter_by(kind=AccountKind.ONLINE)
     query = query.order_by(Account.is_closed, Account.name != name, Account.id)
@@ -158,10 +161,10 @@ class _Routing:
         deposit_from = None
         if self._is_cheque_in_hand(values):
             deposit_from = max(values.get("deposit_from") or paid_on, paid_on)
-            account_id = self._get_account_id(AccountKind.CHEQUES)
+            account_id = self._resolve_account_id(AccountKind.CHEQUES)
         else:
             destination = AccountKind.ONLINE if is_online else values["method"]
-            account_id = values.get("account_id") or self._get_account_id(destination)
+            account_id = values.get("account_id") or self._resolve_account_id(destination)
 
         return {
             "cheque_number": clean_cheque_number(values.get("cheque_number") or ""),
@@ -176,10 +179,10 @@ class _Routing:
             return False
         return self._source is MoneySource.FORM or values.get("deposit_from") is not None
 
-    def _get_account_id(self, destination: PaymentMethod | AccountKind) -> int:
+    def _resolve_account_id(self, destination: PaymentMethod | AccountKind) -> int:
         if destination not in self._account_ids:
             if destination is AccountKind.ONLINE:
-                account_id = get_online_account_id(self._unit)
+                account_id = find_or_add_online_account_id(self._unit)
             elif isinstance(destination, AccountKind):
                 account_id = load_default_account_id(self._unit.session, destination)
             else:

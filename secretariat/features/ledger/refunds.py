@@ -17,12 +17,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Receivable, Refund, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import (
-    is_booked,
-    is_of_payments,
-    original_payment_id,
-    select_splits,
-)
+from secretariat.features.ledger.queries.conditions import is_booked, is_of_payments, original_payment_id, select_splits
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.reversals import add_refund
@@ -51,10 +46,16 @@ def refund_income(
     return add_refund(unit, income_id, split, on=on, account_id=account_id, method=method, is_cleared=is_cleared)
 
 
-def check_expense_refund(session: Session, expense_id: int, split: SplitDraft, corrected_id: int = 0) -> None:
-    """Raise ``ValidationError`` if, with this split, the refunds of an expense would add up to more than it."""
+def check_expense_refund(session: Session, expense_id: int, split: SplitDraft, corrected_id: int | None = None) -> None:
+    """Raise ``ValidationError`` if, with this split, the refunds of an expense would add up to more than it.
+
+    ``corrected_id`` is the refund that the split replaces, if any.
+    """
     session.execute(select(Transaction.id).where(Transaction.id == expense_id).with_for_update())
-    others = select(Transaction.id).where(Transaction.refunded_expense_id == expense_id, Transaction.id != corrected_id)
+    others = select(Transaction.id).where(Transaction.refunded_expense_id == expense_id)
+    if corrected_id is not None:
+        others = others.where(Transaction.id != corrected_id)
+
     amounts = _load_amounts_left(session, split.category_id, is_of_payments([expense_id, *session.scalars(others)]))
     if expense_id in amounts:
         _check_refund_amount(session, split.amount, max(-sum(amounts.values(), ZERO), ZERO))
@@ -95,7 +96,7 @@ def find_returned_gift(session: Session, amount: Decimal, on: date, bank_text: s
     named_ids.sort(key=lambda id_: left[id_] != amount)
     likely_ids = named_ids or [id_ for id_ in gifts if left[id_] == amount]
     for gift_id in likely_ids[:_MAX_QUESTIONS]:
-        if _is_confirmed(session, gifts[gift_id]):
+        if _ask_if_refunded(session, gifts[gift_id]):
             return gift_id
     return None
 
@@ -104,7 +105,7 @@ def _split_words(text: str) -> set[str]:
     return set(map(name_key, text.replace("-", " ").split()))
 
 
-def _is_confirmed(session: Session, gift: TransactionRow) -> bool:
+def _ask_if_refunded(session: Session, gift: TransactionRow) -> bool:
     text = _(
         "Does this line refund the gift of {amount} of {date} ({name})?",
         amount=format_money(gift.share, load_currency(session)),

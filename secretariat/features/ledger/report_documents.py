@@ -9,14 +9,8 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
-from secretariat.features.ledger.report_tables import (
-    ReportLine,
-    ReportTable,
-    build_printed_tables,
-    describe_basis,
-    format_report_dates,
-    format_report_title,
-)
+from secretariat.features.ledger.report_tables import ReportLine, ReportTable, build_printed_tables
+from secretariat.features.ledger.report_text import describe_basis, format_report_dates, format_report_title
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.formats.table_writer import Value, WorksheetData, write_workbook
 from secretariat.pdf.accessibility_tags import CHAPTER

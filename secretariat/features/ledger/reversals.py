@@ -30,10 +30,8 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_id_for,
     load_default_account_id,
 )
-from secretariat.features.ledger.queries.allocations import (
-    check_not_refunded,
-    select_splits,
-)
+from secretariat.features.ledger.queries.allocations import check_not_refunded
+from secretariat.features.ledger.queries.conditions import select_splits
 from secretariat.features.ledger.reallocations import delete_reallocations, load_net_splits
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
 

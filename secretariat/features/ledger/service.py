@@ -81,13 +81,14 @@ from secretariat.features.ledger.queries.accounts import (
     load_category_id,
     load_category_rows,
 )
+from secretariat.features.ledger.queries.consistency import count_unbalanced_transactions
 from secretariat.features.ledger.queries.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.queries.entries import load_accounting_basis
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
-from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
+from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.receiving import name_payer, receive_money
 from secretariat.features.ledger.refunds import check_expense_refund, refund_income
 from secretariat.features.ledger.reversals import reverse_payment

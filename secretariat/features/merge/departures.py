@@ -32,7 +32,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import EXPECTED, EventState, RegistrationState, local_time_to_utc
 from secretariat.features.events.service.registrations import promote_waiting
 from secretariat.features.ledger.models import Split
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.stale_mail import DEATH_RECORDED
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, RollLine

@@ -23,7 +23,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import original_payment_id
+from secretariat.features.ledger.queries.conditions import original_payment_id
 from secretariat.features.ledger.rules.kinds import ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.merge.policies import SEALED_TABLES, belongs_to_final_meeting, get_merge_policies

@@ -17,7 +17,7 @@ from secretariat.features.association.queries import load_association
 from secretariat.features.dues.models import Due
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Account, Payment, Split
-from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.members.models import Contact, ContactRole, Party
 from secretariat.features.members.queries.company_groups import load_company_groups

@@ -22,7 +22,7 @@ from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.ledger.report_tables import describe_basis
+from secretariat.features.ledger.report_text import describe_basis
 from secretariat.features.ledger.rules.kinds import AccountingBasis, CategoryKey, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.commands import SaveMeeting

@@ -22,7 +22,7 @@ from secretariat.features.dues.commands import AdjustDue, CallMissingDues, Cance
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.models import Credit, Split, Transaction
-from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Membership

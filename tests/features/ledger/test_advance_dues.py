@@ -15,7 +15,8 @@ from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.queries.financial_report import load_category_totals
-from secretariat.features.ledger.report_tables import build_balance_tables, describe_basis
+from secretariat.features.ledger.report_tables import build_balance_tables
+from secretariat.features.ledger.report_text import describe_basis
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, PaymentReversal
 from tests.helpers.backdating import on_day

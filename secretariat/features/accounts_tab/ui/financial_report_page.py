@@ -21,13 +21,8 @@ from secretariat.features.accounts_tab.report_service import (
 from secretariat.features.accounts_tab.ui.accountant_cards import ClosingIssuesCard
 from secretariat.features.accounts_tab.ui.report_tables_card import BudgetEdit, ReportTablesCard
 from secretariat.features.ledger.commands import SaveTreasurerComment
-from secretariat.features.ledger.report_tables import (
-    build_balance_tables,
-    build_result_tables,
-    describe_basis,
-    format_report_dates,
-    format_report_title,
-)
+from secretariat.features.ledger.report_tables import build_balance_tables, build_result_tables
+from secretariat.features.ledger.report_text import describe_basis, format_report_dates, format_report_title
 from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.meetings.routes import MeetingRoute

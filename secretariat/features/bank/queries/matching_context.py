@@ -58,7 +58,8 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_default_account_id,
 )
-from secretariat.features.ledger.queries.allocations import load_credits, original_payment_id, select_splits
+from secretariat.features.ledger.queries.allocations import load_credits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql

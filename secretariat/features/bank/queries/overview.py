@@ -34,7 +34,7 @@ from secretariat.features.events.models import Event
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MAX_MATCHED_LINES = 300  # recent matches displayed per account

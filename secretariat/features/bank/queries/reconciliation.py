@@ -19,7 +19,7 @@ from secretariat.features.bank.rules.statement_checks import find_opening_balanc
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import is_in_own_currency, load_account_balances
-from secretariat.features.ledger.queries.allocations import is_booked
+from secretariat.features.ledger.queries.conditions import is_booked
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
 from secretariat.features.members.models import Party
 

@@ -9,12 +9,8 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
-from secretariat.features.ledger.report_tables import (
-    build_printed_tables,
-    describe_basis,
-    format_report_dates,
-    format_report_title,
-)
+from secretariat.features.ledger.report_tables import build_printed_tables
+from secretariat.features.ledger.report_text import describe_basis, format_report_dates, format_report_title
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.hookspecs.cli import Subparsers

@@ -27,7 +27,8 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_account_rows,
 )
-from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, is_held, load_credits
+from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, load_credits
+from secretariat.features.ledger.queries.conditions import is_held
 from secretariat.features.ledger.queries.invoices import select_invoiced_on
 from secretariat.features.ledger.rows.book import AccountRow, TransactionFilter
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, AccountKind, AdjustmentKind

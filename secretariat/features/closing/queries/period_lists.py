@@ -26,7 +26,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.accounts import is_in_own_currency
-from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentReversal
 from secretariat.features.ledger.rules.numbering import format_voucher_number

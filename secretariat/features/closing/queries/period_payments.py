@@ -23,7 +23,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.named_means import build_means_name
-from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 

@@ -23,7 +23,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import (
+from secretariat.features.ledger.queries.conditions import (
     is_booked,
     is_held,
     is_of_payments,

@@ -13,10 +13,7 @@ from secretariat.features.dues.rules.expected_payments import ScheduledInstalmen
 from secretariat.features.ledger.models import (
     Split,
 )
-from secretariat.features.ledger.queries.allocations import (
-    original_payment_id,
-    select_splits,
-)
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST
 

@@ -15,7 +15,7 @@ from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Payment, ReceivableAdjustment, Split, Transaction
-from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
 from secretariat.features.mail.models import Mailing, Message

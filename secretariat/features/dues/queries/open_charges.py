@@ -18,10 +18,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import (
-    is_held,
-    select_splits,
-)
+from secretariat.features.ledger.queries.conditions import is_held, select_splits
 from secretariat.features.ledger.rules.kinds import (
     LATEST,
     TransactionKind,

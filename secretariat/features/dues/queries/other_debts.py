@@ -18,7 +18,7 @@ from secretariat.features.dues.rows.dues import DueRow, OutsiderId
 from secretariat.features.dues.rows.payment_entry import PayerKey, get_payer_key
 from secretariat.features.dues.rules.settlement import Charge, compute_single_due_status
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, Split, Transaction
-from secretariat.features.ledger.queries.allocations import is_held, select_splits
+from secretariat.features.ledger.queries.conditions import is_held, select_splits
 from secretariat.features.ledger.queries.invoices import build_due_date, select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind

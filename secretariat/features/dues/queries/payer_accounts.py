@@ -37,14 +37,8 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import (
-    is_booked,
-    is_of_payments,
-    load_allocations,
-    load_held_amounts,
-    original_payment_id,
-    select_splits,
-)
+from secretariat.features.ledger.queries.allocations import load_allocations, load_held_amounts
+from secretariat.features.ledger.queries.conditions import is_booked, is_of_payments, original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import (

@@ -30,11 +30,8 @@ from secretariat.features.ledger.models import (
     Receivable,
     Split,
 )
-from secretariat.features.ledger.queries.allocations import (
-    is_of_payments,
-    load_allocations,
-    select_splits,
-)
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Party
 

@@ -13,7 +13,8 @@ from secretariat.features.dues.queries.season_periods import load_period, load_s
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Payment
-from secretariat.features.ledger.queries.allocations import is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.members.rows import PayerRow
 
 

@@ -24,10 +24,8 @@ from secretariat.features.ledger.models import (
     Receivable,
     Split,
 )
-from secretariat.features.ledger.queries.allocations import (
-    is_of_payments,
-    load_allocations,
-)
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.pending_messages import has_changed_since_mailing

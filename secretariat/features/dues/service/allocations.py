@@ -19,11 +19,10 @@ from secretariat.features.ledger.mutations import reserve_credit
 from secretariat.features.ledger.queries.allocations import (
     Allocation,
     PaymentCredit,
-    is_booked,
     load_allocations,
     load_unspent_credit_date,
-    select_splits,
 )
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.reallocations import reallocate
 
 

@@ -40,10 +40,10 @@ from secretariat.features.dues.service.allocations import has_own_payment, keep_
 from secretariat.features.dues.service.due_changes import delete_enrolment
 from secretariat.features.dues.service.prior_settlements import reopen_dues, settle_dues
 from secretariat.features.ledger.corrections import (
+    ask_if_new_fact,
     ask_new_fact_date,
     choose_change_date,
     find_correction_date,
-    is_new_fact,
     load_amount_date,
     load_first_changeable_date,
 )
@@ -219,7 +219,7 @@ class DueActions(BaseService):
             # The user is asked only once whether the cancellations date from today or correct a mistake.
             first_days = [load_first_changeable_date(unit, due) for due in dues]
             is_undated = any(command.changed_on is None for command in commands)
-            is_from_today = is_undated and is_new_fact(unit, min(first_days))
+            is_from_today = is_undated and ask_if_new_fact(unit, min(first_days))
 
             for command, due, first_on in zip(commands, dues, first_days, strict=True):
                 on = command.changed_on or (self._today(unit) if is_from_today else first_on)

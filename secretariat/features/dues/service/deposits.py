@@ -46,12 +46,8 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction, set_booking_date
 from secretariat.features.ledger.queries.accounts import load_default_account_id
-from secretariat.features.ledger.queries.allocations import (
-    check_not_refunded,
-    is_held,
-    is_of_payments,
-    load_allocations,
-)
+from secretariat.features.ledger.queries.allocations import check_not_refunded, load_allocations
+from secretariat.features.ledger.queries.conditions import is_held, is_of_payments
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.reallocations import allocate_anew, delete_reallocations, reallocate
 from secretariat.features.ledger.receiving import name_payer

@@ -20,7 +20,7 @@ from secretariat.features.dues.service.due_changes import (
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
-from secretariat.features.ledger.queries.allocations import original_payment_id
+from secretariat.features.ledger.queries.conditions import original_payment_id
 from secretariat.features.ledger.rules.kinds import ZERO
 
 

@@ -36,7 +36,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.mutations import delete_transaction, replace_splits
-from secretariat.features.ledger.queries.allocations import is_booked, is_held, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, is_held, select_splits
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 
 

@@ -23,11 +23,8 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import (
-    load_credits,
-    original_payment_id,
-    select_splits,
-)
+from secretariat.features.ledger.queries.allocations import load_credits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO, TransactionKind
 
 _DailyAmounts = dict[tuple[int, date], dict[int, Decimal]]

@@ -27,7 +27,8 @@ from secretariat.features.dues.service.order_money import (
 from secretariat.features.ledger.bank_matches import acquire_bank_lock
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Payment
-from secretariat.features.ledger.queries.allocations import is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reallocations import allocate_anew
 
 _MEMBERSHIP_CAMPAIGN = "adhesion"  # HelloAsso's type of campaign, normalised

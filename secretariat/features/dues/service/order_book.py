@@ -28,7 +28,8 @@ from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Payment, Receivable, Refund, Reversal, Split, Transaction
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations, select_splits
+from secretariat.features.ledger.queries.allocations import Allocation, load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.reallocations import move_amounts
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk

@@ -20,7 +20,7 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.ledger.models import Split
-from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO
 
 

@@ -69,12 +69,8 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.mutations import add_transaction, replace_splits, set_booking_date
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
-from secretariat.features.ledger.queries.allocations import (
-    UNKNOWN_PAYER_ID,
-    check_not_refunded,
-    is_of_payments,
-    load_allocations,
-)
+from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, check_not_refunded, load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reallocations import allocate_anew
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod

@@ -27,12 +27,8 @@ from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
 from secretariat.features.ledger.mutations import replace_splits, reserve_credit
-from secretariat.features.ledger.queries.allocations import (
-    UNKNOWN_PAYER_ID,
-    check_not_refunded,
-    is_of_payments,
-    load_allocations,
-)
+from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, check_not_refunded, load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.reallocations import allocate_anew
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO

@@ -53,11 +53,8 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.mutations import (
     take_payment_number,
 )
-from secretariat.features.ledger.queries.allocations import (
-    is_held,
-    load_held_amounts,
-    select_splits,
-)
+from secretariat.features.ledger.queries.allocations import load_held_amounts
+from secretariat.features.ledger.queries.conditions import is_held, select_splits
 from secretariat.features.ledger.receiving import receive_money
 from secretariat.features.ledger.service import (
     record_typed_transaction,

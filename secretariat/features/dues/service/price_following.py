@@ -22,7 +22,7 @@ from secretariat.features.dues.service.price_backdating import backdate_price_ch
 from secretariat.features.dues.service.record_following import list_open_years
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import Payment, Split
-from secretariat.features.ledger.queries.allocations import original_payment_id
+from secretariat.features.ledger.queries.conditions import original_payment_id
 
 
 @contextmanager

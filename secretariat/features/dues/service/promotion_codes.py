@@ -15,7 +15,8 @@ from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split, Transaction
-from secretariat.features.ledger.queries.allocations import is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 

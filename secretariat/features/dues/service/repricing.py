@@ -42,8 +42,8 @@ from secretariat.features.dues.service.due_merging import merge_dues
 from secretariat.features.dues.service.enrolling import build_enrolment_values
 from secretariat.features.dues.service.stored_shares import replace_shares
 from secretariat.features.ledger.corrections import (
+    ask_if_new_fact,
     is_in_same_financial_year,
-    is_new_fact,
     load_amount_date,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -211,7 +211,9 @@ class Repricing:
             return False
 
         first_on = min(load_amount_date(self._unit, due) for due in dues)
-        return not is_in_same_financial_year(self._unit, first_on, self._on) and not is_new_fact(self._unit, first_on)
+        return not is_in_same_financial_year(self._unit, first_on, self._on) and not ask_if_new_fact(
+            self._unit, first_on
+        )
 
     @property
     def _changed_on(self) -> date | None:

@@ -35,7 +35,7 @@ from secretariat.features.ledger.models import (
     TicketReceivable,
     Transaction,
 )
-from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, CategoryKind
 

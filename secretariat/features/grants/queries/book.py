@@ -36,7 +36,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, TransactionKind

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
@@ -16,7 +16,8 @@ from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
-from secretariat.features.ledger.rules.kinds import LATEST, PartlyRefundedError, PaymentMethod
+from secretariat.features.ledger.queries.conditions import is_booked, is_held, original_payment_id, select_splits
+from secretariat.features.ledger.rules.kinds import PartlyRefundedError
 
 UNKNOWN_PAYER_ID = 0
 """Stands for a party id where credits are grouped by payer and the payer is not in the directory."""
@@ -53,37 +54,6 @@ class PaymentCredit(NamedTuple):
         It does unless it is kept for a later season or is to be refunded.
         """
         return not self.is_reserved or (self.reserved_year is not None and self.reserved_year <= year)
-
-
-def is_booked(on: date = LATEST) -> ColumnElement[bool]:
-    """Build the SQL condition that a transaction counts on a date."""
-    return Transaction.booked_on <= on
-
-
-def is_held() -> ColumnElement[bool]:
-    """Build the SQL condition that a transaction is a cheque kept for later, which does not count yet."""
-    return Transaction.booked_on.is_(None) & Transaction.cancelled_on.is_(None)
-
-
-def was_held(on: date) -> ColumnElement[bool]:
-    """Build the SQL condition that a transaction is a cheque handed in by a date, and deposited only later."""
-    is_later = is_held() | (Transaction.booked_on > on)
-    return is_later & (Transaction.method == PaymentMethod.CHEQUE) & (Transaction.paid_on <= on)
-
-
-def original_payment_id() -> ColumnElement[int]:
-    """Build the SQL column for the id of the payment that a transaction follows, or else its own id."""
-    return func.coalesce(Transaction.payment_id, Transaction.id)
-
-
-def is_of_payments(payment_ids: Collection[int] | Select[Any]) -> ColumnElement[bool]:
-    """Build the SQL condition that a transaction is one of these payments, or follows one."""
-    return Transaction.id.in_(payment_ids) | Transaction.payment_id.in_(payment_ids)
-
-
-def select_splits(*columns: Any) -> Select[Any]:
-    """Build a SELECT over the splits, each joined with its transaction."""
-    return select(*columns).select_from(Split).join(Transaction, Transaction.id == Split.transaction_id)
 
 
 def load_allocations(session: Session, *conditions: ColumnElement[bool]) -> list[Allocation]:

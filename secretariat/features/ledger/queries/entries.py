@@ -28,7 +28,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.queries.conditions import select_splits
 from secretariat.features.ledger.rules.entries import (
     FIGURE_TARGETS,
     AmountChange,

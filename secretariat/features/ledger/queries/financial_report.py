@@ -33,7 +33,10 @@ def load_book_years(session: Session, today: date) -> list[FinancialYear]:
 def load_financial_report(
     session: Session, key: int, today: date, basis: AccountingBasis | None = None
 ) -> FinancialReport:
-    """Load the report of a financial year, by default on that year's basis."""
+    """Load the report of the financial year whose key is ``key``, by default on that year's basis.
+
+    The running year stops today.
+    """
     years = load_financial_years(session)
     year = years.get(key)
     previous_year = years.find_previous(year)
@@ -48,8 +51,8 @@ def load_financial_report(
 
     entries = load_entries(session, basis, period.last_on)
     previous_entries = entries if previous_basis is basis else load_entries(session, previous_basis, period.day_before)
-    current = _sum_by_target(entries, period)
-    previous = _sum_by_target(previous_entries, previous_period)
+    in_year = _sum_by_target(entries, period)
+    in_previous_year = _sum_by_target(previous_entries, previous_period)
     until_end = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
     until_start = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
 
@@ -77,14 +80,14 @@ def load_financial_report(
                 key=row.key,
                 kind=row.kind,
                 is_hidden=row.is_hidden,
-                amount=_get_category_total(current, row),
-                previous=_get_category_total(previous, row),
+                amount=_get_category_total(in_year, row),
+                previous=_get_category_total(in_previous_year, row),
                 budget=budgets.get((row.id, year.key)),
                 next_budget=budgets.get((row.id, next_year.key)),
             )
             for row in load_category_rows(session)
         ),
-        accounts=_load_account_figures(session, period, current),
+        accounts=_load_account_figures(session, period, in_year),
         owed=sum((balance for balance in unsettled if balance > 0), ZERO),
         held_cheques=sum((min(row.held, row.balance) for row in receivables if row.balance > 0), ZERO),
         to_pay=sum((-balance for balance in unsettled if balance < 0), ZERO),

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits, was_held
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits, was_held
 from secretariat.features.ledger.rules.kinds import LATEST, AdjustmentKind
 
 

@@ -18,6 +18,8 @@ from secretariat.features.ledger.rules.kinds import LATEST, CategoryKind, Receiv
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import PartyKind
 
+_ANY_YEAR = 2000  # the seasons start in the same month every year
+
 
 def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[ReceivableRow, ...]:
     """Load the receivables that match a filter, earliest due date first."""
@@ -37,7 +39,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
     elif chosen.side is CategoryKind.EXPENSE:
         query = query.where(balances.balance < 0, balances.amount < 0)
 
-    first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
+    first_month = load_year_starting_in(session, _ANY_YEAR).starts_on.month
     categories = {category.id: category.name for category in load_category_rows(session)}
     return tuple(
         ReceivableRow(
