@@ -18,7 +18,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.db.backup import BACKUP_TIME_FORMAT
 from secretariat.db.engines import SUFFIX
 from secretariat.db.journal_actions import PROTECTED_MESSAGE, JournalAction
-from secretariat.db.kept_versions import MissingActionsReport
+from secretariat.db.missing_actions import MissingActionsReport
 from secretariat.db.typed_values import TypedValue
 
 

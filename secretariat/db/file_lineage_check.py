@@ -58,7 +58,8 @@ def get_file_signature(file: Path | str) -> tuple[int, ...]:
 
 
 @lru_cache(1)  # called six times per backup, and each new connection parses the whole schema
-def _read_identity_cached(file: Path, *_states: tuple[int, ...]) -> str:
+def _read_identity_cached(file: Path, *_signatures: tuple[int, ...]) -> str:
+    """Read a file's identity. The signatures only key the cache, so that a changed file is read again."""
     with raw_connection(file) as connection:
         return hash_first_entry(connection.execute(_FIRST_ENTRY).fetchone())
 

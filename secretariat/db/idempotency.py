@@ -10,12 +10,14 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, NamedTuple, TypeVar, cast
 from uuid import uuid4
 
 from secretariat.core.errors import InfrastructureError
 
 S = TypeVar("S")
+
+_current: ContextVar[RetryableOperation | None] = ContextVar("operation", default=None)
 
 
 class StepAlreadyDoneError(BaseException):
@@ -24,6 +26,13 @@ class StepAlreadyDoneError(BaseException):
     def __init__(self, result: Any) -> None:
         super().__init__()
         self.result = result
+
+
+class _CallResult(NamedTuple):
+    """Hold what a service call returned, and the last step that it made."""
+
+    value: Any
+    last_step: int
 
 
 class RetryableOperation:
@@ -37,7 +46,7 @@ class RetryableOperation:
         self.number = number or uuid4().hex
         self.device = device
         self._step = 0
-        self._results: dict[int, tuple[Any, int]] = {}  # step -> (result, last step of the same call)
+        self._results: dict[int, _CallResult] = {}  # by step
         self._uncertain_steps: dict[int, InfrastructureError] = {}
         self._call_depth = 0
 
@@ -59,8 +68,9 @@ class RetryableOperation:
 
         if step in self._results and (step not in self._uncertain_steps or is_journaled(number)):
             self._uncertain_steps.pop(step, None)
-            result, self._step = self._results[step]
-            raise StepAlreadyDoneError(result)
+            earlier = self._results[step]
+            self._step = earlier.last_step
+            raise StepAlreadyDoneError(earlier.value)
 
         self._results.pop(step, None)
         self._uncertain_steps.pop(step, None)
@@ -93,14 +103,11 @@ class RetryableOperation:
 
         # A retry skips all the steps of this call at once, and returns the same result.
         steps = range(first, self._step + 1)
-        self._results |= dict.fromkeys(steps, (result, self._step))
+        self._results |= dict.fromkeys(steps, _CallResult(result, last_step=self._step))
         for step in steps:
             if step in self._uncertain_steps:
                 raise self._uncertain_steps[step]
         return result
-
-
-_current: ContextVar[RetryableOperation | None] = ContextVar("operation", default=None)
 
 
 def get_current_operation() -> RetryableOperation:

@@ -28,6 +28,7 @@ RESTORED_MESSAGE = N_("Backup restored")
 REENTERED_MESSAGE = N_("Missing actions entered again")  # its value « entries » lists their hashed keys
 FULLY_SENT_MESSAGE = N_("“{title}” has been sent in full")
 
+_NO_LIMIT = -1  # as in SQLite's ``LIMIT``
 _ENTRIES = "SELECT id, at, seat, actor, kind, message, message_values FROM journal_entry ORDER BY id DESC"
 _CHANGES = "SELECT table_name, first_id, last_id, operation, after FROM journal_change WHERE entry_id = ?"
 _SENT_MAIL = (
@@ -124,11 +125,12 @@ def list_legally_numbered_tables() -> set[str]:
 
 
 def read_action_values(
-    connection: sqlite3.Connection, *, until: Callable[[JournalEntryKey], bool], max_records: int = -1
+    connection: sqlite3.Connection, *, until: Callable[[JournalEntryKey], bool], max_records: int = _NO_LIMIT
 ) -> list[list[Any]]:
     """Return the entries after the latest one that ``until`` accepts, oldest first, as values that JSON can hold.
 
-    A negative ``max_records`` sets no limit on the records of an entry, as in SQLite's ``LIMIT``.
+    Each is the entry's id, time, workstation, actor, kind, message and message values, then the list of its records.
+    Reading an entry's records stops once ``max_records`` are found.
     """
     entries = []
     cursor = connection.execute(_ENTRIES)
@@ -150,19 +152,24 @@ def _read_entry_records(connection: sqlite3.Connection, entry_id: int, limit: in
     records: list[RecordDetail] = []
     models = _list_detailed_models()
     for table, first_id, last_id, operation, after in connection.execute(_CHANGES, (entry_id,)).fetchall():
-        if 0 <= limit <= len(records):
+        if limit != _NO_LIMIT and len(records) >= limit:
             break
-        if table in models and (operation != "update" or "number" in unpack_row_values(after)):
+        if table not in models:
+            continue
+        # An update counts only if it gave the record its number.
+        if operation != "update" or "number" in unpack_row_values(after):
             records += _read_records(connection, table, "t.id BETWEEN ? AND ? LIMIT ?", (first_id, last_id, limit))
     return [record for record in dict.fromkeys(records) if record.number or record.cents]
 
 
 def count_sent_mail(connection: sqlite3.Connection, entry_id: int) -> tuple[int, int]:
     """Count the e-mails and the letters that an entry queued and that have left."""
-    counts = {}
+    by_is_email = {}
     with suppress(sqlite3.Error):  # an older schema lacks the outbox
-        counts = dict(connection.execute(_SENT_MAIL, (entry_id,)).fetchall())
-    return counts.get(True, 0), counts.get(False, 0)
+        by_is_email = dict(connection.execute(_SENT_MAIL, (entry_id,)).fetchall())
+    emails = by_is_email.get(True, 0)
+    letters = by_is_email.get(False, 0)
+    return emails, letters
 
 
 def find_same_number(connection: sqlite3.Connection, record: RecordDetail) -> list[RecordDetail]:

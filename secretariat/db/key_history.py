@@ -23,24 +23,31 @@ from secretariat.db.file_lineage_check import hash_path, read_association_identi
 from secretariat.db.raw_sqlite import raw_connection
 
 FORMER_KEY = "former_key"  # among the values of the journal entry that records a change of key
+_PLAIN = b""  # stands in a history for the identifier of a file that had no key
 _KEY_CHANGES = (
     f"""SELECT message_values FROM journal_entry WHERE message_values LIKE '{{"{FORMER_KEY}":%' ORDER BY id"""
 )
 
 
 def read_expected_identifier(file: Path) -> bytes:
-    """Return the identifier of the key that a file last had on this computer; empty if it was plain."""
-    history = _read_history(file)
-    if history and history[-1]:
-        return history[-1]
-    return read_encrypted_header(file) or b""
+    """Return the identifier of the key that a file last had on this computer, else its own; empty if it is plain."""
+    last = _get_last_identifier(_read_history(file))
+    return last if last != _PLAIN else _read_identifier(file)
+
+
+def _get_last_identifier(history: list[bytes]) -> bytes:
+    return history[-1] if history else _PLAIN
+
+
+def _read_identifier(file: Path) -> bytes:
+    return read_encrypted_header(file) or _PLAIN
 
 
 def remember_file_key(file: Path) -> None:
     """Record the present key of a file, or that it has none, as the one to expect."""
     history = _read_history(file)
-    identifier = read_encrypted_header(file) or b""
-    if identifier == (history[-1] if history else b""):
+    identifier = _read_identifier(file)
+    if identifier == _get_last_identifier(history):
         return
     # A full disk must not prevent reading; the next opening tries again.
     with suppress_and_log("the key history was not saved", InfrastructureError):
@@ -55,7 +62,7 @@ def weakens_protection(copy: Path, file: Path) -> bool:
     Any other key is a new one, which only opens once the user has typed its sheet.
     """
     expected = read_expected_identifier(file)
-    if not expected:
+    if expected == _PLAIN:
         return False
 
     header = read_encrypted_header(copy)
@@ -70,7 +77,7 @@ def weakens_protection(copy: Path, file: Path) -> bool:
         refused += _list_earlier_identifiers(connection, expected)
         if key_storage.opens_key(find_key(expected), header):
             return True
-    return any(matches_identifier(header, identifier) for identifier in refused if identifier)
+    return any(matches_identifier(header, identifier) for identifier in refused if identifier != _PLAIN)
 
 
 def _list_earlier_identifiers(connection: sqlite3.Connection, current: bytes) -> list[bytes]:

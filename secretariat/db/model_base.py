@@ -57,8 +57,8 @@ class Record(Base):
     An untranslated ``__label__`` names the rows that users should check on paper after a repair lost some.
     Subclasses may share a table that has a ``kind`` column: each class gives its value as ``__identity__``.
 
-    A change needs the permission of the model's feature, unless ``__permission__`` or, for an update,
-    a column's ``needs`` gives another. An action that changes a row may also change rows of the models in its
+    A change needs the permission of the model's feature, unless ``__permission__`` or, for an update, a column's
+    ``build_permission_info`` gives another. An action that changes a row may also change rows of the models in its
     ``__side_effects__``, whatever they need; ``__caused_by__`` says the same from the other side (decision 074).
     """
 
@@ -105,7 +105,7 @@ class Record(Base):
 
     @classmethod
     def get_column_permission(cls, name: str) -> Permission | None:
-        """Return the permission that a column ``needs``, if it declares one."""
+        """Return the permission that an update of a column needs, if the column declares one."""
         column = cls.__table__.columns.get(name)
         return None if column is None else column.info.get("permission")
 

@@ -56,6 +56,7 @@ def connect_to_file(
 
 
 def is_encrypted(connection: sqlite3.Connection) -> bool:
+    """Return whether a connection is SQLCipher's, which only imitates the class of ``sqlite3``."""
     return not isinstance(connection, sqlite3.Connection)
 
 
@@ -90,7 +91,7 @@ def raw_connection(file: Path, *, mode: str = "ro") -> Iterator[sqlite3.Connecti
 
 
 def _deny_triggers_and_views(_action: int, *details: str | None) -> int:
-    trigger_or_view = details[-1]
+    *_names, trigger_or_view = details
     return sqlite3.SQLITE_OK if trigger_or_view is None else sqlite3.SQLITE_DENY
 
 

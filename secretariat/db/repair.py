@@ -36,6 +36,7 @@ _UNVERSIONED_TABLES = frozenset({journal_entry.name, counter.name, "alembic_vers
 _LAST_ID = 1 << 62
 _MAX_REFERENCE_DEPTH = 50
 _BATCH_SIZE = 64
+_UNCOUNTED = 0  # the loss of a table that may lack rows, in unknown number
 
 Row = tuple[object, ...]  # starts with the rowid
 Gap = tuple[int, int]  # first and last id of an unreadable range
@@ -78,7 +79,8 @@ def can_be_repaired(file: Path) -> bool:
 def repair_file(file: Path, *, now: datetime) -> RepairResult:
     """Replace a damaged database with all that can be recovered, keeping the damaged file beside it.
 
-    Raises ``WrongFileError`` if nothing is readable and there is no backup.
+    Raises ``WrongFileError`` if the file is not an association's, or if nothing is readable and there is no backup;
+    ``InfrastructureError`` if it is open elsewhere or cannot be written; and ``KeyRequiredError``.
     """
     check_no_other_writer(file)
     with contextlib.suppress(DamagedFileError):
@@ -185,8 +187,12 @@ def _list_columns(connection: sqlite3.Connection, table: str) -> list[str]:
     return [name for _index, name, *_details in connection.execute(f'PRAGMA table_info("{table}")')]
 
 
+def _quote_columns(columns: list[str]) -> str:
+    return ", ".join(f'"{column}"' for column in columns)
+
+
 def _quote_with_rowid(columns: list[str]) -> str:
-    return ", ".join(f'"{column}"' for column in ("rowid", *columns))
+    return _quote_columns(["rowid", *columns])
 
 
 def _get_rowid(row: Row) -> int:
@@ -233,7 +239,7 @@ class _Salvager:
             self.read = 0
             self.copied = sum(counts)
             self.unsure = 0
-            self.lost = Counter(dict.fromkeys(_list_tables(connection), 0))
+            self.lost = Counter(dict.fromkeys(_list_tables(connection), _UNCOUNTED))
 
     def _salvage_all(self, old: _DamagedFile) -> None:
         with suppress_and_log("the id counters were not salvaged", sqlite3.DatabaseError), old.read() as connection:
@@ -299,7 +305,7 @@ class _Salvager:
             self._count_lost(table, end - max(first, 1) + 1 - restored)  # ids start at 1
             is_last_id_known = table in self._last_ids or (bool(self._last_ids) and self._has_sequence(table))
             if not is_last_id_known:
-                self.lost.setdefault(table, 0)  # the loss cannot be counted
+                self.lost.setdefault(table, _UNCOUNTED)
 
     def _has_sequence(self, table: str) -> bool:
         """Return whether SQLite records the last id of a table once it has had a row."""
@@ -320,15 +326,20 @@ class _Salvager:
     def _compare_with_backup(self, backup: sqlite3.Connection, table: str, *, may_correct: bool) -> None:
         """Restore from the backup the rows that differ from it although their version is unchanged."""
         columns = _list_columns(self._new, table)
-        version = columns.index("version") + 1 if "version" in columns else None  # its index, after the rowid
+        version_index = columns.index("version") + 1 if "version" in columns else None  # a row starts with its rowid
         query = f'SELECT {_quote_with_rowid(columns)} FROM "{table}" WHERE rowid = ?'
 
         for row in _read_id_range(backup, table, columns, 0, _LAST_ID):
             rowid = _get_rowid(row)
-            current = self._new.execute(query, (rowid,)).fetchone()
-            if current == row:
+            salvaged = self._new.execute(query, (rowid,)).fetchone()
+            if salvaged == row:
                 self._confirmed += 1
-            elif may_correct and current is not None and (version is None or current[version] == row[version]):
+                continue
+            if not may_correct or salvaged is None:
+                continue
+
+            is_same_version = version_index is None or salvaged[version_index] == row[version_index]
+            if is_same_version:
                 self._delete_row(table, rowid)
                 inserted = self._insert_row(table, columns, row)
                 self.read -= 1
@@ -366,11 +377,14 @@ class _Salvager:
                 else:
                     self._count_lost(table, self._delete_row(table, rowid))
 
-    def _read_foreign_key(self, table: str, rowid: int, key_id: int) -> Any:
+    def _read_foreign_key(self, table: str, rowid: int, key_id: int) -> tuple[int] | None:
         """Return the value of a row's foreign key as a one-column row, or None if the row was deleted."""
         keys = self._new.execute(f'PRAGMA foreign_key_list("{table}")').fetchall()
         column = next(column for listed_id, _rank, _parent, column, *_rest in keys if listed_id == key_id)
-        return self._new.execute(f'SELECT "{column}" FROM "{table}" WHERE rowid = ?', (rowid,)).fetchone()
+        row: tuple[int] | None = self._new.execute(
+            f'SELECT "{column}" FROM "{table}" WHERE rowid = ?', (rowid,)
+        ).fetchone()
+        return row
 
 
 def _is_ancestor(backup: sqlite3.Connection, new: sqlite3.Connection) -> bool:
@@ -426,10 +440,9 @@ def _can_read(old: _DamagedFile, table: str, first: int) -> bool:
 
 
 def _read_id_range(backup: sqlite3.Connection, table: str, columns: list[str], first: int, last: int) -> list[Row]:
-    names = ", ".join(f'"{column}"' for column in columns)
     try:
         return backup.execute(
-            f'SELECT rowid, {names} FROM "{table}" WHERE rowid BETWEEN ? AND ?', (first, last)
+            f'SELECT rowid, {_quote_columns(columns)} FROM "{table}" WHERE rowid BETWEEN ? AND ?', (first, last)
         ).fetchall()
     except sqlite3.DatabaseError:  # the backup has an older schema
         return []

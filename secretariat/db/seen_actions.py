@@ -45,8 +45,8 @@ from secretariat.db.kept_versions import (
     keep_version,
     list_conflicted_copies,
     read_acknowledged,
-    read_lacking_actions,
 )
+from secretariat.db.missing_actions import read_lacking_actions
 from secretariat.db.private_copy import make_private_copy
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.replaced_file_detection import get_former_wal

@@ -52,16 +52,15 @@ from secretariat.db.file_lineage_check import (
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.kept_versions import (
     acknowledge_entries,
-    are_entered_again,
     find_version_file,
     find_versions_folder,
     is_entry_kept,
     is_named_as_conflict,
     keep_version,
     list_conflicted_copies,
-    read_lacking_actions,
 )
 from secretariat.db.key_history import read_expected_identifier, remember_file_key, weakens_protection
+from secretariat.db.missing_actions import are_entered_again, read_lacking_actions
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import drop_backed_up_actions, rewrite_action_details
 from secretariat.db.verified_copy import copy_database, is_intact, move_database_into_place

@@ -23,7 +23,8 @@ from secretariat.db.backup import list_backups, make_backup
 from secretariat.db.earlier_copies import find_original_database
 from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.file_encryption import change_file_key
-from secretariat.db.kept_versions import acknowledge_reports, list_version_files
+from secretariat.db.kept_versions import list_version_files
+from secretariat.db.missing_actions import acknowledge_reports
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.shared_folder import get_notes_folder, start_sharing
 from secretariat.db.verified_copy import copy_database_under_key

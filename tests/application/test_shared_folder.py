@@ -25,7 +25,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.file_encryption import change_file_key
-from secretariat.db.kept_versions import list_missing_actions
+from secretariat.db.missing_actions import list_missing_actions
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.repair import repair_file
 from secretariat.db.shared_folder import (

@@ -41,7 +41,8 @@ from secretariat.core.tempfiles import remove_stale_temp_files
 from secretariat.db.checksum import invalidate_checksum, write_checksum
 from secretariat.db.engines import create_database_file, create_sqlite_engine
 from secretariat.db.file_encryption import change_file_key
-from secretariat.db.kept_versions import acknowledge_reports, list_missing_actions, list_version_files
+from secretariat.db.kept_versions import list_version_files
+from secretariat.db.missing_actions import acknowledge_reports, list_missing_actions
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.shared_folder import SharedFolder, find_link, start_sharing

@@ -14,7 +14,7 @@ from secretariat.core.encryption import EncryptionKey
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.db.journal_actions import JournalAction
-from secretariat.db.kept_versions import MissingActionsReport
+from secretariat.db.missing_actions import MissingActionsReport
 from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
@@ -32,7 +32,7 @@ from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, op
 from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog, open_payment_edit_dialog
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
-from secretariat.features.events.ui.detail_panel import open_attendance, open_badges, open_half_days
+from secretariat.features.events.ui.event_dialogs import open_attendance, open_badges, open_half_days
 from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog

@@ -10,7 +10,7 @@ from PySide6.QtCore import QUrl
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QLabel
 
-from secretariat.db.kept_versions import list_other_versions
+from secretariat.db.missing_actions import list_other_versions
 from secretariat.db.writer_note import get_note_file
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.missing_actions import MissingActionsBanner

@@ -12,7 +12,7 @@ from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 if TYPE_CHECKING:
-    from secretariat.db.kept_versions import MissingActionsReport
+    from secretariat.db.missing_actions import MissingActionsReport
 
 
 class MissingActionsBanner(ResultStrip):

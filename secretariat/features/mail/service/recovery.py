@@ -21,8 +21,8 @@ from secretariat.db.engines import create_sqlite_engine
 from secretariat.db.file_checks import check_database_file
 from secretariat.db.file_lineage_check import hash_name
 from secretariat.db.journal_actions import JournalAction
-from secretariat.db.kept_versions import read_lacking_actions
 from secretariat.db.migrate import list_revisions, migrate, read_current_revision
+from secretariat.db.missing_actions import read_lacking_actions
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.verified_copy import copy_database

@@ -16,7 +16,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
 from secretariat.db.backup import Backup
 from secretariat.db.engines import get_database_name
-from secretariat.db.kept_versions import MissingActionsReport, list_other_versions
+from secretariat.db.missing_actions import MissingActionsReport, list_other_versions
 from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
