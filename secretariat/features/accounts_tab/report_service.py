@@ -19,10 +19,10 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.closing.queries.closing_checks import find_balance_issues
 from secretariat.features.closing.rows import ClosingIssue
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
+from secretariat.features.ledger.report_printing import render_financial_report
 from secretariat.features.ledger.report_text import format_report_title
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.periods import AccountingPeriod, choose_default_year
-from secretariat.features.ledger.service import render_financial_report
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.models.meetings import MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject

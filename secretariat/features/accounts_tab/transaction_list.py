@@ -46,6 +46,7 @@ from secretariat.features.ledger.queries.accounts import (
 )
 from secretariat.features.ledger.queries.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.recording import record_typed_transaction
 from secretariat.features.ledger.rows.book import (
     ReceivableFilter,
     TransactionFilter,
@@ -54,7 +55,7 @@ from secretariat.features.ledger.rules.kinds import (
     ZERO,
 )
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.ledger.service import LedgerService, record_typed_transaction
+from secretariat.features.ledger.service import LedgerService
 from secretariat.features.members.queries.membership_cards import load_card_contacts
 
 

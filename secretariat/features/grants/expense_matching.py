@@ -25,8 +25,8 @@ from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import FinanceCategory, MemoTransaction, Transaction
 from secretariat.features.ledger.mutations import replace_splits
 from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.recording import record_transaction
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
-from secretariat.features.ledger.service import record_transaction
 
 _SAME_EXPENSE_DAYS = 45  # between the date of a bill and its payment
 _CLASS_LENGTH = len("60")

@@ -18,8 +18,8 @@ from secretariat.features.ledger.duplicates import check_not_duplicate_payment
 from secretariat.features.ledger.models import GrantReceivable, Split, Transaction
 from secretariat.features.ledger.mutations import replace_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.recording import record_transaction
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.ledger.service import record_transaction
 
 
 def record_grant_payment(

@@ -89,7 +89,7 @@ from secretariat.features.grants.rules import (
 from secretariat.features.grants.text import draft_grant_narrative
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import delete_transaction
-from secretariat.features.ledger.service import withdraw_transaction
+from secretariat.features.ledger.recording import withdraw_transaction
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.reports.printing import render_frozen_report
 

@@ -14,10 +14,10 @@ from secretariat.demo.context import DemoContext
 from secretariat.features.ledger import FEATURE
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import Budget
+from secretariat.features.ledger.recording import record_transaction
 from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
-from secretariat.features.ledger.service import record_transaction
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:

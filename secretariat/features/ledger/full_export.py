@@ -15,8 +15,8 @@ from secretariat.features.ledger.queries.accounts import load_account_rows
 from secretariat.features.ledger.queries.financial_report import load_financial_report
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.report_documents import write_financial_report_workbook
+from secretariat.features.ledger.report_printing import render_financial_report
 from secretariat.features.ledger.rows.book import TransactionFilter
-from secretariat.features.ledger.service import render_financial_report
 
 
 def load_exported_years(archive: ExportArchive) -> list[FinancialYear]:

@@ -14,7 +14,8 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.dues.commands import CancelPayment, EditPayment
 from secretariat.features.dues.service.payment_checks import PaymentCancelledError
-from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod
+from secretariat.features.ledger.rules.errors import PartlyRefundedError
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, MARCH, MAY, moves, prepare_overpayment, refund

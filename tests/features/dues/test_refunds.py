@@ -22,7 +22,8 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.documents.letter_blocks import build_payments_table
-from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.errors import PartlyRefundedError
+from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, prepare_overpayment, refund

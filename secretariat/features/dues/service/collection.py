@@ -47,6 +47,7 @@ from secretariat.features.ledger.corrections import (
     load_amount_date,
     load_first_changeable_date,
 )
+from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
     Receivable,
@@ -54,7 +55,6 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
-from secretariat.features.ledger.service import check_field_amount
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Note
 

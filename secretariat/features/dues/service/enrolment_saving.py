@@ -21,9 +21,9 @@ from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quo
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
 from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.reversals import refund_credit
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.ledger.service import check_field_amount
 from secretariat.features.members.models import Category, Party
 from secretariat.features.members.mutations.dues_options import check_discount
 from secretariat.features.members.queries.dues_options import load_discounts

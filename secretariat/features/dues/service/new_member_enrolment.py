@@ -20,7 +20,7 @@ from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
 from secretariat.features.dues.service.enrolment_saving import set_enrolment_amount
 from secretariat.features.dues.service.record_following import follow_record_changes
-from secretariat.features.ledger.service import check_field_amount
+from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.members.models import Membership
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.rules.members import State

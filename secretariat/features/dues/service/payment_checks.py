@@ -24,15 +24,13 @@ from secretariat.features.dues.rules.settlement import (
 from secretariat.features.dues.service.payer_debts import load_payer_dues
 from secretariat.features.dues.service.payment_drafts import build_payment_values
 from secretariat.features.ledger.duplicates import check_not_duplicate_payment, get_payer_name
+from secretariat.features.ledger.field_checks import RETENTION_YEARS
 from secretariat.features.ledger.models import (
     DepositSlip,
     Payment,
 )
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
-)
-from secretariat.features.ledger.service import (
-    RETENTION_YEARS,
 )
 
 

@@ -56,10 +56,7 @@ from secretariat.features.ledger.mutations import (
 from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.queries.conditions import is_held, select_splits
 from secretariat.features.ledger.receiving import receive_money
-from secretariat.features.ledger.service import (
-    record_typed_transaction,
-    set_receipt,
-)
+from secretariat.features.ledger.recording import record_typed_transaction, set_receipt
 from secretariat.features.members.models import Party
 
 PAYMENTS_COUNTER = "dues.cancel_payments"

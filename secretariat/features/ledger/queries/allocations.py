@@ -17,7 +17,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, original_payment_id, select_splits
-from secretariat.features.ledger.rules.kinds import PartlyRefundedError
+from secretariat.features.ledger.rules.errors import PartlyRefundedError
 
 UNKNOWN_PAYER_ID = 0
 """Stands for a party id where credits are grouped by payer and the payer is not in the directory."""

@@ -34,12 +34,11 @@ from secretariat.features.ledger.rules.entries import (
     AmountChange,
     BookedSplit,
     BookEntry,
-    EntrySettings,
     InvoiceIssue,
     ReceivableHistory,
     TargetKind,
-    build_entries,
 )
+from secretariat.features.ledger.rules.entry_derivation import EntrySettings, build_entries
 from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,

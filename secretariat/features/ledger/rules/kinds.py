@@ -1,4 +1,4 @@
-"""Define the closed lists of the book, and its errors."""
+"""Define the closed lists of the book."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import enum
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices
 
 ZERO = Decimal("0.00")
@@ -139,7 +138,3 @@ class AdjustmentKind(enum.StrEnum):
     REDUCTION = "reduction"
     VAT = "vat"
     SETTLED = "settled"  # paid before the member was imported, so in none of these accounts
-
-
-class PartlyRefundedError(UserError):
-    """Raised when a payment cannot be changed or cancelled because part of it was refunded."""
