@@ -11,15 +11,10 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, Statutes
-from secretariat.features.committees.commands import (
-    SaveMandate,
-)
+from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries.composition import load_committee_statutes
-from secretariat.features.committees.queries.mandates import (
-    find_overlapping_mandate,
-    load_committee_mandates,
-)
+from secretariat.features.committees.queries.mandates import find_overlapping_mandate, load_committee_mandates
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     CommitteeKind,

@@ -10,12 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.features.association.rules import Statutes
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.rows import (
-    CommitteeRow,
-    CommitteeWarning,
-    CommitteeWarningKind,
-    MandateRow,
-)
+from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning, CommitteeWarningKind, MandateRow
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateOrigin, SignaturePower
 from secretariat.features.committees.terms import count_successive_mandates, select_in_office
 from secretariat.features.members.rows import CompanyGroup

@@ -8,12 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
-from secretariat.db.personal_data import (
-    PersonalDataSpec,
-    erased_column,
-    kept_column,
-    ownerless_tables,
-)
+from secretariat.db.personal_data import PersonalDataSpec, erased_column, kept_column, ownerless_tables
 from secretariat.features.committees import FEATURE
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.members.models import FOLLOWS_MERGE

@@ -9,18 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import (
-    CommitteesRoute,
-)
+from secretariat.core.routes import CommitteesRoute
 from secretariat.features.committees import FEATURE
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import JOINABLE_KINDS
-from secretariat.hookspecs.search import (
-    SEARCH_SOURCES,
-    SearchEntry,
-    SearchEntrySource,
-    SearchGroup,
-)
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntrySource, SearchGroup
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=25)

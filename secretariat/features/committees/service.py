@@ -58,12 +58,7 @@ from secretariat.features.committees.queries.officer_proposals import propose_of
 from secretariat.features.committees.queries.person_choices import load_person_choices
 from secretariat.features.committees.queries.signatories import load_former_signatories, load_signatories_on
 from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
-from secretariat.features.committees.rules import (
-    GOVERNING_KINDS,
-    JOINABLE_KINDS,
-    MandateOrigin,
-    compute_planned_end,
-)
+from secretariat.features.committees.rules import GOVERNING_KINDS, JOINABLE_KINDS, MandateOrigin, compute_planned_end
 from secretariat.features.members.models import Party
 
 

@@ -16,11 +16,7 @@ from secretariat.features.grants.queries.grants import load_grant_deadlines
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
-from secretariat.hookspecs.dashboard import (
-    TODO_ITEMS,
-    TodoItem,
-    Urgency,
-)
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 _URGENT_DAYS = 7
 

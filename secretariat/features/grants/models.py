@@ -10,11 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import Record
-from secretariat.db.personal_data import (
-    LegalRetention,
-    PersonalDataSpec,
-    ownerless_tables,
-)
+from secretariat.db.personal_data import LegalRetention, PersonalDataSpec, ownerless_tables
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.rules import GAP_PERCENT, AidType, GrantDocumentKind, GrantStepKind
 from secretariat.hookspecs.people import PERSONAL_DATA

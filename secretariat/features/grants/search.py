@@ -8,17 +8,11 @@ from datetime import date, datetime
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import (
-    join_details,
-)
+from secretariat.core.locale_formatting import join_details
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.hookspecs.search import (
-    SEARCH_SOURCES,
-    SearchEntry,
-    build_work_entry,
-)
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, build_work_entry
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=65)

@@ -10,12 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import ANNOUNCED, Record
-from secretariat.db.personal_data import (
-    PersonalDataSpec,
-    kept_column,
-    ownerless_tables,
-    pseudonym_column,
-)
+from secretariat.db.personal_data import PersonalDataSpec, kept_column, ownerless_tables, pseudonym_column
 from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStopReason

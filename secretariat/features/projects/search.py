@@ -9,21 +9,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import (
-    join_details,
-)
-from secretariat.features.members.models import (
-    Party,
-)
+from secretariat.core.locale_formatting import join_details
+from secretariat.features.members.models import Party
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import Examination, Project
 from secretariat.features.projects.routes import ProjectRoute
-from secretariat.hookspecs.search import (
-    RESOLUTION_OUTCOMES,
-    SEARCH_SOURCES,
-    SearchEntry,
-    build_work_entry,
-)
+from secretariat.hookspecs.search import RESOLUTION_OUTCOMES, SEARCH_SOURCES, SearchEntry, build_work_entry
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=60)

@@ -4,9 +4,7 @@ from sqlalchemy.orm import Mapped
 
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Record
-from secretariat.db.personal_data import (
-    PersonalDataSpec,
-)
+from secretariat.db.personal_data import PersonalDataSpec
 from secretariat.features.related_members import FEATURE
 from secretariat.hookspecs.people import PERSONAL_DATA
 

@@ -8,10 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Identifier, UtcDateTime
 from secretariat.db.model_base import Record
-from secretariat.db.personal_data import (
-    PersonalDataSpec,
-    ownerless_tables,
-)
+from secretariat.db.personal_data import PersonalDataSpec, ownerless_tables
 from secretariat.features.reports import FEATURE
 from secretariat.features.reports.rules import ReportCard
 from secretariat.hookspecs.people import PERSONAL_DATA

@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import N_, ngettext
-from secretariat.db.personal_data import (
-    PersonalDataSpec,
-    kept_column,
-)
+from secretariat.db.personal_data import PersonalDataSpec, kept_column
 from secretariat.features.volunteering import FEATURE
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
 from secretariat.hookspecs.people import PERSONAL_DATA, RowCounter

@@ -9,18 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import (
-    CommitteeRoute,
-)
+from secretariat.core.routes import CommitteeRoute
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.volunteering import FEATURE
-from secretariat.hookspecs.search import (
-    SEARCH_SOURCES,
-    SearchEntry,
-    SearchEntrySource,
-    SearchGroup,
-)
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntrySource, SearchGroup
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=30)

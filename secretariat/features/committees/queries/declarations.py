@@ -13,9 +13,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.committees.models import Declaration
 from secretariat.features.committees.queries.officers import load_officer_change_dates, load_officers_change
 from secretariat.features.committees.rows import DeclarationRow, OfficerRow, OfficersDiff
-from secretariat.features.committees.rules import (
-    compute_declaration_deadline,
-)
+from secretariat.features.committees.rules import compute_declaration_deadline
 
 
 def find_previous_declared_day(session: Session, day: date) -> date:

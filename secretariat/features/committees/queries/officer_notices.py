@@ -9,12 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.committees.queries.officers import load_officer_mandates, select_held
-from secretariat.features.committees.rules import (
-    PRESIDENCY,
-    CommitteeKind,
-    MandateFunction,
-    list_held_offices,
-)
+from secretariat.features.committees.rules import PRESIDENCY, CommitteeKind, MandateFunction, list_held_offices
 
 
 def build_remaining_bureau_notices(session: Session, day: date) -> list[str]:

@@ -9,10 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.committees.queries.mandates import get_office_rank
-from secretariat.features.committees.rules import (
-    MandateFunction,
-    guess_office,
-)
+from secretariat.features.committees.rules import MandateFunction, guess_office
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules.members import PartyKind, State
 

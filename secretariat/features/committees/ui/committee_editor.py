@@ -11,11 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rows import CommitteeRow
-from secretariat.features.committees.rules import (
-    JOINABLE_KINDS,
-    JOINING_LABELS,
-    CommitteeKind,
-)
+from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, CommitteeKind
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button
 from secretariat.ui.widgets.form_panel import FormPanel

@@ -41,12 +41,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import (
-    CardPanel,
-    EmptyState,
-    Panel,
-    ScrollColumn,
-)
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _MAX_NAMES = 8

@@ -14,13 +14,8 @@ from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route
 from secretariat.features.committees.commands import RecordDeclaration
-from secretariat.features.committees.rows import (
-    DeclarationRow,
-    MandateRow,
-)
-from secretariat.features.committees.rules import (
-    CommitteeKind,
-)
+from secretariat.features.committees.rows import DeclarationRow, MandateRow
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.overview import CommitteeOverviewData, CommitteeOverviewPage, list_shown_seats
 from secretariat.features.committees.ui.shared.mandate_columns import build_mandate_columns
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage

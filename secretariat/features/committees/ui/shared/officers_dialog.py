@@ -21,10 +21,7 @@ from secretariat.features.committees.rules import (
     MandateFunction,
     format_mandate_title,
 )
-from secretariat.features.committees.ui.shared.person_choices import (
-    announce_new_person,
-    build_person_picker,
-)
+from secretariat.features.committees.ui.shared.person_choices import announce_new_person, build_person_picker
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
