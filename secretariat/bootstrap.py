@@ -17,7 +17,8 @@ from secretariat.db.engines import is_server
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
-from secretariat.db.shared_folder import STRAY_COPY_MESSAGE, SharedFolder, find_link, find_shared_original, list_links
+from secretariat.db.shared_folder import SharedFolder
+from secretariat.db.sharing_links import STRAY_COPY_MESSAGE, find_link, find_shared_original, list_links
 from secretariat.db.store import Store
 from secretariat.features.meetings.finished_minutes.fingerprint_log import record_latest_fingerprint
 from secretariat.features.meetings.minute_book.missing_rolls import freeze_missing_rolls

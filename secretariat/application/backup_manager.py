@@ -40,7 +40,7 @@ from secretariat.db.kept_versions import list_conflicted_copies, list_version_fi
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.seen_actions import drop_backed_up_actions
 from secretariat.db.server_lineage import ServerDatabase, identify_server, read_last_server_entry
-from secretariat.db.shared_folder import find_local_link
+from secretariat.db.sharing_links import find_local_link
 from secretariat.db.store import Store
 from secretariat.db.upgrade_backup import collect_upgrade_copies
 from secretariat.db.verified_copy import translate_copy_error

@@ -9,10 +9,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import _, get_language
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.core.resources import resource_path
-from secretariat.core.search_words import (
-    generate_word_forms,
-    tokenize,
-)
+from secretariat.core.search_words import generate_word_forms, tokenize
 
 Phrase = tuple[str, ...]
 

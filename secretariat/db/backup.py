@@ -36,14 +36,9 @@ from secretariat.db.file_lineage_check import (
 from secretariat.db.kept_versions import find_versions_folder
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.server_lineage import ServerDatabase
-from secretariat.db.verified_copy import (
-    DamagedSourceError,
-    copy_database_under_key,
-    is_intact,
-)
+from secretariat.db.verified_copy import DamagedSourceError, copy_database_under_key, is_intact
 
 logger = logging.getLogger(__name__)
-
 
 DAILY_BACKUPS = 7
 WEEKLY_BACKUPS = 4

@@ -23,7 +23,7 @@ from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.private_copy import readable_file
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.seen_actions import accept_replacement
-from secretariat.db.shared_folder import update_link
+from secretariat.db.sharing_links import update_link
 from secretariat.db.verified_copy import (
     DamagedSourceError,
     check_different_files,

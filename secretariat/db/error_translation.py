@@ -13,12 +13,7 @@ from pathlib import Path
 from sqlalchemy.exc import DBAPIError, OperationalError, ProgrammingError
 from sqlalchemy.orm.exc import StaleDataError
 
-from secretariat.core.errors import (
-    InfrastructureError,
-    ReopenRequiredError,
-    SecretariatError,
-    StaleRecordError,
-)
+from secretariat.core.errors import InfrastructureError, ReopenRequiredError, SecretariatError, StaleRecordError
 from secretariat.core.i18n import N_
 from secretariat.db.errors import MissingDatabaseError, ReadOnlyError, WrongPasswordError
 
@@ -51,18 +46,13 @@ class ConnectionFailure(StrEnum):
 
 
 NO_ACCESS_MESSAGE = N_("This login has no access to the association. Ask its administrator to add you to the users.")
-
 SERVER_READ_ONLY_MESSAGE = N_("You can only read: the server does not allow your login to make changes.")
-
 _INSUFFICIENT_PRIVILEGE = "42501"
-
 _PLAIN_SELECT = re.compile(r"\s*SELECT\b(?!.*\b(FOR UPDATE|nextval)\b)", re.DOTALL)
-
 _SERVER_LOST_MESSAGE = N_("The database server no longer answers. Check the network, then try again: nothing was lost.")
 
 # These refusals come from libpq itself, which gives them no code.
 _UNPROVEN_SERVER = re.compile(r"scram-sha-256|channel binding|server signature")
-
 _UNPROVEN_SERVER_MESSAGE = N_(
     "The server did not prove its identity, so your password was not sent."
     " Check its name, or ask its administrator to turn on scram-sha-256."

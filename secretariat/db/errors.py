@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from secretariat.core.errors import (
-    InfrastructureError,
-    UserError,
-)
+from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.roles import Role
 

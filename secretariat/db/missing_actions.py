@@ -20,11 +20,7 @@ from secretariat.core.atomic_write import build_write_error
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.db.action_log import LOST_SUFFIX, read_log
 from secretariat.db.engines import SUFFIX
-from secretariat.db.file_lineage_check import (
-    JournalEntryKey,
-    has_journal_entry,
-    hash_name,
-)
+from secretariat.db.file_lineage_check import JournalEntryKey, has_journal_entry, hash_name
 from secretariat.db.journal_actions import (
     FULLY_SENT_MESSAGE,
     KEY_CHANGED_MESSAGE,

@@ -25,7 +25,7 @@ from secretariat.db.file_checks import check_database_file
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
 from secretariat.db.seen_actions import accept_replacement
-from secretariat.db.shared_folder import update_link
+from secretariat.db.sharing_links import update_link
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database_under_key, read_schema
 from secretariat.db.writer_note import check_no_other_writer

@@ -140,7 +140,7 @@ class OpenFileGuard:
             self.recover_deleted_wal()
 
         with self._lock:
-            if self._abandoned is None and (self._is_renamed_over() or self._is_overwritten()):
+            if self._abandoned is None and (self._is_renamed_over() or self._detect_overwriting()):
                 if self.is_wal_current():
                     put_wal_aside(self.file)
                 self.abandon(FileAbandonedError(_REPLACED, name=self.file.name))
@@ -153,8 +153,8 @@ class OpenFileGuard:
             raise FileAbandonedError(_REPLACED, name=self.file.name)
 
     def _is_renamed_over(self) -> bool:
-        current = _get_identity(self.file)
-        return None not in (current, self._file_identity) and current != self._file_identity
+        identity = _get_identity(self.file)
+        return None not in (identity, self._file_identity) and identity != self._file_identity
 
     def note_last_entry(self) -> None:
         """Remember how far the journal goes; call it after each commit."""
@@ -163,8 +163,11 @@ class OpenFileGuard:
             self._last_entry = read_last_entry_key(connection)
             self._data_version = version
 
-    def _is_overwritten(self) -> bool:
-        """Return whether the file changed other than by a checkpoint; if that cannot be told yet, it has not."""
+    def _detect_overwriting(self) -> bool:
+        """Return whether the file changed other than by a checkpoint; if that cannot be told yet, it has not.
+
+        The state of a file that is found not to be overwritten is remembered for the next comparison.
+        """
         signature = get_file_signature(self.file)
         if signature != self._signature:
             try:

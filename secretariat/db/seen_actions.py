@@ -82,7 +82,7 @@ class SeenActions:
         self._is_followed = not file.is_relative_to(cache_folder())  # copies made to be looked at
         self._log: Path | None = None
         self._last_id = 0
-        self._folder_time = 0
+        self._folder_time: int | None = None  # when the file's folder was last changed; None to look at it again
         self._examined: set[tuple[str, int, int]] = set()
 
     def compare(self, connection: sqlite3.Connection) -> None:
@@ -148,7 +148,7 @@ class SeenActions:
                     continue
 
                 self._examined.add(signature)
-                self._folder_time = 0  # look again, in case the copy is still arriving
+                self._folder_time = None  # look again, in case the copy is still arriving
                 with _never_failing():
                     is_found |= self._keep_if_diverged(copy, connection, self._log.parent)
         return is_found

@@ -25,6 +25,9 @@ _PQERRORS_SQLSTATE = 3
 _SSL_REQUEST = struct.pack("!II", 8, 80877103)  # the length and the code of PostgreSQL's SSLRequest message
 _LOGIN_NOT_ACCEPTED = "28000"
 _WRONG_PASSWORD = "28P01"
+# A server's answers to an SSLRequest.
+_TLS_OFFERED = b"S"
+_TLS_REFUSED = b"N"
 
 
 def connect_to_server(**parameters: Any) -> psycopg.Connection[Any]:
@@ -58,13 +61,14 @@ def _diagnose(parameters: dict[str, Any]) -> str:
 
 def _diagnose_tls(parameters: dict[str, Any]) -> ConnectionFailure:
     """Tell a server that is unreachable from one that lacks TLS or whose certificate was refused."""
-    host = parameters.get("hostaddr") or parameters.get("host") or "/"
+    host = parameters.get("hostaddr") or parameters.get("host") or ""
+    is_socket = not host or host.startswith("/")
     mode = parameters["sslmode"]
-    if not host.startswith("/") and mode not in OPTIONAL_TLS_MODES:
+    if not is_socket and mode not in OPTIONAL_TLS_MODES:
         answer = _request_tls(host, int(parameters.get("port") or DEFAULT_PORT))
-        if answer == b"N":
+        if answer == _TLS_REFUSED:
             return ConnectionFailure.NO_TLS
-        if answer == b"S" and (mode.startswith("verify") or "sslrootcert" in parameters):
+        if answer == _TLS_OFFERED and (mode.startswith("verify") or "sslrootcert" in parameters):
             return ConnectionFailure.CERTIFICATE
     return ConnectionFailure.UNREACHABLE
 
@@ -101,7 +105,7 @@ def _finish_connecting(connection: pq.abc.PGconn) -> None:
 
 
 def _request_tls(host: str, port: int) -> bytes:
-    """Return ``S`` if the server offers TLS, ``N`` if it does not, and nothing if it does not answer."""
+    """Return the server's one-byte answer to a request for TLS, or nothing if it does not answer."""
     try:
         with socket.create_connection((host, port), timeout=CONNECT_TIMEOUT_S) as probe:
             probe.sendall(_SSL_REQUEST)

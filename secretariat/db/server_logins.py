@@ -125,7 +125,8 @@ def save_login(connection: Connection, login: str, password: str) -> None:
 def grant_role(connection: Connection, login: str, role: Role | None) -> None:
     """Give a login exactly the rights of a role, also on the tables of later migrations; None takes all away.
 
-    Does nothing if the server has no such login. Raises ``UserError`` unless the present login owns the tables.
+    Does nothing if the server has no such login. Raises ``UserError`` unless the present login owns the tables, and
+    ``ValidationError`` about ``login`` if a limited role is asked for a login that has the owner's rights.
     """
     if not _has_login(connection, login):
         return

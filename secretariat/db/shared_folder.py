@@ -1,4 +1,4 @@
-"""Share an association through a folder, one writer at a time. See decision 071.
+"""Keep this computer's file in step with the copy in a shared folder, one writer at a time. See decision 071.
 
 Each computer works in a local file. The folder holds one closed copy and the notes that say who is working. Copies are
 compared by their journals, never by dates, because clocks are wrong. SQLite never opens the shared copy.
@@ -6,35 +6,25 @@ compared by their journals, never by dates, because clocks are wrong. SQLite nev
 
 from __future__ import annotations
 
-import json
 import logging
 import os
-import shutil
 import sqlite3
 import threading
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import asdict, dataclass, field, replace
-from datetime import UTC, datetime
+from dataclasses import replace
+from datetime import datetime
 from enum import Enum, auto
 from pathlib import Path
 from typing import Any, NamedTuple
-from uuid import uuid4
 
-from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
-from secretariat.core.clock import read_system_time
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError, decrypt_bytes, encrypt_bytes
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.tempfiles import register_temp_path
-from secretariat.core.unsafe_locations import detect_location_risk
-from secretariat.core.user_dirs import shared_root
-from secretariat.db.engines import SUFFIX, create_private_file
 from secretariat.db.error_translation import DAMAGED_FILE_MESSAGE
-from secretariat.db.errors import DamagedFileError, ReadOnlyError, WrongFileError
+from secretariat.db.errors import DamagedFileError, ReadOnlyError
 from secretariat.db.file_checks import check_file_not_open
 from secretariat.db.file_encryption import (
     KEY_MESSAGES,
@@ -59,25 +49,34 @@ from secretariat.db.kept_versions import (
     keep_version,
     list_conflicted_copies,
 )
-from secretariat.db.key_history import read_expected_identifier, remember_file_key, weakens_protection
+from secretariat.db.key_history import remember_file_key, weakens_protection
 from secretariat.db.missing_actions import are_entered_again, read_lacking_actions
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import drop_backed_up_actions, rewrite_action_details
-from secretariat.db.verified_copy import copy_database, is_intact, move_database_into_place
+from secretariat.db.shared_copy_transfer import (
+    NO_FILE_SIGNATURE,
+    describe_copy,
+    download_copy,
+    read_copy_signature,
+    upload_copy,
+)
+from secretariat.db.sharing_links import NOT_ARRIVED_MESSAGE, SharingLink
+from secretariat.db.verified_copy import move_database_into_place
+from secretariat.db.work_notes import (
+    WorkNote,
+    clean_author_name,
+    get_note_file_name,
+    get_notes_folder,
+    read_work_notes,
+    write_work_note,
+)
 from secretariat.db.writer_note import build_busy_error, get_note_file
 
 logger = logging.getLogger(__name__)
 
-_LINK_FILE = "link.json"
-_MAX_NOTE_SIZE = 4_096
-_MAX_NAME_LENGTH = 80
-_SERVER = "server"
-_MANY_TAKEOVERS = 1_000  # the note that announces a move outranks the others
 _UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
-_NOT_ARRIVED = N_("The latest version of the association has not arrived in the shared folder yet.")
 _OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
 _MOVED = N_("The association was moved to {server}. Use File › Connect to a server.")
-STRAY_COPY_MESSAGE = N_("“{name}” is a copy of your shared association. To work, open “{shared}” in the shared folder.")
 _OTHER_ASSOCIATION = N_("“{name}”, in the shared folder, holds another association.")
 
 
@@ -93,53 +92,6 @@ class CopyNotArrivedError(ReadOnlyError):
     """Raised when the folder lacks the latest version, usually because synchronisation is not finished."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SharingLink:
-    """Tie this computer's file of an association to its shared copy.
-
-    Attributes:
-        is_restored: The user went back to a backup, which must replace the shared copy although it is older.
-        is_repaired: The local file may lack rows although its journal is whole, so the shared copy must replace it.
-        has_diverged: A version was set aside, in which mail that is still queued may have been sent.
-        seen_copies: The conflicted copies already examined, as « name size time ».
-    """
-
-    identity: str
-    local_file: str
-    shared_file: str
-    is_active: bool = True
-    is_restored: bool = False
-    is_repaired: bool = False
-    has_diverged: bool = False
-    seen_copies: list[str] = field(default_factory=list)
-
-    def save(self) -> SharingLink:
-        """Write the link and return it. Raises ``InfrastructureError``."""
-        with write_atomically(ensure_folder(shared_root() / self.identity) / _LINK_FILE) as partial:
-            partial.write_text(json.dumps(asdict(self)), encoding="utf-8")
-        return self
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class WorkNote:
-    """Say that someone is working or, with ``last_entry``, that she finished with this journal entry.
-
-    Attributes:
-        takeovers: One more than in the notes that this one overrides.
-    """
-
-    workstation: str
-    name: str
-    since: datetime
-    takeovers: int = 0
-    last_entry: JournalEntryKey | None = None
-
-    @property
-    def rank(self) -> tuple[int, datetime, str]:
-        """Order simultaneous notes in the same way on every computer; the lowest may write."""
-        return -self.takeovers, self.since, self.workstation
-
-
 class _Relation(Enum):
     """Describe a copy, compared with the local file."""
 
@@ -153,255 +105,6 @@ class _Differences(NamedTuple):
 
     only_local: list[JournalAction]
     only_in_copy: list[JournalAction]
-
-
-def list_links() -> list[SharingLink]:
-    """Return the links of this computer, including those of associations that it no longer shares."""
-    links = []
-    for file in shared_root().glob(f"*/{_LINK_FILE}"):
-        with suppress_and_log("a sharing link cannot be read", OSError, ValueError, TypeError):
-            links.append(SharingLink(**json.loads(file.read_text(encoding="utf-8"))))
-    return links
-
-
-def get_notes_folder(shared_file: Path) -> Path:
-    """Return the folder of the notes, whose presence marks a file as a shared copy."""
-    return shared_file.with_name(f"{shared_file.stem} (partage)")
-
-
-def find_local_link(file: Path) -> SharingLink | None:
-    """Return the active link whose local file is ``file``, unless another association has taken its place."""
-    for link in list_links():
-        if link.is_active and _is_same_path(link.local_file, file):
-            with suppress(sqlite3.Error, KeyRequiredError):  # a damaged file is still the association's
-                return link if read_association_identity(file) == link.identity else None
-            return link
-    return None
-
-
-def find_link(file: Path) -> SharingLink | None:
-    """Return the link for a local file or a shared copy, which this computer joins if needed; None if not shared.
-
-    A newcomer who picks another copy in the shared folder, such as a conflicted one, joins the shared copy.
-    Raises ``KeyRequiredError``, and ``InfrastructureError`` for a shared copy that cannot be read yet.
-    """
-    if link := find_local_link(file):
-        return link
-
-    for link in list_links():
-        # Whatever was put in the place of a protected association must not be opened instead of it.
-        if link.is_active and _is_same_path(link.shared_file, file) and read_expected_identifier(Path(link.local_file)):
-            return link
-
-    if not os.path.isdir(get_notes_folder(file)):
-        neighbour = _find_shared_neighbour(file)
-        if neighbour and find_shared_original(file) is None:
-            return find_link(neighbour)
-        return next((link for link in list_links() if _is_offline(link, file)), None)
-
-    return _join_shared_copy(file)
-
-
-def _join_shared_copy(file: Path) -> SharingLink:
-    """Save and return the link to a shared copy; while that copy cannot be read, only a former link will do."""
-    known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
-    try:
-        with _download(file) as copy:
-            identity = read_association_identity(copy) if copy else None
-    except OSError:
-        identity = None
-
-    if identity:
-        return _save_link(identity, _choose_local_file(identity, file), file)
-    if known is None:
-        raise InfrastructureError(_NOT_ARRIVED)
-    return replace(known, is_active=True).save()
-
-
-def _is_offline(link: SharingLink, file: Path) -> bool:
-    return link.is_active and _is_same_path(link.shared_file, file) and not os.path.exists(file)
-
-
-def _find_shared_neighbour(file: Path) -> Path | None:
-    """Return the shared copy of the same association in a file's folder, or None. Raises ``KeyRequiredError``."""
-    for neighbour in sorted(file.parent.glob(f"*{SUFFIX}")):
-        if _is_same_path(neighbour, file) or not os.path.isdir(get_notes_folder(neighbour)):
-            continue
-        try:
-            identity = read_association_identity(file)
-        except sqlite3.Error:
-            return None
-
-        with (
-            suppress_and_log("a shared copy was not identified", OSError, KeyRequiredError),
-            _download(neighbour) as copy,
-        ):
-            if copy is None:  # still arriving, so only the name can tell
-                is_same = file in list_conflicted_copies(neighbour)
-            else:
-                is_same = read_association_identity(copy) == identity
-            if is_same:
-                return neighbour
-    return None
-
-
-def find_shared_original(file: Path, moved_files: Collection[str] = ()) -> Path | None:
-    """Return the shared copy if a file is a third one of an association that this computer shares, else None.
-
-    An association whose local file is in ``moved_files`` went to a server, and may come back in a new file.
-    """
-    links = [link for link in list_links() if link.is_active and link.local_file not in moved_files]
-    if not links or os.path.isdir(get_notes_folder(file)) or find_local_link(file):
-        return None
-    with suppress(sqlite3.Error, OSError):
-        identity = read_association_identity(file)
-        return next((Path(link.shared_file) for link in links if link.identity == identity), None)
-    return None
-
-
-def start_sharing(file: Path, folder: Path) -> SharingLink:
-    """Share a closed file through a folder; the next opening publishes it.
-
-    A file that is in that folder becomes the shared copy. Raises ``WrongFileError`` if the folder has another
-    association under the same name or if the file lies beside its shared copy, and ``InfrastructureError``.
-    """
-    if neighbour := _find_shared_neighbour(file):
-        raise WrongFileError(STRAY_COPY_MESSAGE, name=file.name, shared=neighbour.name)
-
-    identity = read_association_identity(file)
-    shared_file = folder / file.name
-    is_in_folder = _is_same_path(shared_file, file)
-    local_file = file
-    try:
-        if is_in_folder or detect_location_risk(file.resolve()):
-            check_file_not_open(file)  # also leaves WAL mode, so that the file is whole without its log
-            local_file = _choose_local_file(identity, file)
-            if local_file.exists():  # left by an earlier period of sharing
-                keep_version(local_file, file)
-                check_file_not_open(local_file)
-            copy_database(file, local_file)
-
-        if not is_in_folder and shared_file.exists():
-            _check_same_association(shared_file, identity)
-        if not shared_file.exists():
-            _upload(local_file, shared_file, "")
-        get_notes_folder(shared_file).mkdir(exist_ok=True)
-    except OSError as error:
-        raise build_write_error(error, shared_file) from error
-
-    # A copy that was there before is not a later version, even if it has actions that she has since given up.
-    earlier_copies = [_describe_copy(copy) for copy in list_conflicted_copies(shared_file)]
-    return replace(_save_link(identity, local_file, shared_file), seen_copies=earlier_copies).save()
-
-
-def _check_same_association(shared_file: Path, identity: str) -> None:
-    with _download(shared_file) as copy:
-        if copy is None or read_association_identity(copy) != identity:
-            raise WrongFileError(
-                N_("This folder already has another file named “{name}”. Choose another folder."), name=shared_file.name
-            )
-
-
-def update_link(file: Path, **values: Any) -> None:
-    """Change the link of a local file, if it is shared."""
-    if link := find_local_link(file):
-        replace(link, **values).save()
-
-
-def announce_move(file: Path, server: str) -> None:
-    """If a local file is shared, leave a note that stops the others because the association is now on a server."""
-    if link := find_local_link(file):
-        note = WorkNote(workstation=_SERVER, name=server, since=read_system_time(), takeovers=_MANY_TAKEOVERS)
-        _write_note(get_notes_folder(Path(link.shared_file)), note, file)
-
-
-def _write_note(folder: Path, note: WorkNote, local_file: Path) -> None:
-    content = json.dumps(asdict(note), default=datetime.isoformat).encode()
-    with write_atomically(folder / _get_note_name(note.workstation)) as partial:
-        partial.write_bytes(encrypt_bytes(content, read_file_key(local_file)))
-
-
-def _clean_name(name: str) -> str:
-    return " ".join(name.split())[:_MAX_NAME_LENGTH]
-
-
-def _get_note_name(workstation: str) -> str:
-    return safe_file_name(f"{workstation}.json")
-
-
-def _choose_local_file(identity: str, shared_file: Path) -> Path:
-    for link in list_links():
-        if link.identity == identity and not _is_same_path(link.local_file, shared_file):
-            with suppress(sqlite3.Error):
-                if read_association_identity(Path(link.local_file)) == identity:
-                    return Path(link.local_file)
-    return ensure_folder(shared_root() / identity) / safe_file_name(f"{shared_file.stem}{SUFFIX}")
-
-
-def _save_link(identity: str, local_file: Path, shared_file: Path) -> SharingLink:
-    known = next((link for link in list_links() if link.identity == identity), None)
-    link = replace(
-        known or SharingLink(identity=identity, local_file="", shared_file=""),
-        local_file=os.path.abspath(local_file),
-        shared_file=os.path.abspath(shared_file),
-        is_active=True,
-    )
-    return link if link == known else link.save()
-
-
-def _is_same_path(first: str | Path, second: str | Path) -> bool:
-    return os.path.normcase(os.path.abspath(first)) == os.path.normcase(os.path.abspath(second))
-
-
-@contextmanager
-def _download(shared_file: Path, folder: Path | None = None) -> Iterator[Path | None]:
-    """Yield a verified temporary copy in a local folder, or None if the file is absent, incomplete or damaged."""
-    copy = register_temp_path(ensure_folder(folder or shared_root()) / f"{uuid4().hex}.partial")
-    try:
-        create_private_file(copy)
-        try:
-            shutil.copyfile(shared_file, copy)
-            with raw_connection(copy) as connection:
-                is_sound = read_last_entry_key(connection) is not None and is_intact(copy)
-        except (FileNotFoundError, sqlite3.DatabaseError, DamagedFileError):
-            logger.info("a shared copy is absent or damaged", exc_info=True)
-            is_sound = False
-        yield copy if is_sound else None
-    finally:
-        for ending in ("", "-wal", "-shm"):
-            Path(f"{copy}{ending}").unlink(missing_ok=True)
-
-
-def _upload(local_file: Path, shared_file: Path, expected_signature: str) -> tuple[str, JournalEntryKey | None] | None:
-    """Replace the shared copy atomically, and return its signature and last entry; None if it changed meanwhile."""
-    staged = register_temp_path(shared_file.with_name(f"~{uuid4().hex}.tmp"))  # a name that is not synchronised
-    try:
-        copy_database(local_file, staged)
-        with suppress(OSError):  # a stick has no permissions
-            staged.chmod(shared_file.parent.stat().st_mode & 0o666)
-        with raw_connection(staged) as connection:
-            published = _read_signature(staged), read_last_entry_key(connection)
-        # Nothing locks the folder, so a colleague's version may have arrived during the copying.
-        if _read_signature(shared_file) != expected_signature:
-            return None
-        replace_file(staged, shared_file)
-        return published
-    finally:
-        with suppress(OSError):
-            staged.unlink(missing_ok=True)
-
-
-def _read_signature(file: Path) -> str:
-    """Return a text that changes when a file is replaced; empty if there is no file."""
-    try:
-        stat = file.stat()
-    except FileNotFoundError:
-        return ""
-    return f"{stat.st_size} {stat.st_mtime_ns}"
-
-
-def _describe_copy(file: Path) -> str:
-    return f"{file.name} {_read_signature(file)}"
 
 
 def _accepts_exposed_copy() -> bool:
@@ -455,7 +158,7 @@ class SharedFolder:
         self._workstation = workstation
         self._now = now
         self._notes_folder = get_notes_folder(self.shared_file)
-        self._note_file = self._notes_folder / _get_note_name(workstation)
+        self._note_file = self._notes_folder / get_note_file_name(workstation)
 
         self._note: WorkNote | None = None
         self._was_working = False  # this computer's note was there before the opening
@@ -489,12 +192,12 @@ class SharedFolder:
                 raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=self.local_file.name) from error
 
             if not self.local_file.exists():
-                raise InfrastructureError(_NOT_ARRIVED)
+                raise InfrastructureError(NOT_ARRIVED_MESSAGE)
             with suppress(sqlite3.Error):  # the store reports a damaged file
                 reencrypt_kept_versions(self.local_file)
 
             self._note = notes.get(self._note_file)
-            self._was_working = self._note is not None and self._note.last_entry is None
+            self._was_working = self._note is not None and self._note.is_working
             if takes_over or self.obstacle is None:
                 self._start_working(notes)
 
@@ -619,10 +322,10 @@ class SharedFolder:
 
     @contextmanager
     def _download_shared_copy(self) -> Iterator[Path | None]:
-        """Yield like ``_download``. A former key is never asked for: without it, the copy counts as damaged."""
+        """Yield like ``download_copy``. A former key is never asked for: without it, the copy counts as damaged."""
         with ExitStack() as stack:
             try:
-                copy = stack.enter_context(_download(self.shared_file, self.local_file.parent))
+                copy = stack.enter_context(download_copy(self.shared_file, self.local_file.parent))
             except KeyRequiredError:
                 if not weakens_protection(self.shared_file, self.local_file):
                     raise
@@ -631,7 +334,7 @@ class SharedFolder:
             yield copy
 
     def _receive_shared_copy(self, *, can_replace: bool) -> None:
-        signature = _read_signature(self.shared_file)
+        signature = read_copy_signature(self.shared_file)
         if signature == self._signature:
             return
 
@@ -670,12 +373,12 @@ class SharedFolder:
 
     def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
         """Take a copy that continues the local file, and keep one that has diverged from it."""
-        signature = _describe_copy(file)
+        signature = describe_copy(file)
         is_seen = signature in self.link.seen_copies
         if is_seen and not (can_replace and weakens_protection(file, self.local_file)):
             return
 
-        with suppress(KeyRequiredError), _download(file, self.local_file.parent) as copy:
+        with suppress(KeyRequiredError), download_copy(file, self.local_file.parent) as copy:
             if copy is not None and read_association_identity(copy) == self.link.identity:
                 relation = self._compare(copy)
                 if weakens_protection(copy, self.local_file):
@@ -719,24 +422,24 @@ class SharedFolder:
         if get_notes_folder(file).is_dir() or get_note_file(file).exists():  # somebody is using it
             return
 
-        description = _describe_copy(file)
+        description = describe_copy(file)
         if description not in self._copy_actions:
             self._copy_actions[description] = self._read_conflicting_actions(file)
         actions = self._copy_actions[description]
         if actions is None or not are_entered_again(self.local_file, actions):
             return
 
-        with _download(file, self.local_file.parent) as copy:
+        with download_copy(file, self.local_file.parent) as copy:
             if copy is None:
                 return
             keep_version(copy, self.local_file, origin=file.stem)
-        if _describe_copy(file) == description:
+        if describe_copy(file) == description:
             file.unlink()
             logger.info("a conflicted copy was moved to the kept versions")
 
     def _read_conflicting_actions(self, file: Path) -> list[JournalAction] | None:
         """Return the entries that only a copy has, or None if nothing shows that it comes from a collision."""
-        with _download(file, self.local_file.parent) as copy:
+        with download_copy(file, self.local_file.parent) as copy:
             if copy is None or read_association_identity(copy) != self.link.identity:
                 return None
             with raw_connection(copy) as connection:
@@ -842,7 +545,7 @@ class SharedFolder:
         may_replace = self.is_writer or (self._shared_entry is not None and not self.link.is_restored)
         is_different = self._is_copy_exposed or self._shared_entry != self._read_local_entry()
         if may_replace and is_different and not self.is_outdated:
-            published = _upload(self.local_file, self.shared_file, self._signature or "")
+            published = upload_copy(self.local_file, self.shared_file, self._signature or NO_FILE_SIGNATURE)
             if published is None:
                 return
             logger.info("published the file in the shared folder")
@@ -852,42 +555,17 @@ class SharedFolder:
         self._is_publication_due = False
 
     def _read_notes(self) -> dict[Path, WorkNote | None]:
-        """Read the notes that are complete; None stands for one under a key that this computer lacks."""
-        notes: dict[Path, WorkNote | None] = {}
-        for file in self._notes_folder.glob("*.json"):
-            with suppress_and_log(
-                "a work note cannot be read", OSError, ValueError, TypeError, LookupError, OverflowError
-            ):
-                try:
-                    with file.open("rb") as stream:
-                        content = stream.read(_MAX_NOTE_SIZE)
-                    values = json.loads(decrypt_bytes(content))
-                except KeyRequiredError:
-                    notes[file] = None
-                    continue
-
-                is_move = values["workstation"] == _SERVER
-                if is_move and not content.startswith(read_expected_identifier(self.local_file)):
-                    continue  # anybody could send the others to a server of her own
-
-                notes[file] = WorkNote(
-                    workstation=str(values["workstation"]),
-                    name=_clean_name(str(values["name"])),
-                    since=datetime.fromisoformat(values["since"]).astimezone(UTC),
-                    takeovers=int(values["takeovers"]),
-                    last_entry=JournalEntryKey.from_json(values["last_entry"]),
-                )
-        return notes
+        return read_work_notes(self._notes_folder, self.local_file)
 
     def _find_obstacle(self, notes: dict[Path, WorkNote | None]) -> ReadOnlyError | None:
         others = [note for note in notes.values() if note and note.workstation != self._workstation]
         own_note = self._note if self.is_writer else None
 
         # Of those who are working, the one whose note has the lowest rank may write.
-        working = [note for note in others if note.last_entry is None]
+        working = [note for note in others if note.is_working]
         first = min(working, key=lambda note: note.rank, default=None)
         if first is not None and (own_note is None or first.rank < own_note.rank):
-            if first.workstation == _SERVER:
+            if first.is_move:
                 return CopyNotArrivedError(_MOVED, server=first.name)
             return build_busy_error(first.name, first.since, self._now())
 
@@ -896,7 +574,7 @@ class SharedFolder:
         if own_note is not None:
             return None
         if self._shared_entry is None or None in notes.values():  # the copy under the new key is on its way
-            return CopyNotArrivedError(_NOT_ARRIVED)
+            return CopyNotArrivedError(NOT_ARRIVED_MESSAGE)
         if self.link.is_restored or self._has_refused_copy:
             return None
         return self._find_awaited_work(others)
@@ -917,9 +595,9 @@ class SharedFolder:
         """Write this computer's note, working or finished, if it has changed."""
         if self._note is None:
             return
-        name = _clean_name(self.name) or "?"
+        name = clean_author_name(self.name) or "?"
         note = replace(self._note, name=name, last_entry=None if self.is_writer else self._read_local_entry())
         # The next writer deletes finished notes, so only a writer restores its own.
         if note != self._note or (self.is_writer and self._read_notes().get(self._note_file) != note):
-            _write_note(self._notes_folder, note, self.local_file)
+            write_work_note(self._notes_folder, note, self.local_file)
             self._note = note

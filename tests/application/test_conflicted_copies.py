@@ -26,8 +26,9 @@ from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import list_version_files
 from secretariat.db.missing_actions import acknowledge_reports
 from secretariat.db.raw_sqlite import read_file_key
-from secretariat.db.shared_folder import get_notes_folder, start_sharing
+from secretariat.db.sharing_links import start_sharing
 from secretariat.db.verified_copy import copy_database_under_key
+from secretariat.db.work_notes import get_notes_folder
 from secretariat.features.members.commands import NewMemberData, SaveCategory
 from secretariat.features.members.rules.members import PartyKind, State
 from tests.helpers.encrypted_files import needs_sqlcipher

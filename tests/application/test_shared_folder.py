@@ -28,14 +28,9 @@ from secretariat.db.file_encryption import change_file_key
 from secretariat.db.missing_actions import list_missing_actions
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.repair import repair_file
-from secretariat.db.shared_folder import (
-    NotPublishedError,
-    announce_move,
-    build_busy_error,
-    find_shared_original,
-    get_notes_folder,
-    start_sharing,
-)
+from secretariat.db.shared_folder import NotPublishedError, build_busy_error
+from secretariat.db.sharing_links import announce_move, find_shared_original, start_sharing
+from secretariat.db.work_notes import get_notes_folder
 from secretariat.features.association.models import Association
 from secretariat.features.association.user_accounts import SaveUserAccount
 from tests.helpers.encrypted_files import needs_sqlcipher

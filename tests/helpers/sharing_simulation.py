@@ -45,7 +45,8 @@ from secretariat.db.kept_versions import list_version_files
 from secretariat.db.missing_actions import acknowledge_reports, list_missing_actions
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
-from secretariat.db.shared_folder import SharedFolder, find_link, start_sharing
+from secretariat.db.shared_folder import SharedFolder
+from secretariat.db.sharing_links import find_link, start_sharing
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import is_intact
 from secretariat.features.mail.accounts import MailAccount

@@ -39,8 +39,11 @@ import secretariat.db.kept_versions
 import secretariat.db.key_history
 import secretariat.db.private_copy
 import secretariat.db.replaced_file_detection
+import secretariat.db.shared_copy_transfer
 import secretariat.db.shared_folder
+import secretariat.db.sharing_links
 import secretariat.db.verified_copy
+import secretariat.db.work_notes
 import secretariat.db.writer_note
 import secretariat.features.accounts_tab.ui.transactions_list
 import secretariat.features.association.default_letter_texts
@@ -151,7 +154,10 @@ OPENERS = {
     secretariat.core.atomic_write: "a temporary file that it has just created",
     secretariat.ui.dialogs.problem_report_dialog: "a new file, made by replacing",
     secretariat.core.user_guide: "the guide of the program",
-    secretariat.db.shared_folder: "the shared copy, which SQLite never opens, its notes and a new copy",
+    secretariat.db.shared_copy_transfer: "the shared copy, which SQLite never opens",
+    secretariat.db.shared_folder: "a new copy",
+    secretariat.db.sharing_links: "the links of this computer",
+    secretariat.db.work_notes: "the notes beside the shared copy",
     secretariat.bootstrap: "no file: it starts the sharing of a folder",
     secretariat.net.microsoft_sign_in: "the encrypted tokens of this computer",
     secretariat.core.key_storage: "the wrapped keys of this computer",

@@ -122,7 +122,7 @@ class AssociationOpener(QObject):
 
         def work(_progress: Progress) -> OpenedAssociation:
             nonlocal target, is_joining
-            from secretariat.db.shared_folder import find_link
+            from secretariat.db.sharing_links import find_link
 
             if link := find_link(Path(target)):
                 is_joining = target != link.local_file and not os.path.exists(link.local_file)
@@ -600,7 +600,7 @@ def _check_not_a_copy(file: Path, settings: Settings) -> None:
     """Raise ``_StrayCopyError`` or ``_FileIsCopyError`` for a file that should only be viewed."""
     from secretariat.db.backup import is_backup
     from secretariat.db.earlier_copies import find_original_database
-    from secretariat.db.shared_folder import STRAY_COPY_MESSAGE, find_shared_original
+    from secretariat.db.sharing_links import STRAY_COPY_MESSAGE, find_shared_original
 
     if shared_file := find_shared_original(file, settings.moved_files):
         raise _StrayCopyError(STRAY_COPY_MESSAGE, name=file.name, shared=shared_file.name)

@@ -36,7 +36,7 @@ from secretariat.db.file_encryption import (
 from secretariat.db.file_lineage_check import read_association_identity
 from secretariat.db.kept_versions import list_conflicted_copies
 from secretariat.db.raw_sqlite import read_file_key
-from secretariat.db.shared_folder import get_notes_folder
+from secretariat.db.work_notes import get_notes_folder
 from secretariat.startup.ui.unlock import NOT_THE_PASSWORD, KeyStepsDialog
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser

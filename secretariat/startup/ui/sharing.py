@@ -12,7 +12,8 @@ from secretariat.core.draft_storage import move_drafts
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission, Role
 from secretariat.db.errors import ReadOnlyError
-from secretariat.db.shared_folder import CopyNotArrivedError, FolderUnreachableError, start_sharing
+from secretariat.db.shared_folder import CopyNotArrivedError, FolderUnreachableError
+from secretariat.db.sharing_links import start_sharing
 from secretariat.db.writer_note import FileInUseError, build_busy_error, find_other_writer
 from secretariat.startup.ui.missing_actions import show_missing_actions
 from secretariat.ui.actions import act

@@ -1,0 +1,239 @@
+"""Create and find the links between this computer's files and their shared copies (decision 071)."""
+
+from __future__ import annotations
+
+import json
+import os
+import sqlite3
+from collections.abc import Collection
+from contextlib import suppress
+from dataclasses import asdict, dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from secretariat.core.atomic_write import build_write_error, write_atomically
+from secretariat.core.encryption import KeyRequiredError
+from secretariat.core.error_trace import suppress_and_log
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.file_names import ensure_folder, safe_file_name
+from secretariat.core.i18n import N_
+from secretariat.core.unsafe_locations import detect_location_risk
+from secretariat.core.user_dirs import shared_root
+from secretariat.db.engines import SUFFIX
+from secretariat.db.errors import WrongFileError
+from secretariat.db.file_checks import check_file_not_open
+from secretariat.db.file_lineage_check import read_association_identity
+from secretariat.db.kept_versions import keep_version, list_conflicted_copies
+from secretariat.db.key_history import read_expected_identifier
+from secretariat.db.shared_copy_transfer import NO_FILE_SIGNATURE, describe_copy, download_copy, upload_copy
+from secretariat.db.verified_copy import copy_database
+from secretariat.db.work_notes import build_move_note, get_notes_folder, write_work_note
+
+_LINK_FILE = "link.json"
+NOT_ARRIVED_MESSAGE = N_("The latest version of the association has not arrived in the shared folder yet.")
+STRAY_COPY_MESSAGE = N_("“{name}” is a copy of your shared association. To work, open “{shared}” in the shared folder.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SharingLink:
+    """Tie this computer's file of an association to its shared copy.
+
+    Attributes:
+        is_restored: The user went back to a backup, which must replace the shared copy although it is older.
+        is_repaired: The local file may lack rows although its journal is whole, so the shared copy must replace it.
+        has_diverged: A version was set aside, in which mail that is still queued may have been sent.
+        seen_copies: The conflicted copies already examined, as « name size time ».
+    """
+
+    identity: str
+    local_file: str
+    shared_file: str
+    is_active: bool = True
+    is_restored: bool = False
+    is_repaired: bool = False
+    has_diverged: bool = False
+    seen_copies: list[str] = field(default_factory=list)
+
+    def save(self) -> SharingLink:
+        """Write the link and return it. Raises ``InfrastructureError``."""
+        with write_atomically(ensure_folder(shared_root() / self.identity) / _LINK_FILE) as partial:
+            partial.write_text(json.dumps(asdict(self)), encoding="utf-8")
+        return self
+
+
+def list_links() -> list[SharingLink]:
+    """Return the links of this computer, including those of associations that it no longer shares."""
+    links = []
+    for file in shared_root().glob(f"*/{_LINK_FILE}"):
+        with suppress_and_log("a sharing link cannot be read", OSError, ValueError, TypeError):
+            links.append(SharingLink(**json.loads(file.read_text(encoding="utf-8"))))
+    return links
+
+
+def find_local_link(file: Path) -> SharingLink | None:
+    """Return the active link whose local file is ``file``, unless another association has taken its place."""
+    for link in list_links():
+        if link.is_active and _is_same_path(link.local_file, file):
+            with suppress(sqlite3.Error, KeyRequiredError):  # a damaged file is still the association's
+                return link if read_association_identity(file) == link.identity else None
+            return link
+    return None
+
+
+def find_link(file: Path) -> SharingLink | None:
+    """Return the link for a local file or a shared copy, which this computer joins if needed; None if not shared.
+
+    A newcomer who picks another copy in the shared folder, such as a conflicted one, joins the shared copy.
+    Raises ``KeyRequiredError``, and ``InfrastructureError`` for a shared copy that cannot be read yet.
+    """
+    if link := find_local_link(file):
+        return link
+
+    for link in list_links():
+        # Whatever was put in the place of a protected association must not be opened instead of it.
+        if link.is_active and _is_same_path(link.shared_file, file) and read_expected_identifier(Path(link.local_file)):
+            return link
+
+    if not os.path.isdir(get_notes_folder(file)):
+        neighbour = _find_shared_neighbour(file)
+        if neighbour and find_shared_original(file) is None:
+            return find_link(neighbour)
+        return next((link for link in list_links() if _is_offline(link, file)), None)
+
+    return _join_shared_copy(file)
+
+
+def _join_shared_copy(file: Path) -> SharingLink:
+    """Save and return the link to a shared copy; while that copy cannot be read, only a former link will do."""
+    known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
+    try:
+        with download_copy(file) as copy:
+            identity = read_association_identity(copy) if copy else None
+    except OSError:
+        identity = None
+
+    if identity:
+        return _save_link(identity, _choose_local_file(identity, file), file)
+    if known is None:
+        raise InfrastructureError(NOT_ARRIVED_MESSAGE)
+    return replace(known, is_active=True).save()
+
+
+def _is_offline(link: SharingLink, file: Path) -> bool:
+    return link.is_active and _is_same_path(link.shared_file, file) and not os.path.exists(file)
+
+
+def _find_shared_neighbour(file: Path) -> Path | None:
+    """Return the shared copy of the same association in a file's folder, or None. Raises ``KeyRequiredError``."""
+    for neighbour in sorted(file.parent.glob(f"*{SUFFIX}")):
+        if _is_same_path(neighbour, file) or not os.path.isdir(get_notes_folder(neighbour)):
+            continue
+        try:
+            identity = read_association_identity(file)
+        except sqlite3.Error:
+            return None
+
+        with (
+            suppress_and_log("a shared copy was not identified", OSError, KeyRequiredError),
+            download_copy(neighbour) as copy,
+        ):
+            if copy is None:  # still arriving, so only the name can tell
+                is_same = file in list_conflicted_copies(neighbour)
+            else:
+                is_same = read_association_identity(copy) == identity
+            if is_same:
+                return neighbour
+    return None
+
+
+def find_shared_original(file: Path, moved_files: Collection[str] = ()) -> Path | None:
+    """Return the shared copy if a file is a third one of an association that this computer shares, else None.
+
+    An association whose local file is in ``moved_files`` went to a server, and may come back in a new file.
+    """
+    links = [link for link in list_links() if link.is_active and link.local_file not in moved_files]
+    if not links or os.path.isdir(get_notes_folder(file)) or find_local_link(file):
+        return None
+    with suppress(sqlite3.Error, OSError):
+        identity = read_association_identity(file)
+        return next((Path(link.shared_file) for link in links if link.identity == identity), None)
+    return None
+
+
+def start_sharing(file: Path, folder: Path) -> SharingLink:
+    """Share a closed file through a folder; the next opening publishes it.
+
+    A file that is in that folder becomes the shared copy. Raises ``WrongFileError`` if the folder has another
+    association under the same name or if the file lies beside its shared copy, and ``InfrastructureError``.
+    """
+    if neighbour := _find_shared_neighbour(file):
+        raise WrongFileError(STRAY_COPY_MESSAGE, name=file.name, shared=neighbour.name)
+
+    identity = read_association_identity(file)
+    shared_file = folder / file.name
+    is_in_folder = _is_same_path(shared_file, file)
+    local_file = file
+    try:
+        if is_in_folder or detect_location_risk(file.resolve()):
+            check_file_not_open(file)  # also leaves WAL mode, so that the file is whole without its log
+            local_file = _choose_local_file(identity, file)
+            if local_file.exists():  # left by an earlier period of sharing
+                keep_version(local_file, file)
+                check_file_not_open(local_file)
+            copy_database(file, local_file)
+
+        if not is_in_folder and shared_file.exists():
+            _check_same_association(shared_file, identity)
+        if not shared_file.exists():
+            upload_copy(local_file, shared_file, NO_FILE_SIGNATURE)
+        get_notes_folder(shared_file).mkdir(exist_ok=True)
+    except OSError as error:
+        raise build_write_error(error, shared_file) from error
+
+    # A copy that was there before is not a later version, even if it has actions that she has since given up.
+    earlier_copies = [describe_copy(copy) for copy in list_conflicted_copies(shared_file)]
+    return replace(_save_link(identity, local_file, shared_file), seen_copies=earlier_copies).save()
+
+
+def _check_same_association(shared_file: Path, identity: str) -> None:
+    with download_copy(shared_file) as copy:
+        if copy is None or read_association_identity(copy) != identity:
+            raise WrongFileError(
+                N_("This folder already has another file named “{name}”. Choose another folder."), name=shared_file.name
+            )
+
+
+def update_link(file: Path, **values: Any) -> None:
+    """Change the link of a local file, if it is shared."""
+    if link := find_local_link(file):
+        replace(link, **values).save()
+
+
+def announce_move(file: Path, server: str) -> None:
+    """If a local file is shared, leave a note that stops the others because the association is now on a server."""
+    if link := find_local_link(file):
+        write_work_note(get_notes_folder(Path(link.shared_file)), build_move_note(server), file)
+
+
+def _choose_local_file(identity: str, shared_file: Path) -> Path:
+    for link in list_links():
+        if link.identity == identity and not _is_same_path(link.local_file, shared_file):
+            with suppress(sqlite3.Error):
+                if read_association_identity(Path(link.local_file)) == identity:
+                    return Path(link.local_file)
+    return ensure_folder(shared_root() / identity) / safe_file_name(f"{shared_file.stem}{SUFFIX}")
+
+
+def _save_link(identity: str, local_file: Path, shared_file: Path) -> SharingLink:
+    known = next((link for link in list_links() if link.identity == identity), None)
+    link = replace(
+        known or SharingLink(identity=identity, local_file="", shared_file=""),
+        local_file=os.path.abspath(local_file),
+        shared_file=os.path.abspath(shared_file),
+        is_active=True,
+    )
+    return link if link == known else link.save()
+
+
+def _is_same_path(first: str | Path, second: str | Path) -> bool:
+    return os.path.normcase(os.path.abspath(first)) == os.path.normcase(os.path.abspath(second))
