@@ -187,8 +187,11 @@ def _build_merge_payload(comparison: MergePreview, command: MergeRecords) -> dic
 
 def _unmerge(context: CommandContext, arguments: Namespace) -> None:
     merge_service = context.app.merge
-    numbers = [number.lstrip("0") for number in arguments.numbers]
-    merge_row = next((row for row in merge_service.merges() if [row.number.lstrip("0")] == numbers), None)
+    merges = merge_service.merges()
+    merge_row = None
+    if len(arguments.numbers) == 1:
+        number = arguments.numbers[0].lstrip("0")
+        merge_row = next((row for row in merges if row.number.lstrip("0") == number), None)
     if merge_row is None:
         raise NotFoundError(N_("Give the number of a merged record. Run “merge --done” to list them."))
 

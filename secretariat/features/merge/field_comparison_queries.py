@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from typing import Any
 
 from sqlalchemy.orm import Session
 
@@ -18,7 +17,7 @@ from secretariat.features.members.fields.importable_fields import BILLING, BY_KE
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Category, College, Headcount, Party
 from secretariat.features.members.queries.custom_fields import load_extra_fields
-from secretariat.features.members.rows import MemberDetail
+from secretariat.features.members.rows import AddressRow, MemberDetail
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
@@ -33,6 +32,7 @@ from secretariat.features.merge.queries import find_duplicate_dues
 from secretariat.features.merge.rows import FieldComparison
 from secretariat.features.merge.rules import ComparedValue, is_preferred_value
 
+# The keys of the compared fields that are not a plain column. That of a custom field is ``EXTRA``, then its name.
 NAME = Party.name.key
 ADDRESS = "address"
 EXTRA = "extra."
@@ -55,7 +55,7 @@ _HANDLED_SEPARATELY = {column for names in _COLUMN_GROUPS.values() for column in
 COLUMNS_BY_FIELD = _COLUMN_GROUPS | {name: (name,) for name in PARTY_FACTS if name not in _HANDLED_SEPARATELY}
 """The party columns of each compared field. Notes are not compared: both are kept."""
 
-_TITLES = {ADDRESS: N_("Address"), AddressKind.POSTAL: POSTAL, AddressKind.BILLING: BILLING}
+_ADDRESS_TITLES = {ADDRESS: N_("Address"), AddressKind.POSTAL: POSTAL, AddressKind.BILLING: BILLING}
 _HISTORY_LIMIT = 500
 
 
@@ -103,7 +103,7 @@ def _keeps_absorbed_due(session: Session, kept_id: int, absorbed_id: int) -> boo
 
 def _get_comparison_key(key: str, value: ComparedValue) -> str:
     """Return the text to compare, ignoring an address's punctuation and a headcount's date."""
-    return name_key(value.text + value.note) if key in _TITLES else value.text
+    return name_key(value.text + value.note) if key in _ADDRESS_TITLES else value.text
 
 
 def _get_field_title(key: str, kind: PartyKind) -> str:
@@ -111,7 +111,7 @@ def _get_field_title(key: str, kind: PartyKind) -> str:
         return _("Name") if kind is PartyKind.PERSON else _("Legal name")
     if key.startswith(EXTRA):
         return get_extra_title(key.removeprefix(EXTRA))
-    return _(_TITLES[key]) if key in _TITLES else BY_KEY[key.removesuffix("_id")].label
+    return _(_ADDRESS_TITLES[key]) if key in _ADDRESS_TITLES else BY_KEY[key.removesuffix("_id")].label
 
 
 def _iter_field_values(
@@ -179,7 +179,7 @@ def _build_headcount_value(detail: MemberDetail) -> ComparedValue:
     return ComparedValue(text=text, note=note, recency=latest.counted_on.toordinal())
 
 
-def _build_address_value(address: Any, *prefixes: str) -> ComparedValue:
+def _build_address_value(address: MemberDetail | AddressRow, *prefixes: str) -> ComparedValue:
     """Build an address value; an incomplete one is weak and loses to a complete one."""
     street = ", ".join(filter(None, (*prefixes, address.building, address.street, address.locality)))
     town = " ".join(filter(None, (address.postcode, address.city, "" if address.country == "FR" else address.country)))

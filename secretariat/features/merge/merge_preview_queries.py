@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date, datetime
-from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext
@@ -29,7 +28,7 @@ from secretariat.features.meetings.queries.members_to_convene import load_conven
 from secretariat.features.members.models import Contact
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, REGISTRY_ID, list_fields_tagged
-from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind
 from secretariat.features.merge.enrolment_queries import compare_enrolments, describe_kept_activities
 from secretariat.features.merge.field_comparison_queries import compare_fields
 from secretariat.features.merge.policies import UPCOMING_STATES, is_meeting_final
@@ -43,7 +42,7 @@ from secretariat.features.merge.queries import (
 )
 from secretariat.features.merge.row_counters import format_row_counts
 from secretariat.features.merge.rows import FieldComparison, MergeEffect, MergePreview
-from secretariat.features.merge.rules import rank_membership_state
+from secretariat.features.merge.rules import RUNNING_STATES, rank_membership_state
 from secretariat.features.tasks.models import Note, PartyFile, Task
 from secretariat.hookspecs.people import MERGE_COUNTERS
 
@@ -183,7 +182,7 @@ def _describe_registrations(
     # Keep one registration for each event and merged person, an attended one if there is any.
     kept_id, absorbed_id = ids
     merged_ids = {other.person_id: one.person_id for one, other in shared} | {absorbed_id: kept_id}
-    unique: dict[tuple[int, object], tuple[Registration, Event]] = {}
+    unique: dict[tuple[int, int | str], tuple[Registration, Event]] = {}
     for registration, event in sorted(rows, key=lambda row: row.Registration.state is not RegistrationState.PRESENT):
         person_id = registration.person_id
         if person_id is not None:
@@ -226,7 +225,7 @@ def _format_duplicate_registrations(count: int) -> str:
 
 
 def _describe_other_rows(session: Session, absorbed_id: int) -> Iterator[MergeEffect]:
-    def count(kind: type[Record], *conditions: Any) -> tuple[type[Record], int]:
+    def count(kind: type[Record], *conditions: ColumnElement[bool]) -> tuple[type[Record], int]:
         query = select(func.count(kind.id)).where(build_party_filter(kind, absorbed_id), *conditions)
         return kind, session.scalar(query) or 0
 
@@ -266,7 +265,7 @@ def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) 
     both = (kept.membership, absorbed.membership)
     staying, dropped = sorted(both, key=lambda membership: -rank_membership_state(membership.state))
 
-    both_run = {staying.state, dropped.state} <= {State.ACTIVE, State.SUSPENDED}
+    both_run = {staying.state, dropped.state} <= RUNNING_STATES
     counted = both if both_run else (staying,)
     days = [membership.joined_on for membership in counted if membership.joined_on]
     if days and staying.joined_on != dropped.joined_on and not is_oldest_undated(counted):

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import date
-from typing import Any
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
@@ -29,6 +28,7 @@ from secretariat.features.merge.enrolment_queries import compute_added_amount
 from secretariat.features.merge.policies import find_meeting_in_progress, get_merge_policies
 from secretariat.features.merge.rows import DuplicateDueOption, DuplicateDues, MergeRow, RecordCard
 from secretariat.features.merge.rules import (
+    RUNNING_STATES,
     CannotMergeError,
     MergeBlockedByMeetingError,
     PartyKindMismatchError,
@@ -67,7 +67,7 @@ def seniority_sort_key(detail: MemberDetail) -> tuple[bool, date, int]:
     """Return a sort key that puts the record to keep first: member, earliest joined, earliest created."""
     since = _find_first_joining_date(detail)
     membership = detail.membership
-    if since is None and membership is not None and membership.state in (State.ACTIVE, State.SUSPENDED):
+    if since is None and membership is not None and membership.state in RUNNING_STATES:
         # Someone imported without a joining date was a member by the day of the import.
         since = membership.state_since
     return not detail.memberships, since or date.max, detail.id
@@ -213,8 +213,9 @@ def _rank_club_due(due: DueRow) -> tuple[bool, bool]:
     return bool(due.covered), is_paid_in_full
 
 
-def build_party_filter(kind: type[Record], *party_ids: int) -> Any:
+def build_party_filter(kind: type[Record], *party_ids: int) -> ColumnElement[bool]:
     """Build the SQL condition that a row of exactly this class refers to one of these parties in any column."""
+    # Some columns with a merge policy hold the id of a membership, not of a party.
     columns = (
         column
         for column in get_merge_policies()

@@ -9,6 +9,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.rules.members import ENDED, State
 
+RUNNING_STATES = frozenset({State.ACTIVE, State.SUSPENDED})
+"""The states of a membership that has begun and not ended."""
+
 
 class CannotMergeError(UserError):
     """Raised when two records cannot be merged, or not now."""
@@ -52,7 +55,7 @@ def rank_membership_state(state: State) -> int:
     """Rank a membership state for a merge: 2 for a member, 1 for an applicant, 0 if ended."""
     if state in ENDED:
         return 0
-    if state in (State.ACTIVE, State.SUSPENDED):
+    if state in RUNNING_STATES:
         return 2
     return 1
 

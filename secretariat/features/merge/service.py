@@ -23,21 +23,20 @@ from secretariat.features.members.queries.member_detail import load_member_detai
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.merge import queries
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, MergeRecords, RecordDeath
-from secretariat.features.merge.departures import (
-    add_person_as_contact,
-    change_firm,
+from secretariat.features.merge.departure_queries import (
     find_namesake_contacts,
     load_death_impact,
     load_departure_impact,
-    record_death,
 )
+from secretariat.features.merge.departures import add_person_as_contact, change_firm, record_death
 from secretariat.features.merge.field_comparison_queries import compare_fields
 from secretariat.features.merge.merge_preview_queries import build_merge_preview
-from secretariat.features.merge.mutations import apply_merge, unmerge_records
+from secretariat.features.merge.mutations import apply_merge
 from secretariat.features.merge.queries import find_duplicate_dues, find_merge_obstacle
 from secretariat.features.merge.rows import DepartureImpact, MergePreview, Namesake
 from secretariat.features.merge.rules import CannotMergeError, ContactChangeError
 from secretariat.features.merge.unmerge_queries import build_unmerge_preview
+from secretariat.features.merge.unmerging import unmerge_records
 
 SEPARATION = "separation"
 """The counter-entry that undoes a merge which issued a credit note."""
@@ -178,8 +177,9 @@ class MergeService(BaseService):
             if command.resigns:
                 membership = load_latest_membership(unit, person.id)
                 reason = _("Contact of {name}", name=firm.name)
+                today = self._today(unit)
                 change_membership_state(
-                    unit, membership, State.RESIGNED, command.since, "", reason, today=self._today(unit)
+                    unit, membership, State.RESIGNED, command.since, decided_by="", reason=reason, today=today
                 )
 
 

@@ -1,4 +1,4 @@
-"""Define the task and note commands: tasks, with add, done, remove; notes add, keep."""
+"""Define the ``tasks`` and ``notes`` commands."""
 
 from __future__ import annotations
 
@@ -20,6 +20,11 @@ from secretariat.hookspecs.cli import Subparsers
 
 def add_commands(commands: Subparsers) -> None:
     """Register ``tasks``, ``notes`` and their subcommands."""
+    _add_tasks_commands(commands)
+    _add_notes_commands(commands)
+
+
+def _add_tasks_commands(commands: Subparsers) -> None:
     list_parser = add_command(commands, "tasks", list_tasks, _("list open tasks by due date"), has_json=True)
     list_parser.add_argument("--all", action="store_true", help=_("include other users’ tasks"))
     list_parser.add_argument("--done", action="store_true", help=_("list completed tasks"))
@@ -43,6 +48,8 @@ def add_commands(commands: Subparsers) -> None:
     remove_parser = add_command(tasks, "remove", remove_task, _("remove a task"), has_json=True)
     remove_parser.add_argument("id", type=parse_positive_int, metavar="N")
 
+
+def _add_notes_commands(commands: Subparsers) -> None:
     notes = add_command_group(commands, "notes", _("manage a member’s notes and files"))
     note_parser = add_command(
         notes, "add", add_note, _("add a note and create the tasks that it mentions"), has_json=True

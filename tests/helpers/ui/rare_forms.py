@@ -31,7 +31,7 @@ from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.side_forms import build_cancel_due_form, build_follow_up_form
 from secretariat.features.events.ui.change_date_form import open_change_date_form
-from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
+from secretariat.features.events.ui.refund_form import open_ticket_refund_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService

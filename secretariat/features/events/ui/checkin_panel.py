@@ -25,19 +25,15 @@ from secretariat.features.events.rules.events import EventState, EventStatus, Re
 from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
 from secretariat.features.events.ui.checkin_controller import EventCheckInController
-from secretariat.features.events.ui.checkin_widgets import (
-    CheckInResultBanner,
-    CheckInSuggestions,
-    ScanField,
-    TypingSuggestions,
-    build_participant_menu,
-)
+from secretariat.features.events.ui.checkin_suggestions import CheckInSuggestions, TypingSuggestions
+from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner, ScanField
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.participant_columns import (
     build_participant_columns,
     build_wide_participant_columns,
     sort_participants,
 )
+from secretariat.features.events.ui.participant_menu import build_participant_menu
 from secretariat.features.events.ui.shared import checkin_messages, event_text
 from secretariat.features.events.ui.shared.hookspecs import CHECK_IN_TOOLS
 from secretariat.ui.actions import act
@@ -264,13 +260,13 @@ class EventCheckInPanel(QWidget):
         return "" if self._detail is None else event_text.format_participant_subtitle(row, self._detail)
 
     @property
-    def _accepts_input(self) -> bool:
+    def accepts_input(self) -> bool:
         """Return whether names may be entered: the field is disabled for a cancelled event, or by the user's role."""
         return self.field.isEnabled()
 
     @property
     def can_import(self) -> bool:
-        return self._detail is not None and self._accepts_input
+        return self._detail is not None and self.accepts_input
 
     @needs(Permission.SECRETARIAT)
     def open_import(self, source: Path | str) -> None:
@@ -527,7 +523,7 @@ class EventCheckInPanel(QWidget):
         """Handle an event of the participant list, and return whether it was consumed."""
         kind = event.type()
         typed = event.text() if isinstance(event, QKeyEvent) and kind == QEvent.Type.KeyPress else ""
-        if typed.strip() and typed.isprintable() and self._accepts_input:
+        if typed.strip() and typed.isprintable() and self.accepts_input:
             self.field.setFocus()
             self.field.setText(typed)
             return True

@@ -15,20 +15,23 @@ from secretariat.core.tones import OptionalTone
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.events import EventDetail, EventRow
 from secretariat.features.events.rules.events import (
-    CALLED_OFF_STATES,
     EventKind,
     EventStatus,
     RegistrationState,
 )
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
+from secretariat.features.events.ui.event_dialogs import (
+    can_tick_attendance,
+    open_attendance,
+    open_badges,
+    open_half_days,
+)
 from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES, open_event_transactions
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui import theme
-from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.indicator_painting import BarPart
-from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -49,45 +52,6 @@ from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 WIDTH = 392
 _OVERVIEW_WIDTH = 320
 _COMPACT_HEIGHT = 510  # below this height, venue, prices and counts leave no space for three participants
-
-
-def open_badges(parent: QWidget, context: UiContext, detail: EventDetail | None) -> None:
-    """Open the dialog that prints or saves an event's badges."""
-    from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
-
-    if detail is not None:
-        BadgesDialog(parent, context, detail).begin()
-
-
-def can_tick_attendance(context: UiContext, event: EventRow) -> bool:
-    """Return whether attendance can be ticked: from the day of an event that was not called off."""
-    return event.starts_on <= context.today() and event.state not in CALLED_OFF_STATES
-
-
-@needs(Permission.SECRETARIAT)
-def open_attendance(parent: QWidget, context: UiContext, detail: EventDetail | None) -> None:
-    """Load the members, then open the dialog in which those who came to an event are ticked."""
-    from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
-
-    if detail is not None:
-        events = context.opened.events
-        act(
-            context,
-            lambda _progress: events.attendance_list(detail.row.id),
-            on_done=lambda people: EventAttendanceDialog(parent, context, detail, people).open(),
-            owner=parent,
-        )
-
-
-def open_half_days(widget: QWidget, detail: EventDetail | None) -> None:
-    """Open an event's half-day attendance dialog over the page that contains ``widget``."""
-    from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
-
-    page: QWidget | None = widget
-    while page is not None and not isinstance(page, Page):
-        page = page.parentWidget()
-    if page is not None and detail is not None:
-        HalfDaysDialog(page, detail.row.id).open()
 
 
 class _Figure:
@@ -176,9 +140,12 @@ class EventPanel(SidePanel):
         self._summary = label("", "small", wrap=True)
         self.details = button("", "link", compact=True, on=self._toggle_details, tip=_("Venue, prices and attendance"))
 
-    def _build_book_link(self, text: str, new: CategoryKind | None = None) -> QPushButton:
-        link = button(text, "link", compact=True, on=lambda: open_event_transactions(self._context, self.detail, new))
-        restrict(None if new is None else Permission.MONEY, link)
+    def _build_book_link(self, text: str, new_kind: CategoryKind | None = None) -> QPushButton:
+        """Build a link to the event's transactions or, with ``new_kind``, to the form of a new income or expense."""
+        link = button(
+            text, "link", compact=True, on=lambda: open_event_transactions(self._context, self.detail, new_kind)
+        )
+        restrict(None if new_kind is None else Permission.MONEY, link)
         return link
 
     def _build_overview(self) -> None:
@@ -216,7 +183,7 @@ class EventPanel(SidePanel):
 
     def _build_participants(self) -> None:
         self.check_in = EventCheckInPanel(self._context)
-        self.check_in.field.textEdited.connect(lambda _text: self._set_expanded(False))
+        self.check_in.field.textEdited.connect(lambda _text: self._set_unfolded(False))
         self._rule_above_people = divider_line()
         self._rule_beside_people = divider_line(vertical=True)
         self._rule_beside_people.hide()
@@ -260,7 +227,7 @@ class EventPanel(SidePanel):
         self._rule_beside_people.setVisible(is_enlarged)
         self._rule_above_people.setHidden(is_enlarged)
         self.check_in.set_wide(is_enlarged)
-        self._set_expanded(False)
+        self._set_unfolded(False)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Return to the side panel on Escape, rather than close an enlarged panel."""
@@ -272,12 +239,12 @@ class EventPanel(SidePanel):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Reapply the expanded or collapsed layout for the new size."""
         super().resizeEvent(event)
-        self._set_expanded(self._is_unfolded)
+        self._set_unfolded(self._is_unfolded)
 
     def _toggle_details(self) -> None:
-        self._set_expanded(not self._is_unfolded)
+        self._set_unfolded(not self._is_unfolded)
 
-    def _set_expanded(self, is_unfolded: bool) -> None:
+    def _set_unfolded(self, is_unfolded: bool) -> None:
         """Expand or collapse the details, which give way to the participants in a short window."""
         self._is_unfolded = is_unfolded
         is_short = not self.is_enlarged and self.height() < theme.current().px(_COMPACT_HEIGHT)
@@ -317,8 +284,9 @@ class EventPanel(SidePanel):
 
         people = [row for row in detail.registrations if row.state is not RegistrationState.CANCELLED]
         self.write.setEnabled(bool(people) or event.status is EventStatus.OPEN)  # an open event has its invitation
-        self.half_days.setVisible(event.kind is EventKind.TRAINING)
-        self.badges.setVisible(self.half_days.isHidden() and not self._is_club)  # the menu has both
+        is_training = event.kind is EventKind.TRAINING
+        self.half_days.setVisible(is_training)
+        self.badges.setVisible(not is_training and not self._is_club)  # the menu has both
         self._tick_row.setVisible(self._is_club and can_tick_attendance(self._context, event))
         self.check_in.set_detail(detail)
 

@@ -25,7 +25,7 @@ from secretariat.features.events.rules.events import (
     EventStatus,
 )
 from secretariat.features.events.ui.change_date_form import is_typed_late
-from secretariat.features.events.ui.detail_panel import (
+from secretariat.features.events.ui.event_dialogs import (
     can_tick_attendance,
     open_attendance,
     open_badges,

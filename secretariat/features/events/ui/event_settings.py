@@ -72,16 +72,16 @@ class EventKindCard(RecordEditCard):
         if not section.context.member_kind.has_organisations:
             family_field.hide()
 
-        self.is_offered = QCheckBox(_("offered"))
-        self.is_offered.setChecked(record is None or record.is_offered)
+        self.offered_box = QCheckBox(_("offered"))
+        self.offered_box.setChecked(record is None or record.is_offered)
         used_count = record.used_count if record else 0
         remove = self.add_footer(
-            draft, ngettext("{count} event", "{count} events", used_count), {"is_offered": self.is_offered}
+            draft, ngettext("{count} event", "{count} events", used_count), {"is_offered": self.offered_box}
         )
         remove.setEnabled(is_custom and not used_count)
 
     def build_command(self, row_id: str | None, version: int | None) -> SaveEventKind:
-        return SaveEventKind(key=row_id, version=version, is_offered=self.is_offered.isChecked(), **self.form.values())
+        return SaveEventKind(key=row_id, version=version, is_offered=self.offered_box.isChecked(), **self.form.values())
 
     def execute_command(self, app: Application, command: SaveEventKind) -> None:
         app.events.save_kind(command)

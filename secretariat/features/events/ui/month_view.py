@@ -1,4 +1,4 @@
-"""Paint the month calendar, and switch the events page between the month, the list and an empty state."""
+"""Paint the month calendar, and move through it with the keyboard and the mouse."""
 
 from __future__ import annotations
 
@@ -19,39 +19,23 @@ from PySide6.QtGui import (
     QPainterPath,
     QPaintEvent,
     QPen,
-    QResizeEvent,
 )
-from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QToolTip, QWidget
+from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.date_parsing import clamp_date
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.roles import Permission
 from secretariat.features.events.ui.entry_headings import group_entries_by_date, shorten_similar_titles
-from secretariat.features.events.ui.event_columns import build_event_columns
-from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui import theme
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, label, row
-from secretariat.ui.widgets.charts import Legend
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
-from secretariat.ui.widgets.table_model import GroupFunction, RowTableModel
-from secretariat.ui.widgets.table_view import RowTableView
 
 _ENTRIES_TOP = 27
 _ENTRY_HEIGHT = 19
 _GAP = 3
 _SATURDAY = 5
 _KEYPAD = Qt.KeyboardModifier.KeypadModifier
-_OPTIONAL_COLUMNS = {"place", "registered", "present"}
-
-# The pages of ``EventViewSwitcher``.
-_MONTH_PAGE = 0
-_LIST_PAGE = 1
-_EMPTY_PAGE = 2
 
 
 class MonthView(QWidget):
@@ -74,7 +58,7 @@ class MonthView(QWidget):
         self._entries: tuple[EventCalendarEntry, ...] = ()
         self._days: dict[date, list[EventCalendarEntry]] = {}
         self._short_titles: dict[str, str] = {}
-        self._chosen = ""
+        self._chosen_id = ""  # empty while no entry is open
         self._entry_rects: list[tuple[QRect, EventCalendarEntry]] = []
         self._overflow_rects: list[tuple[QRect, date]] = []
 
@@ -125,7 +109,7 @@ class MonthView(QWidget):
 
     def set_chosen(self, entry_id: str) -> None:
         """Mark the entry whose panel is open."""
-        self._chosen = entry_id
+        self._chosen_id = entry_id
         self.update()
 
     def entries_on(self, day: date) -> list[EventCalendarEntry]:
@@ -230,7 +214,8 @@ class MonthView(QWidget):
         painter.fillRect(cell, look.color("selected" if day == self._day else background))
         painter.fillRect(cell.left(), cell.top(), cell.width(), 1, look.color("border"))
 
-        if day.weekday():
+        is_first_column = day.weekday() == 0
+        if not is_first_column:
             painter.fillRect(cell.left(), cell.top(), 1, cell.height(), look.color("border"))
 
         disc = QRectF(cell.left() + 5, cell.top() + 4, look.px(22), look.px(22))
@@ -315,9 +300,11 @@ class MonthView(QWidget):
 
     def _compute_hour_width(self, entry: EventCalendarEntry, day: date, space: int) -> int:
         """Return the width of the start time, or 0 if it would leave too little for the title."""
-        hour = entry.hour if day == entry.starts_at.date() else ""
-        width = QFontMetrics(theme.current().font("caption", 500)).horizontalAdvance(hour) if hour else space
-        first_word = entry.title.partition(" ")[0]
+        if day != entry.starts_at.date() or not entry.hour:
+            return 0
+
+        width = QFontMetrics(theme.current().font("caption", 500)).horizontalAdvance(entry.hour)
+        first_word, _space, _rest = entry.title.partition(" ")
         word_width = QFontMetrics(theme.current().font("caption", 600)).horizontalAdvance(first_word)
         if width >= space // 2 or word_width + width + 6 >= space:
             return 0
@@ -334,7 +321,7 @@ class MonthView(QWidget):
         painter.drawRoundedRect(box, 4, 4)
 
         colour = look.color("on_accent" if is_strong else tone)
-        is_chosen = entry.id == self._chosen
+        is_chosen = entry.id == self._chosen_id
         if is_chosen or entry.is_draft:
             painter.setPen(QPen(colour, 1, Qt.PenStyle.SolidLine if is_chosen else Qt.PenStyle.DashLine))
             painter.setBrush(Qt.BrushStyle.NoBrush)
@@ -385,7 +372,7 @@ class MonthView(QWidget):
         entries = self.entries_on(self._day)
         ids = [entry.id for entry in entries]
         if ids:
-            index = ids.index(self._chosen) + 1 if self._chosen in ids else 0
+            index = ids.index(self._chosen_id) + 1 if self._chosen_id in ids else 0
             self.entry_chosen.emit(entries[index % len(entries)])
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
@@ -450,115 +437,3 @@ def _paint_overflow_label(painter: QPainter, box: QRect, entry_count: int, visib
     painter.setFont(theme.current().font("caption"))
     painter.setPen(theme.current().color("text2"))
     painter.drawText(box.adjusted(6, 0, 0, 0), int(Qt.AlignmentFlag.AlignVCenter), text)
-
-
-class MonthWithLegend(Panel):
-    """Show the month above its colour legend; the hint is hidden when it does not fit."""
-
-    def __init__(self, month: MonthView, parent: QWidget | None = None, *, has_families: bool) -> None:
-        super().__init__("window", margins=(16, 12, 16, 10), spacing=8, parent=parent)
-        self._legend = Legend(
-            [BarPart(value=1, token=_get_colour_token(key), text=text) for key, text in event_text.list_legend_items()]
-        )
-        self._hint = label(_("Double-click a day to create an event"), "small")
-        self.add((month, 1), row(self._legend, None, self._hint))
-        if not has_families:
-            self._legend.hide()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Show the hint only if it fits beside the legend."""
-        super().resizeEvent(event)
-        needed = self._legend.sizeHint().width() + self._hint.sizeHint().width() + 48
-        self._hint.setVisible(needed <= self.width())
-
-
-class EventViewSwitcher(QStackedWidget):
-    """Show the month or the list.
-
-    All signals come from the buttons of the empty state; ``near_chosen`` carries a title to search for instead.
-    """
-
-    create_requested = Signal()
-    all_requested = Signal()
-    search_left = Signal()
-    near_chosen = Signal(str)
-
-    def __init__(
-        self, month: MonthView, group: GroupFunction, parent: QWidget | None = None, *, has_families: bool = True
-    ) -> None:
-        super().__init__(parent)
-        self.month = month
-        self.model = RowTableModel(build_event_columns(has_families=has_families), group=group)
-        self.list = RowTableView(self.model, row_height=46, name=_("Events"), several=True)
-        self._hidden_columns: set[str] = set()
-        self._empty = EmptyState("calendar", "")
-        for view in (
-            MonthWithLegend(month, has_families=has_families),
-            self.list,
-            make_centred_panel(self._empty, "window"),
-        ):
-            self.addWidget(view)
-
-    @property
-    def shows_month(self) -> bool:
-        return self.currentIndex() == _MONTH_PAGE
-
-    @property
-    def focus_target(self) -> QWidget:
-        """Return the widget to focus: the month or the list."""
-        return self.month if self.shows_month else self.list
-
-    def show_month(self) -> None:
-        """Switch to the month view."""
-        self.setCurrentIndex(_MONTH_PAGE)
-
-    def show_list(self, entry_id: str) -> None:
-        """Switch to the list and select an entry, or show the empty state if there are no rows."""
-        if entry_id and len(self.list.selected_rows()) < 2:
-            self.list.blockSignals(True)
-            self.list.select_id(entry_id)
-            self.list.blockSignals(False)
-        self.setCurrentIndex(_LIST_PAGE if self.model.shown_count() else _EMPTY_PAGE)
-
-    def update_empty_state(self, *, text: str, family: str, has_any: bool, is_season: bool) -> None:
-        """Explain why the list is empty (search, filter, month or new file) and offer matching buttons."""
-        if text:
-            self._empty.set_texts(_("No event matches “{text}”", text=text))
-            self._empty.suggest_similar_names(
-                text, (entry.title for entry in self.model.filtered_rows()), self.near_chosen.emit
-            )
-            self._empty.set_actions([button(_("Clear the search"), icon="x", on=self.search_left.emit)])
-            return
-
-        if family:
-            active = _("One filter is active: {name}.", name=family)
-            title = _("No event of this type this year") if is_season else _("No event of this type this month")
-            self._empty.set_texts(title, active)
-        elif has_any and is_season:
-            self._empty.set_texts(_("No event this year"), _("Choose another year or create an event."))
-        elif has_any:
-            self._empty.set_texts(_("No event this month"), _("Choose another month or create an event."))
-        else:
-            self._empty.set_texts(
-                _("No event yet"), _("Create your first event, such as a workshop, an outing or a meal.")
-            )
-
-        create = button(_("New event"), icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT)
-        remove = button(_("Remove the filter"), icon="x", on=self.all_requested.emit)
-        self._empty.set_actions([remove, create] if family else [create])
-
-    def set_compact_columns(self, is_narrow: bool) -> None:
-        """Hide the list's optional columns while the wide form is open, or restore them."""
-        if not is_narrow:
-            for key in self._hidden_columns:
-                self.list.column_layout.set_shown(key, True)
-            self._hidden_columns = set()
-        elif not self._hidden_columns:
-            self._hidden_columns = {column.key for column in self.list.shown_columns()} & _OPTIONAL_COLUMNS
-            for key in self._hidden_columns:
-                self.list.column_layout.set_shown(key, False)
-
-
-def _get_colour_token(group: str) -> str:
-    tone = event_text.GROUP_TONES[group]
-    return "accent" if tone == "accent" else f"{tone}_fill"

@@ -31,13 +31,15 @@ from secretariat.features.events.ui.calendar_entries import (
     load_year_calendar,
 )
 from secretariat.features.events.ui.detail_panel import EventPanel
-from secretariat.features.events.ui.editor import EventEditor, open_duplicate_dialog
+from secretariat.features.events.ui.duplicate_dialog import open_duplicate_dialog
+from secretariat.features.events.ui.editor import EventEditor
 from secretariat.features.events.ui.entry_headings import get_entry_heading
 from secretariat.features.events.ui.event_actions import EventActions
-from secretariat.features.events.ui.month_view import EventViewSwitcher, MonthView
+from secretariat.features.events.ui.month_view import MonthView
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry_id
 from secretariat.features.events.ui.toolbar import ALL_GROUPS, EventsBar
+from secretariat.features.events.ui.view_switcher import EventViewSwitcher
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
@@ -48,7 +50,7 @@ from secretariat.ui.widgets.basic_controls import column, make_stack
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 
-# the keys of the sub-tabs
+# The keys of the sub-tabs.
 _CALENDAR = "events"
 _LIST = "event_list"
 
@@ -148,7 +150,7 @@ class EventsPage(Page, ScanHandler):
         It is rejected when the list has the focus, because its letters may have selected another event.
         """
         check_in = self.panel.check_in
-        is_open = check_in.field.isVisible() and check_in.field.isEnabled() and not self.list.hasFocus()
+        is_open = check_in.field.isVisible() and check_in.accepts_input and not self.list.hasFocus()
         if is_open:
             check_in.controller.identify(code)
         return is_open
@@ -480,6 +482,7 @@ class EventsPage(Page, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _remove(self, entries: Sequence[EventCalendarEntry]) -> None:
         """Handle the Delete key by cancelling the events, which keeps their registrations."""
+        # The pill tells a cancelled event from a postponed one, which ``is_cancelled`` does not.
         cancelled = event_text.build_event_status_pill(EventStatus.CANCELLED)
         events = [entry for entry in entries if entry.is_event and entry.state.tone != cancelled.tone]
         if events:

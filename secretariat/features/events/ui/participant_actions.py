@@ -1,4 +1,4 @@
-"""Provide the actions on an event's participants: import, export, corrections and payments."""
+"""Provide the actions on an event's participants, and the menu entries that lead to them."""
 
 from __future__ import annotations
 
@@ -11,110 +11,26 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, document_language, ngettext, pgettext
-from secretariat.core.locale_formatting import join_details
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
-from secretariat.features.events.rules.events import OCCUPYING_STATES, EventState, EventStatus
-from secretariat.features.events.rules.form_answers import (
-    count_catering_requests,
-    find_form_answer,
-    list_form_questions,
-)
-from secretariat.features.events.rules.tickets import is_affirmative_answer
+from secretariat.features.events.rules.events import OCCUPYING_STATES, EventState
 from secretariat.features.events.ui.change_date_form import open_change_date_form
-from secretariat.features.events.ui.participant_columns import sort_participants
-from secretariat.features.events.ui.shared import event_text
+from secretariat.features.events.ui.participant_lists import build_caterer_list, build_participant_list
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import CategoryKind, PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
-from secretariat.ui.list_export import ExportableList
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs, with_permission
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.table_column import TableColumn
 
 PARTICIPANT_FILE_SUFFIXES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
 ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
 """A menu entry: (text, icon name, callback)."""
-
-
-def _get_answer(question: str, row: RegistrationRow) -> str:
-    return find_form_answer(question, dict(row.options))
-
-
-def _build_question_column(question: str) -> TableColumn:
-    return TableColumn(key=f"asked:{question}", title=lambda: question, text=partial(_get_answer, question), width=160)
-
-
-@document_language()
-def build_participant_list(detail: EventDetail, *, has_organisations: bool = True) -> ExportableList:
-    """Build the re-importable table of participants, with prices, payments and form answers."""
-    columns = [TableColumn(key="name", title=lambda: _("Name"))]
-    if has_organisations:
-        columns.append(TableColumn(key="organisation_name", title=lambda: _("Organisation")))
-    columns += [
-        TableColumn(key="member_number", title=lambda: _("Member number")),
-        TableColumn(key="email", title=lambda: _("E-mail")),
-        TableColumn(key="price", title=lambda: _("Price to pay"), value=lambda row: row.price),
-    ]
-
-    if any(row.price or row.paid or row.tariff for row in detail.registrations):
-        columns += [
-            TableColumn(key="tariff", title=lambda: _("Ticket type")),
-            TableColumn(key="paid", title=lambda: pgettext("place", "Paid"), value=lambda row: row.paid),
-            TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.uncovered),
-        ]
-
-    form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
-    columns += [_build_question_column(question) for question in form_questions]
-
-    is_over = detail.row.status is EventStatus.HELD
-    columns += [
-        TableColumn(key="note", title=lambda: _("Notes")),
-        TableColumn(
-            key="state", title=lambda: _("State"), text=lambda row: event_text.format_registration_state(row, is_over)
-        ),
-        TableColumn(key="channel", title=lambda: _("Registered through"), text=_format_channel),
-    ]
-    return ExportableList(title=detail.row.title, columns=tuple(columns), rows=sort_participants(detail.registrations))
-
-
-def _format_channel(row: RegistrationRow) -> str:
-    return _("At the door") if row.is_walk_in else _(row.channel.label)
-
-
-@document_language()
-def build_caterer_list(detail: EventDetail) -> ExportableList:
-    """Build the caterer's list: head count, totals per request, and the people with requests.
-
-    If nobody has a request, everyone expected is listed. Addresses, prices and other answers are left out.
-    """
-    coming = [row for row in detail.registrations if row.state in OCCUPYING_STATES]
-    requests = count_catering_requests(detail.ticket_types, [dict(row.options) for row in coming])
-
-    count = ngettext("{count} person expected", "{count} people expected", len(coming))
-    waiting = detail.row.counts.waiting
-    waiting_text = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting) if waiting else ""
-    when = join_details(event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place)
-    notes = [event_text.format_question_with_answer((_("Event"), when)), join_details(count, waiting_text)]
-    for question, answers in requests.items():
-        totals = ", ".join(f"{answer} × {times}" for answer, times in answers)
-        notes.append(event_text.format_question_with_answer((question, totals or _("nobody"))))
-
-    requesters = [
-        row for row in coming if any(is_affirmative_answer(_get_answer(question, row)) for question in requests)
-    ]
-    return ExportableList(
-        title=_("For the caterer: {title}", title=detail.row.title),
-        notes=tuple(notes),
-        columns=(TableColumn(key="name", title=lambda: _("Name"), width=200), *map(_build_question_column, requests)),
-        rows=sorted(requesters or coming, key=lambda row: row.sort_key or row.search_key),
-    )
 
 
 def add_menu_entries(menu: PlainMenu, entries: Iterable[ParticipantMenuEntry], title: str = "") -> None:
@@ -130,12 +46,14 @@ def add_menu_entries(menu: PlainMenu, entries: Iterable[ParticipantMenuEntry], t
         target.addAction(icon(icon_name), text, call).setData(keywords.get(text))
 
 
-def open_event_transactions(context: UiContext, detail: EventDetail | None, new: CategoryKind | None = None) -> None:
-    """Open the book at an event's transactions, with the form of a ``new`` income or expense if given."""
+def open_event_transactions(
+    context: UiContext, detail: EventDetail | None, new_kind: CategoryKind | None = None
+) -> None:
+    """Open the book at an event's transactions; ``new_kind`` also opens the form of a new income or expense."""
     if detail is not None:
         chosen = TransactionFilter(event_id=detail.row.id)
         title = detail.row.title
-        context.go_to(NewTransactionRoute(chosen, title, new) if new else TransactionsRoute(chosen, title))
+        context.go_to(NewTransactionRoute(chosen, title, new_kind) if new_kind else TransactionsRoute(chosen, title))
 
 
 class ParticipantActions(QObject):
@@ -261,7 +179,7 @@ class ParticipantActions(QObject):
     @needs(Permission.MONEY)
     def refund(self, detail: EventDetail, row: RegistrationRow) -> None:
         """Open the form that records the refund of a place."""
-        from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
+        from secretariat.features.events.ui.refund_form import open_ticket_refund_form
 
         open_ticket_refund_form(self._page, detail, row)
 

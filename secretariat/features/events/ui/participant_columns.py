@@ -1,4 +1,4 @@
-"""Define the columns of the participant table."""
+"""Define the columns of the participant table, and the order of its rows."""
 
 from __future__ import annotations
 
@@ -27,6 +27,18 @@ _STATE_ICONS = {
     RegistrationState.ABSENT: _StateIcon("minus", "text2"),
     RegistrationState.CANCELLED: _StateIcon("euro", "warn"),
     RegistrationState.WAITING: _StateIcon("pause", "warn"),
+}
+
+
+_NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)
+_ORDER = {
+    RegistrationState.PRESENT: 0,
+    RegistrationState.REGISTERED: 1,
+    RegistrationState.CONFIRMED: 1,
+    RegistrationState.WAITING: 2,
+    RegistrationState.EXCUSED: 3,
+    RegistrationState.ABSENT: 4,
+    RegistrationState.CANCELLED: 5,
 }
 
 
@@ -104,18 +116,6 @@ def _format_answers(row: RegistrationRow) -> str:
     return join_details(row.tariff, *map(event_text.format_question_with_answer, row.options), row.note)
 
 
-_NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)
-_ORDER = {
-    RegistrationState.PRESENT: 0,
-    RegistrationState.REGISTERED: 1,
-    RegistrationState.CONFIRMED: 1,
-    RegistrationState.WAITING: 2,
-    RegistrationState.EXCUSED: 3,
-    RegistrationState.ABSENT: 4,
-    RegistrationState.CANCELLED: 5,
-}
-
-
 def sort_participants(rows: tuple[RegistrationRow, ...], *, is_over: bool = False) -> list[RegistrationRow]:
     """Sort registrations: present (latest first), expected, waiting, excused, absent.
 
@@ -124,6 +124,7 @@ def sort_participants(rows: tuple[RegistrationRow, ...], *, is_over: bool = Fals
     """
 
     def sort_key(row: RegistrationRow) -> tuple[int, float, str]:
+        """Return the row's group, then its time within that group, then its name."""
         order = _ORDER[row.state]
         if is_over:
             # All those who are on the attendance sheet share the first group.

@@ -1,4 +1,4 @@
-"""Show the forms that edit or refund a registration."""
+"""Show the form that edits a registration."""
 
 from __future__ import annotations
 
@@ -13,20 +13,17 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
-    RefundTicket,
     RenameReason,
 )
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.form_answers import find_form_answer, list_form_questions
 from secretariat.features.events.rules.participant_import.directory_index import KnownEmployers
 from secretariat.features.events.rules.tickets import YES, ZERO, TicketType, is_affirmative_answer
-from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -34,8 +31,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
-_PAYMENT_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.TRANSFER)
 _LONGEST_LABEL = 40
+_OPTION_PREFIX = "option_"  # the key of a question's field is this, then the question's position
 _FRAME_HEIGHT = 190
 _LINE_HEIGHT = 66
 
@@ -106,7 +103,8 @@ class _RegistrationForm:
         """Return the (state, message) that says which organisation the name will be linked to on saving."""
         firm = employers.index.find_firm(name)
         if name == self._row.organisation_name:  # an unchanged name keeps its link
-            firm = employers.index.firms_by_id.get(self._row.organisation_id or 0)
+            firm_id = self._row.organisation_id
+            firm = None if firm_id is None else employers.index.firms_by_id.get(firm_id)
 
         if firm is None:
             return "warning", _("Not recognised as a member.")
@@ -118,7 +116,7 @@ class _RegistrationForm:
         priced = {option.name: option for option in self._prices.options if option.price}
         for index, question in enumerate(self._questions):
             answer = find_form_answer(question, self._answers)
-            key = f"option_{index}"
+            key = f"{_OPTION_PREFIX}{index}"
             if question in priced:
                 text = _format_with_price(priced[question], detail).replace("&", "&&")
                 self.form.add(key, _("Option"), QCheckBox(text), 6).control.setAccessibleName(question)
@@ -130,7 +128,7 @@ class _RegistrationForm:
     def _collect_answers(self, values: Mapping[str, Any]) -> dict[str, str]:
         answers = {}
         for index, question in enumerate(self._questions):
-            answer = values[f"option_{index}"]
+            answer = values[f"{_OPTION_PREFIX}{index}"]
             if isinstance(answer, bool):
                 answer = _get_checkbox_answer(answer, find_form_answer(question, self._answers))
             answers[self._find_stored_spelling(question)] = answer
@@ -177,7 +175,7 @@ class _RegistrationForm:
 
     def build_command(self, values: dict[str, Any]) -> EditRegistration:
         """Build the command that edits the registration from the form's values."""
-        arguments = {key: value for key, value in values.items() if not key.startswith("option_")}
+        arguments = {key: value for key, value in values.items() if not key.startswith(_OPTION_PREFIX)}
         arguments.setdefault("organisation_name", self._row.organisation_name)
         arguments["renaming"] = RenameReason(arguments["renaming"]) if arguments.get("renaming") else None
         return EditRegistration(
@@ -212,44 +210,10 @@ def open_registration_form(
         verb=_("Save"),
         make=editor.build_command,
         send=page.context.opened.tickets.edit_registration,
-        size=compute_dialog_size(editor.form, 2),
+        size=compute_dialog_size(editor.form, fields_per_row=2),
         draft_name=f"registration:{row.id}",
     )
     editor.begin(dialog)
-
-
-def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
-    """Open the form that records the refund of a place, prefilled with what was overpaid."""
-    context = page.context
-    form = FormWidget()
-    form.add(
-        "amount",
-        _("Amount"),
-        MoneyEdit(currency=get_currency(detail.currency)),
-        4,
-        value=max(ZERO, -row.left) or None,
-        required=True,
-    )
-    means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
-    method = ComboField(means)
-    form.add("method", _("Means of payment"), method, 4, missing=_("Choose the payment method."))
-    form.add(
-        "paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, value=context.today(), required=True
-    )
-
-    price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
-    balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
-    FormDialog(
-        page,
-        form,
-        title=_("Refund to {name}", name=row.debtor_name),
-        subtitle=f"{detail.row.title} · {row.name} · {balance_text}",
-        verb=pgettext("place", "Note the refund"),
-        make=lambda values: RefundTicket(registration_id=row.id, paid=row.paid, **values),
-        send=context.opened.tickets.refund,
-        size=QSize(640, 300),
-        draft_name=f"place-refund:{row.id}",
-    ).begin()
 
 
 def compute_dialog_size(form: FormWidget, fields_per_row: int) -> QSize:

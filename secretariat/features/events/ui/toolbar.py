@@ -40,7 +40,8 @@ class EventsBar(PageHeader):
     def __init__(self, export: Callable[[], object], *, has_families: bool = True) -> None:
         super().__init__(_("Events"), export=export)
         self._has_families = has_families
-        self._is_searching = self._shows_list = False
+        self._is_searching = False
+        self._shows_list = False
 
         self.previous = icon_button(
             "left", _("Previous month"), on=lambda: self.month_moved.emit(-1), repeatable=True, key="PgUp"
@@ -49,8 +50,8 @@ class EventsBar(PageHeader):
             "right", _("Next month"), on=lambda: self.month_moved.emit(1), repeatable=True, key="PgDn"
         )
         self.period_name = ""
-        self.month = label("", "sub")
-        self.month.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self.period_label = label("", "sub")
+        self.period_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.today = button(_("Today"), on=self.today_requested.emit, compact=True)
         self.span = SegmentedControl([("month", _("Month")), ("season", _("Year"))], name=_("Period shown"))
         self.span.hide()
@@ -66,16 +67,16 @@ class EventsBar(PageHeader):
         self.search.setFixedWidth(220)
         self.search.hide()
 
-        self.year = label("", "small")
+        self.count_label = label("", "small")
         self.new = button(
             _("New event"), "primary", icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT
         )
         self.repeat = button(_("Duplicate…"), on=self.repeat_requested.emit, tip="Ctrl+D", needs=Permission.SECRETARIAT)
         self.repeat.hide()
 
-        self.add_filters(self.previous, self.month, self.next, self.today, self.span)
+        self.add_filters(self.previous, self.period_label, self.next, self.today, self.span)
         self.add_filters(self.search, self.chips, self.family)
-        self.add_actions(self.year, self.repeat)
+        self.add_actions(self.count_label, self.repeat)
         self.add_main_action(self.new)
         self.family.hide()
 
@@ -100,7 +101,7 @@ class EventsBar(PageHeader):
             self.period_name = locale_formatting.format_month_year(day)
         elif season is not None:
             self.period_name = season.label
-        self.month.setText(self.period_name)
+        self.period_label.setText(self.period_name)
 
         names = (_("Previous year"), _("Next year")) if self.shows_season else (_("Previous month"), _("Next month"))
         for arrow, name in zip((self.previous, self.next), names, strict=True):
@@ -109,7 +110,7 @@ class EventsBar(PageHeader):
 
         metrics = QFontMetrics(theme.current().font("sub"))
         months = (locale_formatting.format_month_year(date(day.year, month, 1)) for month in range(1, 13))
-        self.month.setMinimumWidth(max(metrics.horizontalAdvance(month) for month in months) + 2)
+        self.period_label.setMinimumWidth(max(metrics.horizontalAdvance(month) for month in months) + 2)
 
     def set_counts(self, counts: Mapping[str, int]) -> None:
         """Show the number of events on each family's filter chip."""
@@ -118,7 +119,7 @@ class EventsBar(PageHeader):
 
     def set_year(self, counts: YearCounts) -> None:
         """Show the season's event count, such as « 47 tenus sur 110 en 2027 »."""
-        self.year.setText(
+        self.count_label.setText(
             ngettext(
                 "{count} held of {total} in {year}",
                 "{count} held of {total} in {year}",
@@ -166,7 +167,7 @@ class EventsBar(PageHeader):
 
     def _fit_to_width(self) -> None:
         """Hide the controls that do not fit, least useful first; one chip then replaces the families."""
-        navigation: list[QWidget] = [self.previous, self.month, self.next, self.today]
+        navigation: list[QWidget] = [self.previous, self.period_label, self.next, self.today]
         if self._shows_list:
             navigation.append(self.span)
         essential: list[QWidget] = [self.title, self.export_button, self.new]
@@ -185,7 +186,7 @@ class EventsBar(PageHeader):
         if self._has_families:
             space -= _measure(self.chips if do_chips_fit else self.family)
 
-        visibility[self.year] = space >= _measure(self.repeat) + _measure(self.year)
+        visibility[self.count_label] = space >= _measure(self.repeat) + _measure(self.count_label)
         visibility[self.repeat] = space >= _measure(self.repeat)
 
         # Hide before showing, so that the bar never requests more width than the window has.
@@ -197,9 +198,9 @@ class EventsBar(PageHeader):
                 widget.show()
 
         bar = self.layout()
-        if visibility[self.year] and bar is not None:
+        if visibility[self.count_label] and bar is not None:
             bar.invalidate()
-            self.year.setVisible(bar.minimumSize().width() <= self.width())
+            self.count_label.setVisible(bar.minimumSize().width() <= self.width())
 
     def _open_families(self) -> None:
         menu = PlainMenu(self)

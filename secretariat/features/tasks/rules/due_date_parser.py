@@ -61,9 +61,10 @@ _NO_NUMBER = (
 _NO_FRACTION = r"(?!(?:1/[234]|2/3|3/[45]|4/5) (?:des?|du|d'|journee|tarif)\b(?! \d))"
 _NUMERIC_DATE = r"\d\d?(?:[/.-]\d\d?[/.-](?:20)?\d\d|/\d\d?|\.\d\d)"
 
-
 _DAYS_SEARCHED = 93  # three months, which hold every day number
 _FRIDAY = 4
+_FORWARD = 1
+_BACKWARD = -1
 
 _DateParser = Callable[[re.Match[str], date], date | None]
 
@@ -169,24 +170,24 @@ def _parse_part_of_month(match: re.Match[str], today: date) -> date:
         first = add_months(first, 12)
 
     if match["part"] == "fin":
-        day = _shift_to_working_day(add_months(first, 1) - timedelta(days=1), -1)
+        day = _shift_to_working_day(add_months(first, 1) - timedelta(days=1), _BACKWARD)
     elif match["part"] == "mi":
-        day = _shift_to_working_day(first.replace(day=15), 1)
+        day = _shift_to_working_day(first.replace(day=15), _FORWARD)
     else:
-        day = _shift_to_working_day(first, 1)
+        day = _shift_to_working_day(first, _FORWARD)
     return max(today, day)
 
 
 def _compute_start_of_next_month(_match: re.Match[str], today: date) -> date:
-    return _shift_to_working_day(add_months(today.replace(day=1), 1), 1)
+    return _shift_to_working_day(add_months(today.replace(day=1), 1), _FORWARD)
 
 
 def _compute_end_of_month(_match: re.Match[str], today: date) -> date:
-    return max(today, _shift_to_working_day(add_months(today.replace(day=1), 1) - timedelta(days=1), -1))
+    return max(today, _shift_to_working_day(add_months(today.replace(day=1), 1) - timedelta(days=1), _BACKWARD))
 
 
 def _shift_to_working_day(day: date, step: int) -> date:
-    """Move an approximate date forward (``step`` 1) or back (-1) until it is a working day."""
+    """Move an approximate date ``_FORWARD`` or ``_BACKWARD`` until it is a working day."""
     while not is_working_day(day):
         day += timedelta(days=step)
     return day

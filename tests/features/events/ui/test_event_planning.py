@@ -22,7 +22,7 @@ from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.routes import EventSettingsRoute
 from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.rules.events import EventKind, EventState
-from secretariat.features.events.ui.editor import DatesSummary
+from secretariat.features.events.ui.dates_summary import DatesSummary
 from secretariat.startup.ui.app import make_window
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.season_sample import NOW, add_events, build_event
@@ -88,7 +88,7 @@ def test_a_weekly_rehearsal_is_created_from_the_form_of_an_empty_file(
     assert form.frequency.itemText(4) == "Le 2e jeudi du mois"
     user.press("Down", "Tab")
     user.type("18/11/2027")
-    assert form.series.count.text() == "6 événements, du 14/10/2027 au 18/11/2027."
+    assert form.series.count_label.text() == "6 événements, du 14/10/2027 au 18/11/2027."
     assert "11/11/2027" in form.series.holidays.text()
 
     user.press("Ctrl+Return")
@@ -113,7 +113,7 @@ def test_duplicating_does_not_announce_a_copy_that_exists(
     first, _copy = add_events(app, build_event(date(2027, 5, 13), "Paie"), build_event(date(2027, 6, 3), "Paie"))
     open_event(window, user, first)
     user.press("Ctrl+D")
-    summary = QApplication.activeModalWidget().findChild(DatesSummary).count.text()
+    summary = QApplication.activeModalWidget().findChild(DatesSummary).count_label.text()
     user.press("Escape")
     assert summary == "Aucun événement à créer. 1 événement existe déjà."
 
@@ -242,13 +242,13 @@ def test_the_list_shows_a_whole_year_to_duplicate(window: MainWindow, app: Appli
     page.list.setFocus()
     user.press("Ctrl+A", "Ctrl+D", "Ctrl+Return")
     assert [row.starts_on for row in list_coming_events(app)] == [date(2028, 2, 8), date(2028, 6, 13)]
-    assert (page.bar.month.text(), page.model.shown_count()) == ("2028", 2)
+    assert (page.bar.period_label.text(), page.model.shown_count()) == ("2028", 2)
 
     user.click(page.bar.previous)
-    assert (page.bar.month.text(), page.model.shown_count()) == ("2027", 2)
+    assert (page.bar.period_label.text(), page.model.shown_count()) == ("2027", 2)
 
     window.show_page("events")
-    assert page.bar.month.text() == "février 2027"
+    assert page.bar.period_label.text() == "février 2027"
 
 
 def test_repeating_an_event_again_counts_only_the_new_dates(
@@ -263,11 +263,11 @@ def test_repeating_an_event_again_counts_only_the_new_dates(
     form.focus("frequency")
     user.press("Down", "Tab")
     user.type("14/10/2027")
-    assert form.series.count.text() == "Aucun événement à créer. 2 événements existent déjà."
+    assert form.series.count_label.text() == "Aucun événement à créer. 2 événements existent déjà."
 
     user.press("Ctrl+A")
     user.type("21/10/2027")
-    assert form.series.count.text() == "À créer\u00a0: 1 événement, le 21/10/2027. 2 événements existent déjà."
+    assert form.series.count_label.text() == "À créer\u00a0: 1 événement, le 21/10/2027. 2 événements existent déjà."
 
     user.press("Ctrl+Return")
     assert [row.starts_on.day for row in list_coming_events(app)] == [7, 14, 21]

@@ -63,7 +63,7 @@ def test_the_page_opens_on_today_and_its_running_event(screen: Screen) -> None:
     assert page.month.day == date(2027, 6, 1)
     assert page.panel.detail is not None
     assert page.panel.detail.row.title == "Petit déjeuner IA"
-    assert page.bar.year.text() == "1 terminé sur 6 en 2027"
+    assert page.bar.count_label.text() == "1 terminé sur 6 en 2027"
     assert page.bar.chips.chip("").text() == "Tous 6"
     assert page.bar.chips.chip("club").text() == "Clubs 2"
 
@@ -119,11 +119,11 @@ def test_keys_move_through_the_month_and_space_cycles_through_the_events_of_a_da
 def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, user: SimulatedUser) -> None:
     screen.page.month.set_day(date(2028, 1, 3))
     screen.settle()
-    assert screen.page.bar.year.text() == "0 terminé sur 0 en 2028"
+    assert screen.page.bar.count_label.text() == "0 terminé sur 0 en 2028"
 
     user.click(screen.page.bar.today)
     screen.settle()
-    assert screen.page.bar.year.text() == "1 terminé sur 6 en 2027"
+    assert screen.page.bar.count_label.text() == "1 terminé sur 6 en 2027"
 
     screen.page.show_record(7)
     screen.settle()

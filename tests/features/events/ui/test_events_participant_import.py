@@ -24,9 +24,9 @@ from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.text import format_wrong_event_warning
-from secretariat.features.events.ui.participant_actions import build_caterer_list, build_participant_list
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.participant_import.preview import ParticipantPreviewTable
+from secretariat.features.events.ui.participant_lists import build_caterer_list, build_participant_list
 from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.list_export import write_list_pdf, write_list_spreadsheet

@@ -17,7 +17,10 @@ from secretariat.ui.indicator_painting import PillSpec
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventCalendarEntry:
-    """Hold an event or meeting for display; ``id`` is like ``event:12``, times are local and aware."""
+    """Hold an event or meeting for display; ``id`` is like ``event:12``, times are local and aware.
+
+    ``second`` is the text below the title. ``is_cancelled`` is also true for an event that is postponed without a date.
+    """
 
     id: str
     record_id: int
@@ -55,7 +58,9 @@ class EventCalendarEntry:
     @property
     def hour(self) -> str:
         """Return the start time, such as « 8 h 30 »; empty for an all-day entry or a meeting without an hour."""
-        if self.starts_at == self.ends_at or event_text.is_whole_day(self.starts_at, self.ends_at):
+        if not event_text.has_hour(self.starts_at, self.ends_at) or event_text.is_whole_day(
+            self.starts_at, self.ends_at
+        ):
             return ""
         return locale_formatting.format_time(self.starts_at.time())
 

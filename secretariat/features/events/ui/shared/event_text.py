@@ -1,4 +1,4 @@
-"""Format the kinds, states, times, venues and prices of events in the user's language."""
+"""Format events and their participants for the events page, in the user's language."""
 
 from __future__ import annotations
 
@@ -96,6 +96,11 @@ def build_event_status_pill(status: EventStatus) -> PillSpec:
     return PillSpec(text=text, tone=tone, sign=sign)
 
 
+def has_hour(starts_at: datetime, ends_at: datetime) -> bool:
+    """Return whether an entry has a time of day; a meeting without one ends when it starts."""
+    return starts_at != ends_at
+
+
 def is_whole_day(starts_at: datetime, ends_at: datetime) -> bool:
     """Return whether an event lasts at least ``WHOLE_DAY_HOURS``."""
     return (ends_at - starts_at).total_seconds() >= WHOLE_DAY_HOURS * 3600
@@ -117,7 +122,7 @@ def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
     last_on = compute_last_date(starts_at, ends_at)
     if last_on != starts_at.date():
         return f"{format_short_day(starts_at.date())} – {format_short_day(last_on)}"
-    if starts_at == ends_at:  # a meeting without an hour
+    if not has_hour(starts_at, ends_at):
         return format_short_day(starts_at.date())
     hour = _("day") if is_whole_day(starts_at, ends_at) else locale_formatting.format_time(starts_at.time())
     return f"{format_short_day(starts_at.date())} · {hour}"
@@ -125,7 +130,7 @@ def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
 
 def format_long_schedule(starts_at: datetime, ends_at: datetime) -> str:
     """Format an event's dates and hours in full, such as « mardi 1er juin 2027, 8 h 30 – 10 h »."""
-    if starts_at == ends_at:  # a meeting without an hour
+    if not has_hour(starts_at, ends_at):
         return locale_formatting.format_long_date(starts_at.date())
     first = locale_formatting.format_time(starts_at.time())
     last = locale_formatting.format_time(ends_at.time())
