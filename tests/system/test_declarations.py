@@ -71,7 +71,8 @@ def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() 
         f"{module}:{line}"
         for module, source in read_sources().items()
         if get_migrations_folder().name not in module.split(".")  # a schema written out
-        and module != "secretariat.importing.member_lists"  # rules about some fields, which a library cannot import
+        # Rules about some fields, which a library cannot import.
+        and module not in ("secretariat.importing.member_lists", "secretariat.importing.headerless_lists")
         for line in _find_name_lists(source)
     ]
     assert not violations, violations

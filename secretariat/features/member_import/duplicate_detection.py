@@ -376,8 +376,11 @@ def _flag_changed_family_names(
 ) -> None:
     """Flag lines with the first name and birth date of an unmatched member, who may have married."""
     taken = set(matches.party_ids.values())
-    free = (row for row in existing if row.born_on and row.id not in taken)
-    by_birth: dict[object, MemberIdentity] = {(row.born_on, _get_first_name(normalize(row.name))): row for row in free}
+    by_birth: dict[object, MemberIdentity] = {}
+    for member in existing:
+        if member.born_on and member.id not in taken:
+            first_name = _get_first_name(normalize(member.name))
+            by_birth[member.born_on, first_name] = member
     if not by_birth:
         return
 
