@@ -30,9 +30,7 @@ from secretariat.formats.statements.statement_types import (
 )
 
 _MAX_ACCOUNTS_SHOWN = 4
-
 _NUMBER_END_LENGTH = 4  # the last characters of an account's number, which name it
-
 _MAX_FUTURE = timedelta(days=366)  # banks announce debits in advance, but not this far
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -20,9 +19,6 @@ from secretariat.features.bank.queries.statements import (
 from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_default_account_id
-
-if TYPE_CHECKING:
-    pass
 
 
 class LineStillMatchedError(UserError):

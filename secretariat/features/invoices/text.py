@@ -9,7 +9,6 @@ from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 IBAN_MISSING = N_("The association’s IBAN is missing. Without it, invoices offer only payment by cheque.")
-
 _MAX_NAMES = 3
 
 

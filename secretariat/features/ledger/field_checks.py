@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
-from typing import TYPE_CHECKING
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError, ValidationError
@@ -15,9 +14,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import (
     load_currency,
 )
-
-if TYPE_CHECKING:
-    pass
 
 RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
 

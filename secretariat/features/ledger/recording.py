@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 
@@ -62,9 +62,6 @@ from secretariat.features.ledger.rules.kinds import (
     PaymentMethod,
     ReceivableKind,
 )
-
-if TYPE_CHECKING:
-    pass
 
 _REFUND_METHODS = {AccountKind.CASH: PaymentMethod.CASH, AccountKind.CHEQUES: PaymentMethod.CHEQUE}
 

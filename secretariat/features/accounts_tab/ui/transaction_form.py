@@ -22,7 +22,6 @@ from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layou
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _EXTRA_CATEGORY_COUNT = 5
-
 _METHODS = {AccountKind.CHEQUES: PaymentMethod.CHEQUE, AccountKind.CASH: PaymentMethod.CASH}
 
 

@@ -38,7 +38,6 @@ from secretariat.features.ledger.queries.conditions import is_booked, select_spl
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MAX_MATCHED_LINES = 300  # recent matches displayed per account
-
 _MAX_EVENTS = 40
 
 

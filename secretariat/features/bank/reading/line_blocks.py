@@ -16,7 +16,6 @@ _BLOCK_SIZE = 2_000
 
 # Removed before fingerprinting, so that a text still matches after losing its accents.
 _NON_ALPHANUMERIC = re.compile(r"[^a-z0-9]+")
-
 _DIGEST_BYTES = 5
 
 

@@ -18,7 +18,6 @@ from secretariat.formats.statements.statement_types import (
 from secretariat.formats.table_types import UnreadableFileError
 
 _MAX_REPORTED_LINES = 20
-
 _MAX_AMOUNT = 10**12  # hundredths: no movement is larger, and a million of them still add up in a database
 
 

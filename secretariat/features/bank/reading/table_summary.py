@@ -23,25 +23,15 @@ from secretariat.formats.statements.transaction_row_filter import find_account_n
 from secretariat.formats.table_types import Row
 
 _DAYS = re.compile(r"\b(?:\d{1,2}[-/.]\d{1,2}[-/.](?:\d{4}|\d{2})|\d{4}-\d\d-\d\d)\b")
-
 _IBAN = re.compile(r"\b[A-Z]{2}\d\d(?: ?[A-Z0-9]{4}){3,7}(?: ?[A-Z0-9]{1,3})?\b")
-
 _NUMBER = re.compile(r"(?<![\w/.,:-])(?=(?:[A-Z*]*\d){4})[A-Z0-9*]{5,34}(?![\w/.,:-]*\d)")
-
 _MONEY = re.compile(r"(?<![\d/.-])-?(?:\d{1,3}(?:[ .\u00a0\u202f']\d{3})+|\d+)[.,]\d\d(?=\D*$)")
-
 _OPENING = re.compile(r"\b(?:debut|initial|ouverture|opening|precedent|ancien|anterieur|anterior|inicial|iniziale)")
-
 _BALANCE = re.compile(r"\b(?:solde|saldo|balance)\b")
-
 _AVAILABLE = re.compile(r"\b(?:availa|dispo)")
-
 _CURRENCY = re.compile(r"\b(?P<code>EUR|XPF)\b|€|euros?\b")
-
 _ACCOUNT_WORDS = ("compte", "account", "iban", "konto")
-
 _MIN_LONG_NUMBER_LENGTH = 7
-
 _MAX_AMOUNT_LENGTH = 19
 
 

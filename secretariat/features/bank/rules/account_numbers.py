@@ -5,9 +5,7 @@ from __future__ import annotations
 import re
 
 _MIN_NUMBER_LENGTH = 6
-
 _MIN_UNMASKED_LENGTH = 3
-
 _KEY_LENGTH = 2
 
 

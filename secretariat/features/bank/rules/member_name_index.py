@@ -13,15 +13,10 @@ from secretariat.features.bank.rules.matching_types import MatchableMember
 
 # Scores for a full name, a name truncated by the bank, a contact's name and part of a name.
 FULL_NAME_SCORE = 86
-
 TRUNCATED_NAME_SCORE = 84
-
 CONTACT_NAME_SCORE = 82
-
 PARTIAL_NAME_SCORE = 60
-
 _TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
-
 _MAX_NAMES_PER_WORD = 40  # more common words are not indexed
 
 

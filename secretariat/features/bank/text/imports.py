@@ -29,10 +29,8 @@ QUESTIONS = {
     "twins": N_("A transaction with the same date and amount exists under another name. Is it the same one?"),
 }
 """Questions asked during an import, by topic."""
-
 PER_FILE_QUESTIONS = frozenset(("bare", "direction", "end", "twins"))
 """Topics of the questions whose answers are not remembered for later files."""
-
 _MAX_DUPLICATES_SHOWN = 8
 
 

@@ -52,9 +52,7 @@ if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal
 
 _FILE_PATTERNS = "*.csv *.txt *.ofx *.qfx *.qif *.xml *.cfonb *.dat *.xlsx *.xls *.ods"
-
 _WIDTH = 640
-
 _MAX_ORDER_NOTES = 2
 
 

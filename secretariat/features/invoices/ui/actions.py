@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QWidget
 
@@ -15,9 +14,6 @@ from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
-
-if TYPE_CHECKING:
-    pass
 
 
 @needs(Permission.MONEY)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money
@@ -14,9 +14,6 @@ from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-if TYPE_CHECKING:
-    pass
 
 
 def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> FormPanel:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from PySide6.QtWidgets import QWidget
 
@@ -23,9 +23,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.form_panel import FormPanel
-
-if TYPE_CHECKING:
-    pass
 
 C = TypeVar("C")
 

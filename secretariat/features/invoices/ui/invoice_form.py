@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, fields
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money
@@ -22,9 +22,6 @@ from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-if TYPE_CHECKING:
-    pass
 
 
 def _list_addressed(offered: Sequence[InvoicedDebt]) -> Sequence[InvoicedDebt]:

@@ -32,9 +32,7 @@ _MAX_CREDITS = 5
 
 # These change the payer's score.
 _RECORDED_BONUS = 2
-
 _EXACT_BONUS = 1
-
 _PARTIAL_REFUND_PENALTY = 14
 
 

@@ -58,9 +58,7 @@ _ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part o
 
 # These lower the payer's score if the amount is not the one owed.
 _HINT_PENALTY = 4
-
 _NO_DUE_PENALTY = 22
-
 _UNOPENED_SEASON_PENALTY = _NO_DUE_PENALTY + 1
 
 

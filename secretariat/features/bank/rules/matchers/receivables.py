@@ -46,7 +46,6 @@ _PURPOSE_SCORE = 76  # for a line that names a purpose but no payer
 
 # These change the payer's score.
 _PURPOSE_BONUS = 2
-
 _OTHER_PURPOSE_PENALTY = 20
 
 

@@ -42,9 +42,7 @@ from secretariat.features.bank.rules.proposals import (
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _CHEQUE_DIGITS = 7
-
 _OTHER_CHEQUE_PENALTY = 35  # applied when the text contains a different cheque number
-
 _UNSTATED_REVERSAL_PENALTY = 15  # applied when the text speaks of neither a bounce nor a refund
 
 

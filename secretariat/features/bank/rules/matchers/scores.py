@@ -11,12 +11,10 @@ from secretariat.features.bank.rules.proposals import PROBABLE_SCORE
 USUAL_GAP_DAYS = 15
 MAX_GAP_DAYS = 180
 CASHING_DAYS = 60  # days within which a cheque that was sent is cashed
-
 MAX_PROPOSALS = 5  # for one line
 MAX_CANDIDATES = 3  # payments or slips that one search returns
 MAX_SAME_AMOUNT = 3  # records that are proposed for their amount alone
 MAX_COMBINED_DUES = 8  # bounds the search for several dues that add up to a line
-
 GOOD_SCORE = 90
 ABOVE_PROBABLE_SCORE = PROBABLE_SCORE + 2
 HINT_SCORE = 74

@@ -40,7 +40,6 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from secretariat.features.ledger.rules.means_names import is_reimbursement_of
 
 _PAYOUT_DAYS = 45
-
 _HELLOASSO = Counterpart("HelloAsso", account_kind=AccountKind.ONLINE)
 
 

@@ -31,11 +31,8 @@ from secretariat.features.bank.rules.proposals import (
 )
 
 _NAMED_TYPED_SCORE = 94
-
 _NEAR_TYPED_SCORE = 92
-
 _FAR_TYPED_SCORE = 72
-
 _UNLIKELY_TYPED_SCORE = 55
 
 
