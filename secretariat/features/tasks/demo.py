@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from datetime import date, timedelta
+from datetime import timedelta
 from itertools import cycle
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from secretariat.application import Application
 from secretariat.core.text_normalization import sort_name
 from secretariat.demo.context import DemoContext
 from secretariat.features.members.rules.members import State
@@ -82,14 +80,17 @@ _OBJECTIVES = (
 )
 
 
-def create_demo_notes(services: Application, people: Sequence[Any], today: date) -> None:
+@DEMO_STEPS.implement(FEATURE, order=86)
+def _create_demo_notes(demo: DemoContext) -> None:
     """Create a pinned note, a phone call note with its task, and a task without a member."""
-    active = {row.party_id for row in services.members.current_memberships() if row.state is State.ACTIVE}
-    callers = (person for person in people if person.organisation_id in active)
+    today = demo.today
+    active = {row.party_id for row in demo.app.members.current_memberships() if row.state is State.ACTIVE}
+    callers = (person for person in demo.people if person.organisation_id in active)
     caller = min(callers, key=lambda person: sort_name(person.organisation))
 
-    notes = services.notes
+    notes = demo.app.notes
     party_id = caller.organisation_id
+    assert party_id is not None  # it is that of an active member
     notes.pin_note(notes.add_note(AddNote(party_id=party_id, text="Appeler le matin : l’accueil ferme à midi.")))
 
     task = SaveTask(text=f"Envoyer le plan des stands à {caller.name}", due_on=today + timedelta(days=2))
@@ -106,10 +107,12 @@ def create_demo_notes(services: Application, people: Sequence[Any], today: date)
     notes.save_task(SaveTask(text="Racheter des timbres", due_on=today + timedelta(days=9)))
 
 
-def create_demo_objectives(services: Application, people: Sequence[Any], today: date) -> None:
-    """Create three objectives and their tasks, assigned in turn to ``people``; funded tasks already exist."""
-    notes = services.notes
-    assignees = cycle(people)
+@DEMO_STEPS.implement(FEATURE, order=82)
+def _create_demo_objectives(demo: DemoContext) -> None:
+    """Create three objectives and their tasks, assigned in turn to the board's members; funded tasks already exist."""
+    today = demo.today
+    notes = demo.app.notes
+    assignees = cycle(demo.board.people)
     existing_ids = {task.text: task.id for task in notes.tasks()}
 
     for objective in _OBJECTIVES:
@@ -129,13 +132,3 @@ def create_demo_objectives(services: Application, people: Sequence[Any], today: 
         # Saving the first task created the objective, with only its title.
         objective_id = notes.objectives()[-1].id
         notes.edit_objective(EditObjective(id=objective_id, title=objective.title, details=objective.details))
-
-
-@DEMO_STEPS.implement(FEATURE, order=86)
-def _create_demo_notes(demo: DemoContext) -> None:
-    create_demo_notes(demo.app, demo.people, demo.today)
-
-
-@DEMO_STEPS.implement(FEATURE, order=82)
-def _create_demo_objectives(demo: DemoContext) -> None:
-    create_demo_objectives(demo.app, demo.board.people, demo.today)

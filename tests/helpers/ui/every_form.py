@@ -107,7 +107,8 @@ from secretariat.features.privacy.ui.data_requests import open_data_request_dial
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog
-from secretariat.features.tasks.ui.shared.task_dialogs import open_objective_dialog, open_task_dialog
+from secretariat.features.tasks.ui.shared.objective_dialog import open_objective_dialog
+from secretariat.features.tasks.ui.shared.task_dialogs import open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.ui.hours_editor import HoursEditor

@@ -36,7 +36,8 @@ from secretariat.features.dashboard.ui.cards import (
     build_figure_grid,
 )
 from secretariat.features.dashboard.ui.first_steps import FirstStepsCard
-from secretariat.features.tasks.ui.shared.task_list import TasksCard, edit_focused_task, open_task_editor
+from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
+from secretariat.features.tasks.ui.shared.tasks_card import BY_OBJECTIVE, EVERYBODYS, MINE, TasksCard
 from secretariat.hookspecs.dashboard import (
     FIRST_STEPS,
     KEY_FIGURES,
@@ -185,9 +186,9 @@ class HomePage(Page):
         """Show all the user's tasks or open the new task editor, depending on the route."""
         match route:
             case MyTasksRoute():
-                self.tasks.expand("mine")
+                self.tasks.expand(MINE)
             case AllTasksRoute():
-                self.tasks.expand("all", "objective")
+                self.tasks.expand(EVERYBODYS, BY_OBJECTIVE)
             case NewTaskRoute(text):
                 open_task_editor(self, text=text)
 

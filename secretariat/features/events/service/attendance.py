@@ -21,9 +21,9 @@ from secretariat.features.events.queries.half_days import (
     load_half_days_detail,
     load_ids_to_check_in_again,
 )
+from secretariat.features.events.rows.events import HalfDaysDetail
 from secretariat.features.events.rules.events import CALLED_OFF_STATES, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
-from secretariat.features.events.saved_half_days.events import HalfDaysDetail
 from secretariat.features.events.service.half_days import persist_half_days
 
 _HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or deleted in the meantime. Check the list.")

@@ -16,7 +16,6 @@ from secretariat.features.events.ui.participant_actions import ParticipantMenuEn
 from secretariat.ui.permissions import with_permission
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
-
 _DIRECT_ENTRIES = 4  # with the check-in, two submenus and « Désinscrire », the menu has eight entries
 
 

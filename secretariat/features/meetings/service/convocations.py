@@ -12,6 +12,7 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.template_queries import load_template_body, load_template_subject
 from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries.messages import load_previous_messages
@@ -83,7 +84,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 departing=load_departing_members(unit.session, meeting),
                 extraordinary=extraordinary,
                 templates={
-                    template.name: association_queries.load_template_body(unit.session, template.name)
+                    template.name: load_template_body(unit.session, template.name)
                     for template in (get_convocation_template(is_informal=detail.is_informal), PROXY)
                 },
                 issued_on=detail.today,
@@ -113,7 +114,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
 
         template = get_convocation_template(is_informal=draft.meeting.is_informal)
         with self._store.read() as unit:
-            subject = association_queries.load_template_subject(unit.session, template.name)
+            subject = load_template_subject(unit.session, template.name)
             documents = {
                 document.id: MailAttachment(
                     name=safe_file_name(document.file_name or document.title),

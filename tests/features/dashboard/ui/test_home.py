@@ -143,7 +143,7 @@ def test_tasks_and_reminders_make_one_list(demo_window: MainWindow) -> None:
     reminders = [row for row in card.findChildren(TodoRow) if row.isVisible()]
     assert reminders
     assert card.list.lines()
-    assert card.count.text == str(len(card.list.lines()) + len(reminders))
+    assert card.count_pill.text == str(len(card.list.lines()) + len(reminders))
 
     card.scope.set_value("done")
     settle(demo_window)

@@ -6,7 +6,7 @@ from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.decisions_page import DecisionsPage
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.tasks.ui.shared.task_list import TasksCard
+from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.decisions import board
 from tests.helpers.ui.simulated_user import SimulatedUser

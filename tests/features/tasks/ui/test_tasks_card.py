@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import AllTasksRoute, NewTaskRoute
-from secretariat.features.tasks.ui.shared.task_list import TasksCard
+from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.ui.windows import settle
@@ -20,7 +20,7 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(demo_window: MainWindow) 
     first, *_others, last = card.groups()
     assert (first.title.text(), last.title.text()) == ("Faire travailler les adhérents ensemble", "Sans objectif")
     assert "Salon du numérique" in [line.task.text for line in first.list.lines()]
-    assert first.count.text == "4 tâches"
+    assert first.count_pill.text == "4 tâches"
     assert all(line.progress.isVisible() == bool(line.task.progress) for line in first.list.lines())
 
     next(line for line in first.list.lines() if line.task.progress).edit()

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from itertools import accumulate, dropwhile, zip_longest
 from typing import Any, NamedTuple
 
-from PySide6.QtCore import QRect, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QTextCursor
-from PySide6.QtWidgets import QLabel, QPlainTextEdit, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent, QResizeEvent, QTextCursor
+from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError, ValidationError
@@ -30,6 +30,7 @@ from secretariat.features.tasks.rules.tasks import (
     ParsedTask,
     format_task_preview,
 )
+from secretariat.features.tasks.ui.shared.note_text_edit import NoteTextEdit
 from secretariat.ui import theme
 from secretariat.ui.actions import submit_form_command
 from secretariat.ui.context import UiContext
@@ -52,11 +53,7 @@ from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
-_MAX_LINES = 4
-_ICON_MARGIN = 24
-_MARGIN = 2
 _MIN_WIDTH_FOR_TIME = 570
-_VERTICAL_PADDING = 18
 _NOBODY = 0  # in place of the id of a contact person
 _NAME_SCAN_LENGTH = 60  # characters at the start of a note in which a contact's name is looked for
 _TITLES = ("m", "mme", "monsieur", "madame")
@@ -65,68 +62,6 @@ _TITLES = ("m", "mme", "monsieur", "madame")
 class _TaskLine(NamedTuple):
     widget: QWidget
     label: QLabel
-
-
-class NoteTextEdit(QPlainTextEdit):
-    """Grow with the text up to a few lines, and show the shortcut while compact and empty."""
-
-    submitted = Signal()
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._is_large = False
-        self.setTabChangesFocus(True)
-        self.setAcceptDrops(False)  # dropped files are attached to the record instead
-        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.document().setDocumentMargin(_MARGIN)
-
-        self._icon = ThemedIcon("phone", parent=self)
-        self._key_cap = KeyCap("Ctrl+J", parent=self)
-        self.textChanged.connect(self._adjust_height)
-        theme.current().changed.connect(self._adjust_height)
-        self.set_large(False)
-
-    @property
-    def line_count(self) -> int:
-        """Return the number of wrapped lines at the current width, ahead of the document's layout."""
-        bounds = QRect(0, 0, self.viewport().width() - 2 * _MARGIN, 0)
-        metrics = self.fontMetrics()
-        text = f"{self.toPlainText()[:TASK_SCAN_LENGTH]} "
-        height = metrics.boundingRect(bounds, int(Qt.TextFlag.TextWordWrap), text).height()
-        return max(1, round(height / metrics.lineSpacing()))
-
-    def set_large(self, is_large: bool) -> None:
-        """Switch between the card layout and the compact one-line layout."""
-        self._is_large = is_large
-        self._icon.setVisible(not is_large)
-        self.setViewportMargins(0 if is_large else _ICON_MARGIN, 0, 0, 0)
-        self._adjust_height()
-
-    def _adjust_height(self) -> None:
-        look = theme.current()
-        text_height = min(self.line_count, _MAX_LINES) * self.fontMetrics().lineSpacing()
-        self.setFixedHeight(max(text_height + _VERTICAL_PADDING, look.px(44 if self._is_large else 32)))
-        self._key_cap.setVisible(not self._is_large and self.document().isEmpty())
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Adjust the height, and align the icon and shortcut hint with the first line."""
-        super().resizeEvent(event)
-        self._adjust_height()
-
-        size = self._key_cap.sizeHint()
-        first_line_height = min(self.height(), self.fontMetrics().lineSpacing() + _VERTICAL_PADDING)
-        self._key_cap.resize(size)
-        self._key_cap.move(self.width() - size.width() - 8, (first_line_height - size.height()) // 2)
-        self._icon.move(10, (first_line_height - self._icon.height()) // 2)
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Submit on Ctrl+Enter or Ctrl+S, and ignore Enter in an empty note."""
-        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-        if is_submit_key(event) or (event.matches(QKeySequence.StandardKey.Save) and not event.isAutoRepeat()):
-            self.submitted.emit()
-        # Ignore a second press of the Enter key that led here.
-        elif not (is_enter and self.document().isEmpty()):
-            super().keyPressEvent(event)
 
 
 class NoteComposer(Panel):
@@ -232,7 +167,8 @@ class NoteComposer(Panel):
 
             if survivor_draft := drafts.get(self._get_draft_key(kept_id)):
                 draft = survivor_draft | {"text": f"{survivor_draft['text']}\n{draft['text']}"}
-            draft["person_id"] = survivors.get(draft.get("person_id", 0), draft.get("person_id"))
+            person_id = draft.get("person_id")
+            draft["person_id"] = None if person_id is None else survivors.get(person_id, person_id)
             drafts.save(self._get_draft_key(kept_id), draft)
             drafts.discard(self._get_draft_key(absorbed_id))
             if kept_id == self.party_id:
@@ -310,7 +246,7 @@ class NoteComposer(Panel):
     def _get_person_id(self) -> int | None:
         """Return the person spoken to: the one in the list or, while the list has no contacts, the chosen one."""
         person_id: int | None = self.person.value()
-        if not person_id and not self._contacts:
+        if person_id in (None, _NOBODY) and not self._contacts:
             person_id = self._chosen_person_id
         return None if person_id == _NOBODY else person_id
 
@@ -350,7 +286,8 @@ class NoteComposer(Panel):
         self.kinds.choose(draft.get("kind", NoteKind.CALL))
         self._chosen_person_id = draft.get("person_id")
         self._dismissed_tasks = set(draft.get("left_out", ()))
-        self._is_filling = self._just_saved = False
+        self._is_filling = False
+        self._just_saved = False
         self.problem.clear()
         self._update_preview()
 

@@ -1,4 +1,4 @@
-"""Open the dialogs that edit a task or an objective."""
+"""Open the dialog that creates or edits a task."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.core.name_matching import NameChoice
-from secretariat.features.tasks.commands import EditObjective, SaveTask
+from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.rows import ObjectiveRow, TaskRow
 from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
 from secretariat.features.tasks.rules.tasks import (
@@ -180,7 +180,7 @@ def open_task_dialog(
         draft_name=f"task:{task.id}" if task else f"task:new:{party_id or ''}",
     )
     if task is not None:
-        _add_delete_button(page, dialog, lambda: app.notes.remove_task(task.id))
+        add_delete_button(page, dialog, lambda: app.notes.remove_task(task.id))
 
     dialog.begin(asdict(task) if task else {"text": text, "assignee": app.store.actor, "state": TaskState.TO_DO})
     has_plan = any(form.value(key) for key in ("objective", "term", "progress"))
@@ -194,32 +194,10 @@ def open_task_dialog(
     return dialog
 
 
-def _add_delete_button(page: Page, dialog: FormDialog, delete: Callable[[], object]) -> None:
+def add_delete_button(page: Page, dialog: FormDialog, delete: Callable[[], object]) -> None:
     """Add the button that runs ``delete`` as a user action, then closes the dialog."""
 
     def remove() -> None:
         act(page.context, lambda _progress: delete(), on_done=dialog.finish, owner=dialog)
 
     dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
-
-
-def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
-    """Open a dialog to edit or delete an objective."""
-    notes = page.context.opened.notes
-    form = FormWidget()
-    form.add_text("title", _("Objective"), objective.title, required=True)
-    form.add_paragraphs("details", _("In a few lines"), objective.details)
-
-    dialog = FormDialog(
-        page,
-        form,
-        title=_("Edit the objective"),
-        verb=_("Save"),
-        make=lambda values: EditObjective(id=objective.id, version=objective.version, **values),
-        send=notes.edit_objective,
-        size=QSize(600, 400),
-        draft_name=f"objective:{objective.id}",
-    )
-    _add_delete_button(page, dialog, lambda: notes.remove_objective(objective.id))
-    dialog.begin()
-    return dialog
