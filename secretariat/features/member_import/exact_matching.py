@@ -68,7 +68,7 @@ class MemberIdentity(NamedTuple):
 
 
 _PARTY_COLUMNS = MemberIdentity._fields[: MemberIdentity._fields.index("number")]
-_DETAIL_COLUMNS = frozenset(_PARTY_COLUMNS) - {"id", "kind", "name"}
+_DETAIL_COLUMNS = frozenset(_PARTY_COLUMNS[_PARTY_COLUMNS.index("folded_name") :])
 
 
 def load_member_identities(session: Session, former: FormerIdentities, on: date) -> list[MemberIdentity]:

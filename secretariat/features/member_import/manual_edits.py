@@ -36,7 +36,7 @@ ManualEditsByParty = Mapping[int, Mapping[str, ManualEdits]]
 _GROUP_MODELS: dict[str, type[Category | College | Party]] = {
     "category_id": Category,
     "college_id": College,
-    "parent_id": Party,
+    Party.parent_id.key: Party,
 }
 
 
