@@ -25,13 +25,14 @@ from secretariat.features.meetings.rules.electoral_roll import Voter, build_elec
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.interview import BlankValue, FillInSentence, build_answer
-from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
+from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage
 from secretariat.features.meetings.statutes.rules.questions import (
     INTERVIEW_RULE_KEYS,
     QUESTIONS,
     QUESTIONS_BY_KEY,
     list_other_rules,
 )
+from secretariat.features.meetings.statutes.rules.sentence_splitting import split_statutes_sentences
 from secretariat.features.meetings.text.notice_periods import explain_sending_deadline, format_sending_deadline
 from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import (

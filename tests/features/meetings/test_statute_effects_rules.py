@@ -10,7 +10,7 @@ import pytest
 
 from secretariat.features.association.rules import MeetingKind, Territory, resolve_statutes
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
-from secretariat.features.meetings.statutes.text import StatutesScenario, compute_statute_effects
+from secretariat.features.meetings.statutes.effects import StatutesScenario, compute_statute_effects
 
 pytestmark = pytest.mark.quick
 

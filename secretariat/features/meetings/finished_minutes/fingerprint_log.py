@@ -15,9 +15,7 @@ from secretariat.core.user_dirs import seen_fingerprints_folder
 from secretariat.db.store import Store
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.finished_minutes.queries.seals import find_latest_fingerprint
-from secretariat.features.meetings.finished_minutes.rules import (
-    FingerprintEvidence,
-)
+from secretariat.features.meetings.finished_minutes.rules import FingerprintEvidence
 
 
 def record_latest_fingerprint(store: Store, *, reset: bool = False) -> None:

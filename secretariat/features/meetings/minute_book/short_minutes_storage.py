@@ -13,16 +13,9 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_records
 from secretariat.features.meetings.minutes.mutations import get_or_create_minutes
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
-from secretariat.features.meetings.proxies.mutations import (
-    changing_attendance,
-    delete_given_proxies,
-    set_proxy_holder,
-)
+from secretariat.features.meetings.proxies.mutations import changing_attendance, delete_given_proxies, set_proxy_holder
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.queries.meetings import (
-    load_attendance_records,
-    load_meeting_statutes,
-)
+from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
 from secretariat.features.meetings.service.frozen_roll import delete_frozen_roll, save_frozen_roll

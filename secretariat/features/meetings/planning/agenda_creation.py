@@ -16,9 +16,7 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.planning import queries
 from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
-from secretariat.features.meetings.planning.agenda_suggestions import (
-    load_agenda_suggestions,
-)
+from secretariat.features.meetings.planning.agenda_suggestions import load_agenda_suggestions
 from secretariat.features.meetings.planning.rows import AgendaSuggestion
 from secretariat.features.meetings.planning.rules.agenda_years import compute_agenda_years
 from secretariat.features.meetings.planning.rules.default_agendas import CLUB_AGENDAS, DEFAULT_AGENDAS, PREVIOUS_MINUTES
@@ -27,11 +25,7 @@ from secretariat.features.meetings.queries.applicable_statutes import requires_m
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_default_ballot
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
-from secretariat.features.meetings.rules.states import (
-    AssemblyPart,
-    Ballot,
-    MeetingState,
-)
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 
 
 def create_default_agenda(unit: WriteUnit, meeting: Meeting, today: date) -> None:

@@ -27,12 +27,7 @@ from secretariat.features.meetings.queries.applicable_statutes import requires_m
 from secretariat.features.meetings.queries.meetings import load_agenda_records
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
-from secretariat.features.meetings.rules.states import (
-    AssemblyPart,
-    Ballot,
-    MeetingState,
-    MinutesState,
-)
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import OF_MEETING
 

@@ -28,14 +28,8 @@ from secretariat.features.meetings.queries.meetings import (
 )
 from secretariat.features.meetings.queries.roll_update import load_roll_differences
 from secretariat.features.meetings.rows import MeetingAttendanceRow
-from secretariat.features.meetings.rules.electoral_roll import (
-    RollEntry,
-)
-from secretariat.features.meetings.rules.states import (
-    ABSENT_OR_EXCUSED,
-    ATTENDING_STATUSES,
-    AttendanceStatus,
-)
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.states import ABSENT_OR_EXCUSED, ATTENDING_STATUSES, AttendanceStatus
 from secretariat.features.meetings.service.attendance_ticks import (
     build_attendance_values,
     check_against_check_ins,
@@ -44,10 +38,7 @@ from secretariat.features.meetings.service.attendance_ticks import (
     offer_to_add_children,
     settle_proxies_of_absentees,
 )
-from secretariat.features.meetings.service.frozen_roll import (
-    ensure_frozen_roll,
-    offer_roll_update,
-)
+from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll, offer_roll_update
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.members.models import Party
 

@@ -10,33 +10,16 @@ from secretariat.core.questions import chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.models.meetings import Meeting, RollLine
-from secretariat.features.meetings.proxies.mutations import (
-    changing_attendance,
-)
-from secretariat.features.meetings.queries.electoral_roll import (
-    load_frozen_entries,
-    serialize_reasons,
-)
-from secretariat.features.meetings.queries.meetings import (
-    load_roll_record,
-)
+from secretariat.features.meetings.proxies.mutations import changing_attendance
+from secretariat.features.meetings.queries.electoral_roll import load_frozen_entries, serialize_reasons
+from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.queries.members_to_convene import load_unrenewed_names
 from secretariat.features.meetings.queries.roll_update import load_roll_differences, load_updated_roll
 from secretariat.features.meetings.rows import RollDetail
-from secretariat.features.meetings.rules.electoral_roll import (
-    RollDifference,
-)
-from secretariat.features.meetings.rules.states import (
-    AttendanceStatus,
-)
-from secretariat.features.meetings.service.attendance_ticks import (
-    check_against_check_ins,
-)
-from secretariat.features.meetings.service.frozen_roll import (
-    copy_votes_to_attendance,
-    ensure_frozen_roll,
-    replace_roll,
-)
+from secretariat.features.meetings.rules.electoral_roll import RollDifference
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.service.attendance_ticks import check_against_check_ins
+from secretariat.features.meetings.service.frozen_roll import copy_votes_to_attendance, ensure_frozen_roll, replace_roll
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.meetings.text.roll_update import build_admissions_question, build_update_question
 

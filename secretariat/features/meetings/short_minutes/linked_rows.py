@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -13,8 +13,9 @@ from secretariat.features.meetings.decisions.mutations import (
 )
 from secretariat.features.meetings.decisions.rules import format_decision_series
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
+from secretariat.features.meetings.short_minutes.comparison import pair_lines
 from secretariat.features.meetings.short_minutes.rows import ShortMinutes
-from secretariat.features.meetings.short_minutes.rules import pair_lines, read_decisions, read_todos
+from secretariat.features.meetings.short_minutes.rules import read_decisions, read_todos
 from secretariat.features.tasks.models import Task
 
 
@@ -24,29 +25,33 @@ def sync_linked_rows(
     """Add, change and delete rows after an edit. A row changed or deleted elsewhere stays so until its line changes."""
     links = minutes.links or {"decisions": [], "tasks": []}
 
-    was_done = {task.id: task.is_done for task in old.followed}
-    for followed in new.followed:
-        if followed.is_done == was_done.get(followed.id, followed.is_done):
-            continue
-        if task := unit.session.get(Task, followed.id):
-            task.done_at = (task.done_at or unit.now) if followed.is_done else None
-
+    _sync_done_tasks(unit, old, new)
     minutes.links = {
-        "decisions": list(_sync_decisions(unit, meeting, links["decisions"], old, new)),
-        "tasks": list(_sync_tasks(unit, meeting, links["tasks"], old, new)),
+        "decisions": _sync_decisions(unit, meeting, links["decisions"], old, new),
+        "tasks": _sync_tasks(unit, meeting, links["tasks"], old, new),
         "followed": [[task.id, task.text, task.since.isoformat(), task.is_done] for task in new.followed],
     }
 
 
+def _sync_done_tasks(unit: WriteUnit, old: ShortMinutes, new: ShortMinutes) -> None:
+    """Mark as done, or as still to do, the tasks of earlier meetings whose tick changed."""
+    was_done = {task.id: task.is_done for task in old.followed}
+    for followed in new.followed:
+        has_changed = followed.id in was_done and followed.is_done != was_done[followed.id]
+        if has_changed and (task := unit.session.get(Task, followed.id)):
+            task.done_at = (task.done_at or unit.now) if followed.is_done else None
+
+
 def _sync_decisions(
     unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
-) -> Iterator[int]:
-    """Store the decisions of the new text and yield their ids. ``ids`` are those of the old text, line by line."""
+) -> list[int]:
+    """Store the decisions of the new text and return their ids. ``ids`` are those of the old text, line by line."""
     before = read_decisions(old.text)[: len(ids)]
     after = read_decisions(new.text)
     pairs = pair_lines(before, after)
     series = format_decision_series(meeting.kind, meeting.held_on)
 
+    new_ids = []
     for index, text in enumerate(after):
         old_index = pairs.get(index)
         decision = None
@@ -55,7 +60,7 @@ def _sync_decisions(
             decision = unit.session.get(MeetingDecision, ids[old_index])
             is_unchanged = before[old_index] == text
             if decision is None and is_unchanged:  # It was deleted elsewhere, and stays so.
-                yield ids[old_index]
+                new_ids.append(ids[old_index])
                 continue
 
         decision = decision or MeetingDecision(meeting_id=meeting.id, body_id=meeting.body_id, reference="")
@@ -65,25 +70,27 @@ def _sync_decisions(
             decision.body_id = meeting.body_id
         if not decision.reference.startswith(series):
             decision.reference = take_decision_reference(unit, meeting)
-        yield unit.add(decision).id
+        new_ids.append(unit.add(decision).id)
 
     for index in set(range(len(ids))) - set(pairs.values()):
         if decision := unit.session.get(MeetingDecision, ids[index]):
             delete_decision(unit, decision)
+    return new_ids
 
 
 def _sync_tasks(
     unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
-) -> Iterator[int]:
-    """Store the to-dos of the new text and yield their ids. ``ids`` are those of the old text, line by line."""
+) -> list[int]:
+    """Store the to-dos of the new text and return their ids. ``ids`` are those of the old text, line by line."""
     before = read_todos(old)[: len(ids)]
     after = read_todos(new)
     pairs = pair_lines([line.text for line in before], [line.text for line in after])
 
+    new_ids = []
     for index, line in enumerate(after):
         old_index = pairs.get(index)
         if old_index is not None and before[old_index] == line:
-            yield ids[old_index]
+            new_ids.append(ids[old_index])
             continue
 
         task = None if old_index is None else unit.session.get(Task, ids[old_index])
@@ -92,7 +99,8 @@ def _sync_tasks(
         task.assignee = line.person
         task.due_on = line.due_on
         task.meeting_id = meeting.id
-        yield unit.add(task).id
+        new_ids.append(unit.add(task).id)
 
     for index in set(range(len(ids))) - set(pairs.values()):
         delete_unless_used(unit, unit.session.get(Task, ids[index]))
+    return new_ids

@@ -33,6 +33,7 @@ class ListedPerson:
 
     @property
     def key(self) -> int | str:
+        """Return what identifies the person in a list: her party id, or else her name."""
         return self.party_id or self.name
 
     @property

@@ -1,13 +1,11 @@
-"""Read the topics, decisions and to-dos of short minutes, and merge two people's edits of them."""
+"""Read the topics, decisions and to-dos in the text of short minutes."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from datetime import date
-from difflib import SequenceMatcher
-from typing import Any
 
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
@@ -26,7 +24,6 @@ _DUE = re.compile(
     r"(?P<day>(?:[^\W\d]+\s+)?\d{1,2}(?:/\d{1,2}(?:/\d{2,4})?|(?:er)?\s+[^\W\d]{3,}\.?(?:\s+\d{4})?))[\s.]*$",
     re.IGNORECASE,
 )
-_MIN_SIMILARITY = 0.5
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,31 +109,3 @@ def _find_person(text: str, people: Sequence[ListedPerson]) -> str:
             is_namesake = not with_family_name and not line.endswith(")") and second_word.istitle()
             return names[0] if len(names) == 1 and not is_namesake else ""
     return ""
-
-
-def pair_lines(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
-    """Map the index of each new line to that of the old line that it keeps, moves or rewords."""
-
-    def compute_similarity(before: str, after: str) -> float:
-        ratio = SequenceMatcher(None, before, after, autojunk=False).ratio()
-        return max(ratio, _MIN_SIMILARITY) if after.startswith(before) or before.startswith(after) else ratio
-
-    candidates = []
-    for new_index, after in enumerate(new):
-        for old_index, before in enumerate(old):
-            similarity = compute_similarity(before, after)
-            if similarity >= _MIN_SIMILARITY:
-                candidates.append((-similarity, new_index, old_index))
-
-    # The most similar lines are paired first.
-    pairs: dict[int, int] = {}
-    for _order, new_index, old_index in sorted(candidates):
-        if new_index not in pairs and old_index not in pairs.values():
-            pairs[new_index] = old_index
-    return pairs
-
-
-def find_edits(before: ShortMinutes, after: ShortMinutes) -> dict[str, Any]:
-    """Return the new value of each field that changed, by name."""
-    values = {field.name: getattr(after, field.name) for field in fields(after)}
-    return {name: value for name, value in values.items() if value != getattr(before, name)}

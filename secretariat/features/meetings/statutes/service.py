@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
 from datetime import date
 
 from sqlalchemy import select
@@ -17,25 +15,17 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.models import StatuteParameter, StatuteText
-from secretariat.features.association.queries import load_today
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.models.voting import Resolution
-from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_subject
-from secretariat.features.meetings.queries.electoral_roll import draw_up_roll
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions, load_roll_record
-from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.service.frozen_roll import offer_roll_update
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.effects_preview import preview_answer_effects
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
+from secretariat.features.meetings.statutes.rule_changes import sync_resolution_rules
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
-from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
-from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
-from secretariat.features.meetings.voting.service.resolution_records import set_majority_rule
 from secretariat.pdf.enclosures import extract_page_texts, sanitize_pdf
 
 
@@ -71,7 +61,7 @@ class StatutesService(BaseService):
         With ``answer``, also compute the effects after that answer.
         """
         with self._store.read() as unit:
-            return queries.preview_answer_effects(unit.session, self._today(unit), since, answer)
+            return preview_answer_effects(unit.session, self._today(unit), since, answer)
 
     def record_answer(self, command: AnswerQuestion) -> None:
         """Record an answer about the statutes, replacing any answer with the same effective date.
@@ -123,15 +113,12 @@ class StatutesService(BaseService):
             rule_keys = {(row.meeting_kind, row.name) for row in moved}
             first, last = sorted((from_on, to_on))
             for other in association_queries.load_statute_rows(unit.session):
-                other_date = other.effective_on
-                if (
-                    (other.meeting_kind, other.name) in rule_keys
-                    and first <= other_date <= last
-                    and other_date != from_on
-                ):
+                is_same_rule = (other.meeting_kind, other.name) in rule_keys
+                is_in_the_way = first <= other.effective_on <= last and other.effective_on != from_on
+                if is_same_rule and is_in_the_way:
                     raise EffectiveDateConflictError(
                         N_("Other statutes have been in force since {day}. Choose another date."),
-                        day=format_date(other_date),
+                        day=format_date(other.effective_on),
                     )
 
             for row in moved:
@@ -164,7 +151,7 @@ class StatutesService(BaseService):
 
                 unit.session.flush()
                 for meeting in frozen:
-                    meeting.statutes = None
+                    meeting.statutes = None  # Otherwise the snapshot would be built from the former one.
                     meeting.statutes = build_statutes_snapshot(unit.session, meeting)
 
     def attach_pdf(self, content: bytes, file_name: str, effective_on: date = SINCE_ALWAYS) -> None:
@@ -194,43 +181,3 @@ def _load_parameters(unit: WriteUnit, effective_on: date) -> list[StatuteParamet
 
 def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | None:
     return unit.session.scalar(select(StatuteText).where(StatuteText.effective_on == effective_on))
-
-
-@contextmanager
-def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> Iterator[None]:
-    """Apply the block's changes of the statutes to the majority rules of pending resolutions, and to typed-up rolls.
-
-    Convened meetings, except those given, and resolutions with a custom rule are left alone.
-    """
-
-    def load_default_rules() -> dict[Resolution, MajorityRule]:
-        session = unit.session
-        rules = {}
-        for meeting in (*queries.load_unfrozen_meetings(session), *convened):
-            for resolution in load_resolutions(session, meeting.id):
-                if resolution.state is ResolutionState.PENDING:
-                    statutes = load_statutes_for_subject(session, meeting, resolution.part, resolution.subject)
-                    rules[resolution] = build_majority_rule(statutes)
-        return rules
-
-    today = load_today(unit)
-    past_statutes = {
-        meeting: load_meeting_statutes(unit.session, meeting)
-        for meeting in (*queries.load_unfrozen_meetings(unit.session), *convened)
-        if meeting.held_on <= today and load_roll_record(unit.session, meeting.id) is not None
-    }
-    before = load_default_rules()
-    yield
-
-    unit.session.flush()
-    for resolution, rule in load_default_rules().items():
-        has_default_rule = get_resolution_rule(resolution) == before[resolution]
-        if has_default_rule and rule != before[resolution]:
-            set_majority_rule(resolution, rule)
-
-    for meeting, former in past_statutes.items():
-        current = load_meeting_statutes(unit.session, meeting)
-        if current == former:
-            continue
-        if draw_up_roll(unit.session, meeting, current, today) != draw_up_roll(unit.session, meeting, former, today):
-            offer_roll_update(unit, meeting, today)

@@ -34,10 +34,7 @@ from secretariat.features.meetings.finished_minutes.queries.former_names import 
 )
 from secretariat.features.meetings.finished_minutes.queries.last_version import has_only_text_changes
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
-from secretariat.features.meetings.finished_minutes.rows import (
-    FilingPack,
-    PostMeetingTasks,
-)
+from secretariat.features.meetings.finished_minutes.rows import FilingPack, PostMeetingTasks
 from secretariat.features.meetings.minute_book.documents.filing_guide import build_filing_guide
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
     load_adopted_resolutions,

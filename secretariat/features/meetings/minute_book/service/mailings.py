@@ -16,9 +16,7 @@ from secretariat.features.mail.addressees import build_addressee, find_already_s
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version, load_latest_citation
-from secretariat.features.meetings.finished_minutes.rows import (
-    FinishedVersion,
-)
+from secretariat.features.meetings.finished_minutes.rows import FinishedVersion
 from secretariat.features.meetings.minute_book.documents.letters import MinutesLetters
 from secretariat.features.meetings.minute_book.queries.recipients import load_minutes_recipients, load_sent_minutes
 from secretariat.features.meetings.minute_book.service.printing import MinutesPrintingActions

@@ -15,10 +15,7 @@ from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.meetings.finished_minutes.queries.embedded_annexes import load_embedded_annexes
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
-from secretariat.features.meetings.finished_minutes.rows import (
-    FinishedVersion,
-    SignedDocumentRow,
-)
+from secretariat.features.meetings.finished_minutes.rows import FinishedVersion, SignedDocumentRow
 from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.minute_book.queries.quoted_text import load_draft_text, load_quoted_text
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes

@@ -42,9 +42,7 @@ from secretariat.features.meetings.minutes.mutations import get_or_create_minute
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.offices.recording import delete_election
-from secretariat.features.meetings.proxies.mutations import (
-    delete_proxy,
-)
+from secretariat.features.meetings.proxies.mutations import delete_proxy
 from secretariat.features.meetings.queries.meetings import (
     has_short_minutes,
     load_attendance_records,
@@ -56,9 +54,9 @@ from secretariat.features.meetings.queries.proxies import load_proxy_records
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.date_change import update_reference
 from secretariat.features.meetings.short_minutes import queries
+from secretariat.features.meetings.short_minutes.comparison import find_edits
 from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, format_file_stem
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutes, ShortMinutesPage
-from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel

@@ -5,9 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    MeetingFacts,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.resolution_result_text import format_short_result
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.pdf.printed_list import PdfColumn, PrintedList

@@ -13,9 +13,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
 from secretariat.features.meetings.minutes.documents.vote_statement import build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_counts
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    MeetingFacts,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.rules.signing_line import add_signing_line
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent

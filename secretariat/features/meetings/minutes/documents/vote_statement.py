@@ -7,11 +7,7 @@ from datetime import date
 from typing import NamedTuple
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    ElectionFact,
-    ResolutionFact,
-    RoundFact,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.formats.table_writer import build_csv_bytes
 from secretariat.pdf.archive_metadata import EmbeddedFile

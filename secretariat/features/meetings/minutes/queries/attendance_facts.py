@@ -12,10 +12,7 @@ from secretariat.core.name_comparison import list_name_rotations
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
-from secretariat.features.meetings.minutes.queries.participant_names import (
-    ParticipantNames,
-    strip_civility,
-)
+from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames, strip_civility
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     HeldProxiesFact,

@@ -6,17 +6,10 @@ from typing import NamedTuple
 
 from sqlalchemy.orm import Session
 
-from secretariat.features.meetings.models.voting import (
-    Election,
-)
-from secretariat.features.meetings.rules.vote_enums import (
-    ElectionKind,
-)
+from secretariat.features.meetings.models.voting import Election
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.queries.elections import load_candidates
-from secretariat.features.meetings.voting.rules.election_winners import (
-    count_vacant_seats,
-    get_max_names_per_ballot,
-)
+from secretariat.features.meetings.voting.rules.election_winners import count_vacant_seats, get_max_names_per_ballot
 
 
 class BallotChoices(NamedTuple):

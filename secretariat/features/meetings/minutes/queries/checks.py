@@ -11,21 +11,14 @@ from sqlalchemy.orm import Session
 from secretariat.core.date_arithmetic import add_months
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.rules import (
-    CommitteeKind,
-)
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rules import completeness_checks
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    MeetingFacts,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.queries.attendance_totals import load_totals_requirements
-from secretariat.features.meetings.queries.meetings import (
-    load_minutes_row,
-    load_resolutions,
-)
+from secretariat.features.meetings.queries.meetings import load_minutes_row, load_resolutions
 from secretariat.features.meetings.queries.roll_update import load_roll_differences
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.text.meeting_phrases import format_reasons

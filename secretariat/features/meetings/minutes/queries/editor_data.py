@@ -8,26 +8,17 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.rules import (
-    GOVERNING_KINDS,
-    PRESIDENCY,
-    MandateFunction,
-    list_held_offices,
-)
+from secretariat.features.committees.rules import GOVERNING_KINDS, PRESIDENCY, MandateFunction, list_held_offices
 from secretariat.features.meetings.minutes.queries.checks import load_check_context
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
-from secretariat.features.meetings.minutes.queries.participant_names import (
-    ParticipantNames,
-)
+from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.features.meetings.minutes.queries.speakers import load_speakers
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
-from secretariat.features.meetings.queries.meetings import (
-    load_attendance_records,
-)
+from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rules.states import AttendanceStatus
 
 

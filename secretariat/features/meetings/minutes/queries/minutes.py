@@ -17,10 +17,7 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.meetings.decisions import queries as decision_queries
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
 from secretariat.features.meetings.minutes.queries.attendance_facts import build_quorum_fact, load_attendance_fact
-from secretariat.features.meetings.minutes.queries.participant_names import (
-    ParticipantNames,
-    format_presenter,
-)
+from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames, format_presenter
 from secretariat.features.meetings.minutes.queries.vote_facts import VoteFactsLoader
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     OFF_AGENDA_NUMBER,
@@ -35,9 +32,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 from secretariat.features.meetings.minutes.rules.minutes_generator import render_minutes
 from secretariat.features.meetings.models.meetings import Annex, Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
-from secretariat.features.meetings.queries.advance_voters import (
-    add_advance_voters,
-)
+from secretariat.features.meetings.queries.advance_voters import add_advance_voters
 from secretariat.features.meetings.queries.convocation_progress import load_former_convocation_ways
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import (

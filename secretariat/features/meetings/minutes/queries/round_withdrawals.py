@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from secretariat.features.meetings.models.voting import (
-    Candidate,
-    ElectionRound,
-)
+from secretariat.features.meetings.models.voting import Candidate, ElectionRound
 
 
 def find_round_withdrawals(

@@ -68,10 +68,7 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     find_unanimity_shortfall,
     load_named_votes,
 )
-from secretariat.features.meetings.voting.rules.election_winners import (
-    find_tie_break_used,
-    keeps_seat,
-)
+from secretariat.features.meetings.voting.rules.election_winners import find_tie_break_used, keeps_seat
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityRule,
     VoteTally,

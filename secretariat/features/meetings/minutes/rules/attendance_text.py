@@ -6,10 +6,7 @@ from collections import Counter
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    AttendanceFact,
-    MeetingFacts,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import AttendanceFact, MeetingFacts
 from secretariat.features.meetings.minutes.rules.movement_text import format_proxy_givers, format_roll_change
 from secretariat.features.meetings.minutes.rules.paragraphs import join_sentences
 from secretariat.features.meetings.minutes.rules.quorum_text import format_opening_quorum

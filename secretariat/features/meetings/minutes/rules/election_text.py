@@ -9,19 +9,10 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.minutes.rules.markdown_escaping import (
-    escape_markdown_paragraphs,
-)
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    CandidateFact,
-    ElectionFact,
-    RoundFact,
-)
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_paragraphs
+from secretariat.features.meetings.minutes.rules.meeting_facts import CandidateFact, ElectionFact, RoundFact
 from secretariat.features.meetings.minutes.rules.movement_text import format_movement_sentences
-from secretariat.features.meetings.minutes.rules.number_spelling import (
-    spell_number,
-    spell_ordinal,
-)
+from secretariat.features.meetings.minutes.rules.number_spelling import spell_number, spell_ordinal
 from secretariat.features.meetings.minutes.rules.paragraphs import add_reason, join_sentences, split_paragraphs
 from secretariat.features.meetings.text.name_formatting import (
     MAX_NAMES_IN_SENTENCE,

@@ -10,7 +10,7 @@ from fractions import Fraction
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import PostponementRow
-from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.states import SECOND_CONVOCATION, AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
@@ -434,7 +434,7 @@ class MeetingFacts:
 
     @property
     def is_second_convocation(self) -> bool:
-        return self.rank == 2
+        return self.rank == SECOND_CONVOCATION
 
     @property
     def all_items(self) -> tuple[ItemFact, ...]:

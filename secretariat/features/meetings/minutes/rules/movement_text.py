@@ -7,17 +7,10 @@ from collections.abc import Iterable, Sequence
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_time
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    MovementFact,
-    MovementFactKind,
-    PauseFact,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MovementFact, MovementFactKind, PauseFact
 from secretariat.features.meetings.minutes.rules.paragraphs import add_reason
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
-from secretariat.features.meetings.text.name_formatting import (
-    FormattedName,
-    prefix_with_of,
-)
+from secretariat.features.meetings.text.name_formatting import FormattedName, prefix_with_of
 
 _ROLL_CHANGES = {
     MovementFactKind.ENROLLED: N_("{when}, {name} is added to the list of members."),

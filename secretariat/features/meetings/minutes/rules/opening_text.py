@@ -11,15 +11,11 @@ from secretariat.core.french_wording import drop_repeated_association
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_time
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    MeetingFacts,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.paragraphs import join_sentences
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_kind
-from secretariat.features.meetings.text.name_formatting import (
-    prefix_with_of,
-)
+from secretariat.features.meetings.text.name_formatting import prefix_with_of
 from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.members.rules.members import Channel
 

@@ -5,16 +5,10 @@ from __future__ import annotations
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    MeetingFacts,
-    QuorumFact,
-)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts, QuorumFact
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
 from secretariat.features.meetings.minutes.rules.paragraphs import add_reason, join_sentences
-from secretariat.features.meetings.text.name_formatting import (
-    format_deciding_committee,
-    prefix_with_to,
-)
+from secretariat.features.meetings.text.name_formatting import format_deciding_committee, prefix_with_to
 from secretariat.features.meetings.text.quorum import format_quorum_bounds
 
 

@@ -7,25 +7,13 @@ from collections.abc import Sequence
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.minutes.rules.election_text import (
-    format_election_winners,
-    format_slate_elected,
-)
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    ElectionFact,
-    QuorumFact,
-    ResolutionFact,
-)
+from secretariat.features.meetings.minutes.rules.election_text import format_election_winners, format_slate_elected
+from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, QuorumFact, ResolutionFact
 from secretariat.features.meetings.minutes.rules.paragraphs import join_sentences
-from secretariat.features.meetings.minutes.rules.quorum_text import (
-    format_quorum_numbers,
-    format_quorum_rule_sentence,
-)
+from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
-from secretariat.features.meetings.text.name_formatting import (
-    FormattedName,
-)
+from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.members.rules.members import Gender
 

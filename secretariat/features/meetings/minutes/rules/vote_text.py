@@ -12,27 +12,16 @@ from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.meetings.minutes.rules.election_text import (
-    format_candidates_sentence,
-)
-from secretariat.features.meetings.minutes.rules.markdown_escaping import (
-    escape_markdown_lines,
-)
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    CollegeFact,
-    ItemFact,
-    ResolutionFact,
-)
+from secretariat.features.meetings.minutes.rules.election_text import format_candidates_sentence
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_lines
+from secretariat.features.meetings.minutes.rules.meeting_facts import CollegeFact, ItemFact, ResolutionFact
 from secretariat.features.meetings.minutes.rules.movement_text import format_movement_sentences
 from secretariat.features.meetings.minutes.rules.number_spelling import (
     format_resolution_ordinal,
     spell_fraction_with_article,
 )
 from secretariat.features.meetings.minutes.rules.paragraphs import join_sentences
-from secretariat.features.meetings.minutes.rules.quorum_text import (
-    format_quorum_update,
-    format_vote_without_quorum,
-)
+from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_update, format_vote_without_quorum
 from secretariat.features.meetings.minutes.rules.resolution_result_text import (
     append_explanation,
     format_resolution_result,
@@ -41,10 +30,7 @@ from secretariat.features.meetings.minutes.rules.resolution_result_text import (
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
-from secretariat.features.meetings.text.name_formatting import (
-    FormattedName,
-    join_formatted_names,
-)
+from secretariat.features.meetings.text.name_formatting import FormattedName, join_formatted_names
 
 _WAYS: Mapping[VoteProcedure, str] = {
     VoteProcedure.SHOW_OF_HANDS: N_("by a show of hands"),

@@ -11,10 +11,7 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
-from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    convert_to_linked_minutes,
-    has_references,
-)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import convert_to_linked_minutes, has_references
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
 from secretariat.features.meetings.minutes.service.service_base import MinutesServiceBase
 from secretariat.features.meetings.models.meetings import Annex

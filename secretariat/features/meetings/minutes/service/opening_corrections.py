@@ -19,9 +19,7 @@ from secretariat.features.meetings.minutes.mutations import get_or_create_minute
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, can_correct_date, get_opening_values
 from secretariat.features.meetings.minutes.service.service_base import MinutesServiceBase
-from secretariat.features.meetings.models.live_meeting import (
-    LiveMeeting,
-)
+from secretariat.features.meetings.models.live_meeting import LiveMeeting
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries

@@ -14,10 +14,7 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.resolutions import (
-    load_electorate,
-    load_named_votes,
-)
+from secretariat.features.meetings.voting.queries.resolutions import load_electorate, load_named_votes
 from secretariat.features.meetings.voting.queries.vote_attendance import load_attendance_at
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
@@ -28,10 +25,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import RoundFig
 from secretariat.features.meetings.voting.service import vote_recalculation
 from secretariat.features.meetings.voting.service.resolution_counts import recount_named_votes
 from secretariat.features.meetings.voting.service.round_counts import check_only_candidates_counted, save_round_count
-from secretariat.features.meetings.voting.service.service_base import (
-    VoteStateError,
-    build_not_a_voter_error,
-)
+from secretariat.features.meetings.voting.service.service_base import VoteStateError, build_not_a_voter_error
 from secretariat.features.meetings.voting.service.vote_recalculation import (
     WINNERS_DIFFER_MESSAGE,
     ResultWouldChangeError,

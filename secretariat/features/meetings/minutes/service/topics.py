@@ -6,10 +6,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.minutes.mutations import (
-    get_or_create_minutes,
-    lock_unsigned_meeting,
-)
+from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.minutes.rules.fact_placeholders import reorder_sections
 from secretariat.features.meetings.minutes.service.service_base import MinutesServiceBase
 from secretariat.features.meetings.minutes.service.vote_removal import (

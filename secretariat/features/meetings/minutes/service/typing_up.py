@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.base_service import query_method
-from secretariat.features.meetings.minutes.mutations import (
-    lock_unsigned_meeting,
-    replace_awaited_reference,
-)
+from secretariat.features.meetings.minutes.mutations import lock_unsigned_meeting, replace_awaited_reference
 from secretariat.features.meetings.minutes.rules.fact_placeholders import format_fact_reference
 from secretariat.features.meetings.minutes.service.service_base import MinutesServiceBase
 from secretariat.features.meetings.minutes.service.vote_removal import (

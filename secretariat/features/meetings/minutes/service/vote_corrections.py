@@ -39,10 +39,7 @@ from secretariat.features.meetings.voting.service.resolution_records import (
     find_item_resolution,
     set_majority_rule,
 )
-from secretariat.features.meetings.voting.service.service_base import (
-    InvalidVoteTimeError,
-    VoteStateError,
-)
+from secretariat.features.meetings.voting.service.service_base import InvalidVoteTimeError, VoteStateError
 from secretariat.features.meetings.voting.service.slate_votes import apply_slate_result
 from secretariat.features.meetings.voting.service.vote_recalculation import (
     WINNERS_DIFFER_MESSAGE,

@@ -5,9 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.core.i18n import N_
-from secretariat.features.association.rules import (
-    MeetingKind,
-)
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 

@@ -13,20 +13,13 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning import queries
 from secretariat.features.meetings.planning.agenda_creation import insert_suggestions
-from secretariat.features.meetings.planning.agenda_suggestions import (
-    filter_not_on_agenda,
-    load_agenda_suggestions,
-)
+from secretariat.features.meetings.planning.agenda_suggestions import filter_not_on_agenda, load_agenda_suggestions
 from secretariat.features.meetings.planning.calendar_export import build_calendar_entries
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
 from secretariat.features.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
 from secretariat.features.meetings.queries.meetings import load_agenda_records
-from secretariat.features.meetings.rules.states import (
-    SERIES,
-    MeetingState,
-    format_meeting_reference,
-)
+from secretariat.features.meetings.rules.states import SERIES, MeetingState, format_meeting_reference
 from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
 from secretariat.features.meetings.text.meeting_phrases import format_article
 from secretariat.formats.icalendar_writer import write_calendar

@@ -19,6 +19,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_document_records,
     load_meeting_statutes,
 )
+from secretariat.features.meetings.rules.states import SECOND_CONVOCATION
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState
 
 R = TypeVar("R", bound=Record)
@@ -45,7 +46,7 @@ def create_second_meeting(
             time_zone=first.time_zone,
             convened_by=first.convened_by,
             blank_proxies=first.blank_proxies,
-            rank=2,
+            rank=SECOND_CONVOCATION,
             first_meeting_id=first.id,
             **announced,
         )

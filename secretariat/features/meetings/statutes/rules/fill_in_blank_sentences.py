@@ -1,4 +1,7 @@
-"""Define the fill-in-the-blank sentences of the questions, worded like real statutes."""
+"""Define the fill-in-the-blank sentences of the questions, worded like real statutes.
+
+A choice maps each stored value to its label and to the pattern that finds it in statutes, empty if there is none.
+"""
 
 from __future__ import annotations
 

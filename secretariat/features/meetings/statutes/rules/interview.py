@@ -153,17 +153,17 @@ def build_answer(
 
     for line in question.lines:
         in_force = select_rules_in_force(question_rules, line.kind, on)
-        current = {name: rule for name, rule in in_force.items() if name in line.names}
-        values = {name: rule.value for name, rule in current.items() if not rule.is_silent}
+        line_rules = {name: rule for name, rule in in_force.items() if name in line.names}
+        values = {name: rule.value for name, rule in line_rules.items() if not rule.is_silent}
         if line is question.main or values:
-            days += [rule.effective_on for rule in current.values()]
+            days += [rule.effective_on for rule in line_rules.values()]
         if not values:
             continue
 
         all_values = {**board, **values}
         lines[line.key] = {key: _find_blank_value(blank, all_values, line.kind) for key, blank in line.blanks.items()}
         articles[line.key] = next(
-            (prefix_article_number(rule.article) for rule in current.values() if rule.article), ""
+            (prefix_article_number(rule.article) for rule in line_rules.values() if rule.article), ""
         )
 
     main_rules = select_rules_in_force(question_rules, question.main.kind, on)

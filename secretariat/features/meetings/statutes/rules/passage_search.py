@@ -6,7 +6,6 @@ The values are only suggestions for the user to confirm.
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
@@ -25,14 +24,8 @@ from secretariat.features.meetings.statutes.rules.question_blanks import (
     NO_REQUESTERS,
     REQUEST_PATTERN,
 )
+from secretariat.features.meetings.statutes.rules.sentence_splitting import StatutesSentence, lower_without_accents
 
-_HEADING = re.compile(
-    r"\s*art(?:icle|\.)\s*(?P<number>\d+(?:[.-]\d+)*(?: (?:bis|ter|quater))?|premier|[ivx]+)(?:er)?\b(?P<rest>.*)"
-)
-_SENTENCE_END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-])")
-_MAX_TITLE_LENGTH = 70  # Longer text after an article number is body text, not a title.
-_MAX_SENTENCE_LENGTH = 600
-_MAX_PENDING_LENGTH = 4 * _MAX_SENTENCE_LENGTH
 _DECISION_PATTERN = "decision|decide|deliber|resolution|statu|preponderante"
 _DEMAND = re.compile(
     r"\b(?:a|sur) (?:la |l')?(?:demande|requete|proposition|initiative)\b"
@@ -47,6 +40,8 @@ _LARGER_NUMBER = re.compile(r"(?:\b(?:dix|vingt|trente|quarante|cinquante|soixan
 _QUALIFIER = re.compile(r"(?: \w+)? (?:ouvr|qualifi|renforc)|,? \(?y compris")
 _MORE_THAN = re.compile(r"\b(?:plus|superieure?)(?: de| d'| a)? ?$")
 _OTHER_FIGURE = re.compile(r"\+|%|\bplus (?:une?|1)\b|pour cent|\d/\d\b(?!/)|iemes\b|\bminimum de|\bau moins \d")
+# A sentence that mentions a second option for one of these blanks leaves its value in doubt.
+_SINGLE_OPTION_BLANKS = ("organ", "share", "delay", "count", "what")
 
 
 class _OptionMatch(NamedTuple):
@@ -55,19 +50,6 @@ class _OptionMatch(NamedTuple):
     value: BlankValue
     start: int
     end: int
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class StatutesSentence:
-    """Hold one sentence of the statutes.
-
-    ``page`` counts from 1. ``heading`` is the article's title in lower case without accents.
-    """
-
-    text: str
-    page: int
-    article: str
-    heading: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -93,63 +75,6 @@ class StatutesPassage:
         """
         unspecified = {key: (UNSPECIFIED,) for key, blank in line.blanks.items() if (UNSPECIFIED,) in blank.options}
         return {**defaults, **unspecified, **self.blanks}
-
-
-def lower_without_accents(text: str) -> str:
-    """Lower-case a text and strip its accents, keeping every character at the same offset."""
-    return "".join("'" if char == "’" else unicodedata.normalize("NFD", char)[0].lower()[0] for char in text)
-
-
-def split_statutes_sentences(pages: Sequence[str]) -> list[StatutesSentence]:
-    """Split page texts into sentences tagged with their article and page.
-
-    A sentence that spans a page break stays whole.
-    """
-    sentences: list[StatutesSentence] = []
-    article = ""
-    heading = ""
-    pending = ""
-    pending_page = 1
-
-    def flush(*, is_whole: bool) -> str:
-        """Add the sentences of the pending text, and return the unfinished one unless the text ``is_whole``."""
-        parts = _SENTENCE_END.split(pending)
-        rest = "" if is_whole else parts.pop()
-        for part in filter(None, parts):
-            sentences.append(
-                StatutesSentence(text=part[:_MAX_SENTENCE_LENGTH], page=pending_page, article=article, heading=heading)
-            )
-        return rest
-
-    for page, line in _iter_page_lines(pages):
-        head = _HEADING.match(lower_without_accents(line))
-        if head and line[0] == "A":  # not « article 12 » at the beginning of a line in mid-sentence
-            flush(is_whole=True)
-            is_title = len(head["rest"]) <= _MAX_TITLE_LENGTH
-            article = "1" if head["number"] == "premier" else line[head.start("number") : head.end("number")]
-            heading = head["rest"] if is_title else ""
-            pending = "" if is_title else line[head.start("rest") :]
-            pending_page = page
-            continue
-
-        if not pending:
-            pending_page = page
-        pending = f"{pending} {line}".strip()
-
-        count_before = len(sentences)
-        pending = flush(is_whole=False)[-_MAX_PENDING_LENGTH:]
-        if len(sentences) > count_before:  # What is left began on this page.
-            pending_page = page
-
-    flush(is_whole=True)
-    return sentences
-
-
-def _iter_page_lines(pages: Sequence[str]) -> Iterator[tuple[int, str]]:
-    for page, text in enumerate(pages, start=1):
-        for line in unicodedata.normalize("NFC", text).splitlines():
-            if line.strip():
-                yield page, " ".join(line.split())
 
 
 def find_statutes_passage(question: StatuteQuestion, sentences: Sequence[StatutesSentence]) -> StatutesPassage | None:
@@ -326,7 +251,7 @@ def _is_understood(key: str, blank: SentenceBlank, text: str, match: _OptionMatc
     after = text[match.end :]
     rest = before.ljust(match.end) + after
 
-    if key in ("organ", "share", "delay", "count", "what") and _match_option(blank, rest):
+    if key in _SINGLE_OPTION_BLANKS and _match_option(blank, rest):
         return False
     if blank.is_closed:
         return True

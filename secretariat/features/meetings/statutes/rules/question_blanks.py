@@ -1,4 +1,7 @@
-"""Define the blanks of the interview: options, labels and patterns that find them in statutes."""
+"""Define the blanks of the interview: options, labels and patterns that find them in statutes.
+
+Each blank follows the functions that word it and that find it.
+"""
 
 from __future__ import annotations
 
@@ -75,7 +78,7 @@ def _build_open_blank(
     )
 
 
-def _build_number_pattern(count: Any, unit: str = "") -> str:
+def _build_number_pattern(count: object, unit: str = "") -> str:
     """Build a pattern for « 15 », « quinze » or « quinze (15) » and a unit; empty for a non-number."""
     if not isinstance(count, int) or not count:
         return ""
@@ -84,10 +87,12 @@ def _build_number_pattern(count: Any, unit: str = "") -> str:
     return f"{pattern} {unit}" if unit else pattern
 
 
-def _build_days_pattern(count: Any) -> str:
+def _build_days_pattern(count: object) -> str:
     """Build a pattern for a period in days or weeks: « vingt et un jours », « trois semaines »."""
+    if not isinstance(count, int) or not count:
+        return ""
     in_days = _build_number_pattern(count, "jours?")
-    if not in_days or count % 7:
+    if count % 7:
         return in_days
     in_weeks = _build_number_pattern(count // 7, "semaines?")
     return f"(?:{in_days}|{in_weeks})"

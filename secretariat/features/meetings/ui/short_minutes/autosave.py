@@ -11,8 +11,8 @@ from PySide6.QtCore import QObject, Signal
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
+from secretariat.features.meetings.short_minutes.comparison import find_edits
 from secretariat.features.meetings.short_minutes.rows import ShortMinutes, ShortMinutesPage
-from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.ui.minutes.autosave import PAUSE_MS
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
