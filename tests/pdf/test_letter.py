@@ -112,8 +112,8 @@ def test_only_the_address_shows_through_the_envelope_window() -> None:
     box = find_printed_bounds(render_grey_page(print_letters(build_letter())), 90, 35, 205, 95)
     assert box is not None
     left, top, right, bottom = box
-    assert (left, top) >= (109.9, 54.95)
-    assert (right, bottom) <= (190.1, 79.05)
+    assert 109.9 <= left < right <= 190.1
+    assert 54.95 <= top < bottom <= 79.05
 
 
 def test_transfer_qr_code_is_readable() -> None:
