@@ -20,8 +20,9 @@ from secretariat.core.registry import import_models
 from secretariat.core.roles import Role
 from secretariat.db.backup import Backup
 from secretariat.db.change_feed import ChangeFeed
-from secretariat.db.change_journal import HistoryRow, load_journal_history
+from secretariat.db.change_journal import load_journal_history
 from secretariat.db.errors import ReadOnlyError
+from secretariat.db.history_row import HistoryRow
 from secretariat.db.idempotency import make_idempotent
 from secretariat.db.journal_actions import RESTORED_MESSAGE
 from secretariat.db.kept_versions import list_version_files

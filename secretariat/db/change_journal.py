@@ -3,8 +3,8 @@
 import base64
 import json
 import zlib
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 from typing import Any
@@ -25,8 +25,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
 from secretariat.db.column_types import Identifier, UtcDateTime
+from secretariat.db.history_row import HistoryRow
 from secretariat.db.model_base import Base
 
 journal_entry = Table(
@@ -93,33 +93,6 @@ class RowChange:
     operation: str  # insert, update, delete, block
     before: Any = None
     after: Any = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class HistoryRow:
-    """Hold one history entry; in a row's history, ``changed`` maps columns to (old, new) values."""
-
-    id: int
-    at: datetime
-    actor: str
-    workstation: str
-    kind: str
-    message: str
-    values: Mapping[str, Any]
-    is_undone: bool
-    is_undoable: bool
-    changed: Mapping[str, tuple[Any, Any]] = field(default_factory=dict)
-
-    @property
-    def label(self) -> str:
-        return _(self.message, **self.values)
-
-    @property
-    def sentence(self) -> str:
-        """Return the action's label, with a prefix if the entry is an undo or a redo."""
-        if self.kind == "undo":
-            return _("Undone: {label}", label=self.label)
-        return _("Redone: {label}", label=self.label) if self.kind == "redo" else self.label
 
 
 def to_journal_value(value: Any) -> Any:

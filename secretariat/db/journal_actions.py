@@ -16,8 +16,9 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
-from secretariat.db.change_journal import HistoryRow, unpack_row_values
+from secretariat.db.change_journal import unpack_row_values
 from secretariat.db.file_lineage_check import JournalEntryKey
+from secretariat.db.history_row import HistoryRow
 from secretariat.db.model_base import Record
 from secretariat.db.typed_values import TypedValue
 

@@ -52,7 +52,7 @@ def add_commands(commands: Subparsers) -> None:
     import_parser.add_argument("--dry-run", action="store_true", help=_("preview the import without saving"))
 
 
-def _prepare_meeting(context: CommandContext, arguments: Namespace) -> int:
+def _prepare_resolutions(context: CommandContext, arguments: Namespace) -> int:
     """Return the meeting's id, after creating the resolutions of its agenda as opening the meeting does."""
     meeting_id = context.app.meetings.find(arguments.reference)
     with suppress(UserError):
@@ -74,7 +74,7 @@ def show_questions(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting's open questions, to be pasted into an online voting tool."""
     from secretariat.features.evoting.rules.voter_list_export import format_poll_questions
 
-    meeting_id = _prepare_meeting(context, arguments)
+    meeting_id = _prepare_resolutions(context, arguments)
     polls = _get_service(context.app).load_import_context(meeting_id).open_polls
     echo(format_poll_questions(polls).rstrip())
 
@@ -95,7 +95,7 @@ def import_votes(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.formats.sandboxed_readers import open_votes
 
     files = tuple(open_votes(Path(name)) for name in arguments.files)
-    meeting_id = _prepare_meeting(context, arguments)
+    meeting_id = _prepare_resolutions(context, arguments)
     voting_context = _get_service(context.app).load_import_context(meeting_id)
     counted_as = VoteChannel.POSTAL if arguments.postal else VoteChannel.ELECTRONIC
     answers = VoteImportOptions(counted_as=counted_as, replaces=arguments.replace, is_confirmed=arguments.confirm)

@@ -154,7 +154,7 @@ def _derive_voter_token(live_meeting: LiveMeetingDetail, party_id: int) -> str:
 
 
 def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
-    moment = live_meeting.snapshot()
+    snapshot = live_meeting.snapshot()
     agenda = load_agenda_records(session, meeting.id)
     election_item_ids = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
 
@@ -179,7 +179,7 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
             id=row.id,
             title=row.title,
             number=row.number,
-            scales=load_counting_rules(session, meeting, row.rule, build_electorate(moment, recused)),
+            scales=load_counting_rules(session, meeting, row.rule, build_electorate(snapshot, recused)),
             is_secret=row.method is VoteProcedure.SECRET,
             blocked_reason=blocked_reason,
             is_running=row.state is ResolutionState.OPEN,
@@ -195,54 +195,57 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
     statutes = load_meeting_statutes(session, meeting)
     elections: list[Election] = load_records_by(session, Election.meeting_id, meeting.id, Election.id)
     for election in elections:
-        if election.kind is ElectionKind.TOGETHER:
-            continue
+        if election.kind is not ElectionKind.TOGETHER:
+            yield _load_election_poll(session, election, is_first_absolute=statutes.first_round_is_absolute)
 
-        candidates = election_queries.load_candidates(session, election.id)
-        rounds = election_queries.load_round_rows(session, election.id)
-        is_running = bool(rounds) and rounds[-1].state is RoundState.OPEN
-        number = len(rounds) if is_running else len(rounds) + 1
-        contenders = election_queries.list_contenders(candidates)
-        is_due = (
-            bool(contenders)
-            and not election.is_closed
-            and election_queries.needs_another_round(election, candidates, rounds)
-        )
 
-        boxes = load_round_ballot_boxes(session, election.id, number)
-        cast: dict[int, VoteChannel] = {}
-        for box, channel in boxes:
-            cast |= {party_id: channel for party_id, *_details in box.voters}
-        if is_running:
-            marks = load_ballot_marks(session, round_id=rounds[-1].id)
-            cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
+def _load_election_poll(session: Session, election: Election, *, is_first_absolute: bool) -> Poll:
+    """Load the poll of an election's open round, or else of its next round."""
+    candidates = election_queries.load_candidates(session, election.id)
+    rounds = election_queries.load_round_rows(session, election.id)
+    open_round = rounds[-1] if rounds and rounds[-1].state is RoundState.OPEN else None
+    number = len(rounds) + 1 if open_round is None else len(rounds)
+    contenders = election_queries.list_contenders(candidates)
+    is_due = (
+        bool(contenders)
+        and not election.is_closed
+        and election_queries.needs_another_round(election, candidates, rounds)
+    )
 
-        if is_running or is_due:
-            blocked_reason = ""
-        elif election.is_closed or rounds:
-            blocked_reason = VOTE_OVER_REASON
-        else:
-            blocked_reason = N_("no candidates yet")
+    boxes = load_round_ballot_boxes(session, election.id, number)
+    cast: dict[int, VoteChannel] = {}
+    for box, channel in boxes:
+        cast |= {party_id: channel for party_id, *_details in box.voters}
+    if open_round is not None:
+        marks = load_ballot_marks(session, round_id=open_round.id)
+        cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
 
-        yield Poll(
-            id=election.id,
-            title=election.title,
-            round=number,
-            seats=ElectionRoundSetup(
-                kind=election.kind,
-                seats=count_vacant_seats(election.seats, candidates),
-                rounds=election.rounds,
-                is_first_absolute=statutes.first_round_is_absolute,
-                tie_break=election.tie_break,
-                contenders=contenders,
-                organisations={candidate.id: candidate.organisation for candidate in candidates},
-            ),
-            is_secret=election.is_secret,
-            blocked_reason=blocked_reason,
-            is_running=is_running,
-            cast=cast,
-            carried=frozenset(map_givers_to_holders(box for box, _channel in boxes)),
-        )
+    if open_round is not None or is_due:
+        blocked_reason = ""
+    elif election.is_closed or rounds:
+        blocked_reason = VOTE_OVER_REASON
+    else:
+        blocked_reason = N_("no candidates yet")
+
+    return Poll(
+        id=election.id,
+        title=election.title,
+        round=number,
+        seats=ElectionRoundSetup(
+            kind=election.kind,
+            seats=count_vacant_seats(election.seats, candidates),
+            rounds=election.rounds,
+            is_first_absolute=is_first_absolute,
+            tie_break=election.tie_break,
+            contenders=contenders,
+            organisations={candidate.id: candidate.organisation for candidate in candidates},
+        ),
+        is_secret=election.is_secret,
+        blocked_reason=blocked_reason,
+        is_running=open_round is not None,
+        cast=cast,
+        carried=frozenset(map_givers_to_holders(box for box, _channel in boxes)),
+    )
 
 
 def _load_import_summary(session: Session, file: OnlineVote, polls: Sequence[Poll]) -> VoteImportSummary:

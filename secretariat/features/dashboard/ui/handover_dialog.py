@@ -29,15 +29,17 @@ class HandoverDialog(ModalDialog):
     help_page = "transmettre"
 
     def __init__(self, window: QWidget, context: UiContext) -> None:
-        super().__init__(window, _("Hand over"), size=QSize(640, 520 if context.opened.users.users else 460))
+        has_users = bool(context.opened.users.users)
+        super().__init__(window, _("Hand over"), size=QSize(640, 520 if has_users else 460))
         self._window = window
         self._context = context
         self._is_shared = is_shared(context.opened)
+        self._is_writing = False
 
         self.form = FormWidget(context, "handover", None)
         self._successor: Callable[[], str] = lambda: ""
         advice = _format_users_advice(context.opened)
-        if context.opened.users.users and not advice:
+        if has_users and not advice:
             self._add_successor_field()
         self._message = self.form.add_paragraphs(
             "message", _("A message for your successor (optional)"), "", height=110
@@ -90,7 +92,7 @@ class HandoverDialog(ModalDialog):
 
     def submit(self) -> None:
         """Ask for the destination and write the copy and the note. The dialog stays open if that fails."""
-        if not self.submit_button.isEnabled() or not self.form.validate_all():
+        if self._is_writing or not self.form.validate_all():
             return
         if (parent := ask_folder(self, _("Choose where to save the folder"))) is None:
             return
@@ -99,7 +101,7 @@ class HandoverDialog(ModalDialog):
         message = self._message()
         successor = self._successor().strip()
 
-        self.submit_button.setEnabled(False)
+        self._set_writing(True)
         job = act(
             self._context,
             lambda _progress: prepare_handover(app, parent, message, successor),
@@ -108,10 +110,14 @@ class HandoverDialog(ModalDialog):
             title=_("Hand over"),
             owner=self,
         )
-        job.ended.connect(self._enable_submit)
+        job.ended.connect(self._end_writing)
 
-    def _enable_submit(self) -> None:
-        self.submit_button.setEnabled(True)
+    def _set_writing(self, is_writing: bool) -> None:
+        self._is_writing = is_writing
+        self.submit_button.setEnabled(not is_writing)
+
+    def _end_writing(self) -> None:
+        self._set_writing(False)
 
     def _show_error(self, error: UserError) -> None:
         self.form.set_error("message", str(error))

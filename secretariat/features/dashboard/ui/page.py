@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime
 from itertools import chain
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Generic, TypeVar
 
 from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtGui import QResizeEvent
@@ -27,15 +27,13 @@ from secretariat.core.routes import (
     Route,
 )
 from secretariat.db.change_feed import Changes
+from secretariat.features.dashboard.backup_dates import find_last_copy_date, record_first_use
 from secretariat.features.dashboard.todos import build_backup_step, iter_backup_todos, select_nearest_dates, sort_todos
-from secretariat.features.dashboard.ui.cards import (
-    KeyFigureCard,
-    RecentChangesCard,
-    TodoList,
-    UpcomingDatesCard,
-    build_figure_grid,
-)
 from secretariat.features.dashboard.ui.first_steps import FirstStepsCard
+from secretariat.features.dashboard.ui.key_figures import KeyFigureCard, build_figure_grid
+from secretariat.features.dashboard.ui.recent_changes import RecentChangesCard
+from secretariat.features.dashboard.ui.todo_list import TodoList
+from secretariat.features.dashboard.ui.upcoming_dates import UpcomingDatesCard
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
 from secretariat.features.tasks.ui.shared.tasks_card import BY_OBJECTIVE, EVERYBODYS, MINE, TasksCard
 from secretariat.hookspecs.dashboard import (
@@ -63,6 +61,7 @@ from secretariat.ui.widgets.page_header import PageHeader
 if TYPE_CHECKING:
     from secretariat.application.backup_manager import BackupStatus
     from secretariat.core.workstation_settings import Settings
+    from secretariat.db.history_row import HistoryRow
 
 
 _RIGHT_COLUMN_WIDTH = 560
@@ -265,7 +264,8 @@ class HomePage(Page):
 
     def _on_changed(self, changes: Changes) -> None:
         """Put off the reloads that each e-mail sent would cause until the last one has left."""
-        self._is_sending = not changes.message and set(changes.tables) == {"message"}
+        is_user_action = bool(changes.message)
+        self._is_sending = not is_user_action and set(changes.tables) == {"message"}
         if self._is_sending:
             self._sending_timer.start()
 
@@ -303,7 +303,7 @@ class HomePage(Page):
         self.today.show_items(sort_todos(items))
         self.tasks.set_reminder_count(len(self.today.visible_items()))
 
-    def _show_changes(self, changes: Sequence[Any]) -> None:
+    def _show_changes(self, changes: Sequence[HistoryRow]) -> None:
         self.changes.show_changes(changes, self.context.zone, self.context.today())
 
     def _show_greeting(self, today: date) -> None:
@@ -324,7 +324,7 @@ class HomePage(Page):
 
         today = self.context.today()
         store = self.context.app.store
-        copied_on = _find_last_copy_date(store.target, self.context.settings, backups)
+        copied_on = find_last_copy_date(store.target, self.context.settings, backups)
 
         summary = format_last_backup(backups, today)
         has_other_copy = copied_on is not None or store.is_server or self.context.app.shared_folder is not None
@@ -334,8 +334,7 @@ class HomePage(Page):
         self.header.set_subtitle(f"{self.header.subtitle.text()} · {summary}")
         self.header.subtitle.setToolTip(format_backup_status(backups))
 
-        first_uses = self.context.settings.ui.setdefault("first_used", {})
-        first_used_on = _parse_iso_date(first_uses.setdefault(store.target, today.isoformat()))
+        first_used_on = record_first_use(store.target, self.context.settings, today)
         reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
         if copied_on is None and self.first_steps.steps:
             reminders = ()  # the checklist, which is loaded first, already asks for the first copy
@@ -347,10 +346,11 @@ class HomePage(Page):
         if app is not None:
             act(self.context, lambda _progress: app.undo(entry_id), owner=self)
 
-    def _align_right(self, _low: int, high: int) -> None:
+    def _align_right(self, _minimum: int, maximum: int) -> None:
         """Take the scroll bar's width from the margin, so that the cards stay aligned with the header buttons."""
-        bar = self._scroller.verticalScrollBar().sizeHint().width() if high else 0
-        self._columns.setContentsMargins(16, 12, 16 - bar, 16)
+        is_scrolling = maximum > 0
+        bar_width = self._scroller.verticalScrollBar().sizeHint().width() if is_scrolling else 0
+        self._columns.setContentsMargins(16, 12, 16 - bar_width, 16)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Stack the two columns when the page is narrow."""
@@ -370,20 +370,5 @@ def _load_first_steps(app: Application, settings: Settings) -> list[FirstStep]:
     if app.association.detail().is_demonstration:
         return []
     steps = [load(app, settings) for load in FIRST_STEPS.enabled(app.enabled_features)]
-    steps.append(build_backup_step(_find_last_copy_date(app.store.target, settings, app.backup_manager.status())))
+    steps.append(build_backup_step(find_last_copy_date(app.store.target, settings, app.backup_manager.status())))
     return steps
-
-
-def _find_last_copy_date(target: str, settings: Settings, backups: BackupStatus) -> date | None:
-    """Return the day of the last copy made outside this computer, by hand or in the second backup folder."""
-    dates = [_parse_iso_date(settings.ui.get("copies", {}).get(target))]
-    if backups.copied_elsewhere_at is not None:
-        dates.append(backups.copied_elsewhere_at.date())
-    return max(filter(None, dates), default=None)
-
-
-def _parse_iso_date(text: Any) -> date | None:
-    try:
-        return date.fromisoformat(str(text)) if text else None
-    except ValueError:
-        return None

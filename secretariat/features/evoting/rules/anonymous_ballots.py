@@ -4,12 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 
-from secretariat.features.evoting.rules.ballot_lines import (
-    BallotStatus,
-    PollTitleResolver,
-    build_ballot_keys,
-    parse_ballot_lines,
-)
+from secretariat.features.evoting.rules.ballot_lines import BallotStatus
 from secretariat.features.evoting.rules.column_detection import (
     IDENTITY_ROLES,
     VoteColumnMapping,
@@ -18,6 +13,9 @@ from secretariat.features.evoting.rules.column_detection import (
     detect_vote_columns,
 )
 from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.line_counting import build_ballot_keys
+from secretariat.features.evoting.rules.line_parsing import parse_ballot_lines
+from secretariat.features.evoting.rules.poll_titles import PollTitleResolver
 from secretariat.features.evoting.rules.totals import parse_table_totals
 from secretariat.features.evoting.rules.value_matching import VoteAnswerParser
 from secretariat.formats.header_detection import split_header_words

@@ -31,6 +31,8 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.formats.header_detection import split_header_words
 
 VOTE_OVER_REASON = N_("this vote is over")
+NO_COLLEGE = ""
+"""The name under which the votes of a poll without colleges are counted."""
 _COMMON_WORD_LIMIT = 50  # A word shared by this many names identifies nobody.
 _EXACT_MATCH_SCORE = 50  # A shared word scores 1.
 
@@ -176,8 +178,12 @@ class Poll:
 
     @property
     def colleges(self) -> tuple[str, ...]:
-        """Return the colleges by which votes are counted, or one empty name if there are none."""
-        return ("",) if self.scales is None or self.scales.weights is None else tuple(self.scales.weights)
+        """Return the colleges by which votes are counted, or only ``NO_COLLEGE`` if there are none."""
+        return (NO_COLLEGE,) if self.scales is None or self.scales.weights is None else tuple(self.scales.weights)
+
+    @property
+    def is_by_college(self) -> bool:
+        return self.colleges != (NO_COLLEGE,)
 
     @cached_property
     def subjects(self) -> dict[str, str]:

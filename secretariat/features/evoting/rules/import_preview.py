@@ -16,14 +16,9 @@ from secretariat.features.association.rules import Statutes
 from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
 from secretariat.features.evoting.rules.ballot_lines import (
     SET_ASIDE,
-    TOPIC_KEY_PREFIX,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
-    PollTitleResolver,
-    assign_line_statuses,
-    group_givers_by_holder,
-    parse_ballot_lines,
 )
 from secretariat.features.evoting.rules.column_detection import (
     IDENTITY_ROLES,
@@ -32,6 +27,9 @@ from secretariat.features.evoting.rules.column_detection import (
     detect_vote_columns,
 )
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.line_counting import assign_line_statuses, group_givers_by_holder
+from secretariat.features.evoting.rules.line_parsing import parse_ballot_lines
+from secretariat.features.evoting.rules.poll_titles import TOPIC_KEY_PREFIX, PollTitleResolver
 from secretariat.features.evoting.rules.totals import (
     AnswerTotal,
     BallotBox,

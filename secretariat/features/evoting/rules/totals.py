@@ -9,15 +9,10 @@ from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, _
-from secretariat.features.evoting.rules.ballot_lines import (
-    BallotLine,
-    BallotStatus,
-    PollTitleResolver,
-    build_ballot_keys,
-    group_givers_by_holder,
-    may_cast,
-)
+from secretariat.features.evoting.rules.ballot_lines import BallotLine, BallotStatus
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, build_against_key
+from secretariat.features.evoting.rules.line_counting import build_ballot_keys, group_givers_by_holder, may_cast
+from secretariat.features.evoting.rules.poll_titles import PollTitleResolver
 from secretariat.features.evoting.rules.value_matching import (
     VoteAnswerParser,
     build_topic_title,

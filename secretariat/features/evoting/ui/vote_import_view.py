@@ -13,7 +13,6 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.evoting.rules.ballot_lines import (
     SET_ASIDE,
-    TOPIC_KEY_PREFIX,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -31,6 +30,7 @@ from secretariat.features.evoting.rules.import_preview import (
     is_result_mapping_key,
     preview_vote_import,
 )
+from secretariat.features.evoting.rules.poll_titles import TOPIC_KEY_PREFIX
 from secretariat.features.evoting.rules.value_matching import WORD_KEY_PREFIX
 from secretariat.features.evoting.ui import import_preview as evoting_text
 from secretariat.features.evoting.ui.import_preview import EvotingQuorumCard, MinutesCard, ResultCard, VoteImportBanner

@@ -15,8 +15,8 @@ from secretariat import bootstrap
 from secretariat.core.routes import BackupsRoute, Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dashboard.ui.page import HomePage
+from secretariat.features.dashboard.ui.todo_list import TodoRow
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy

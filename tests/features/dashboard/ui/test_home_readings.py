@@ -13,7 +13,7 @@ import pytest
 
 from secretariat.core.routes import MembersRoute
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.dashboard.ui.cards import TodoList
+from secretariat.features.dashboard.ui.todo_list import TodoList
 from secretariat.features.dues.service.dues import DuesService
 from secretariat.features.events.service.events import EventsService
 from secretariat.features.meetings.planning.service.planning import MeetingPlanningService

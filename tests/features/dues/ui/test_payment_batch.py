@@ -17,7 +17,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.routes import DuesRoute, HomeRoute, MemberRoute, NewPaymentRoute, PaymentsRoute
 from secretariat.db.store import Store
 from secretariat.features.closing.rows import ClosingIssueKind
-from secretariat.features.dashboard.ui.cards import TodoRow
+from secretariat.features.dashboard.ui.todo_list import TodoRow
 from secretariat.features.dues.routes import (
     BouncedPaymentRoute,
     CollectReceivableRoute,

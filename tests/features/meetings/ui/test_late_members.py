@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import EUR
 from secretariat.core.routes import DuesRoute, HomeRoute, MembersRoute
-from secretariat.features.dashboard.ui.cards import TodoRow
+from secretariat.features.dashboard.ui.todo_list import TodoRow
 from secretariat.features.dues.commands import AgreeInstalments, CancelPayment, RecordPayment, SetDueFollowUp
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
