@@ -30,7 +30,8 @@ import secretariat.features.members.service.bulk_changes
 import secretariat.features.members.service.categories
 import secretariat.features.members.service.custom_fields
 import secretariat.features.members.service.saved_lists
-import secretariat.features.members_tab.cli
+import secretariat.features.members_tab.cli.imports
+import secretariat.features.members_tab.cli.members
 import secretariat.features.newsletter.service
 import secretariat.formats.worksheet_choice
 import secretariat.formats.worksheet_limits
@@ -56,7 +57,8 @@ DIRECT_COMPARISON = re.compile(
 ALLOWED = {
     # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli.statements: 1,
-    secretariat.features.members_tab.cli: 3,
+    secretariat.features.members_tab.cli.imports: 2,
+    secretariat.features.members_tab.cli.members: 1,
     secretariat.features.dues.cli.dues: 1,
     secretariat.features.dues.cli.enrolments: 3,
     secretariat.features.dues.service.activities: 2,

@@ -227,7 +227,7 @@ def _format_contact_period(since: date | None, until: date | None, today: date) 
     return _("until {day}", day=format_short_day_month(until, today))
 
 
-def _list_phones(row: Row[Any], work_phone: str = "") -> tuple[tuple[str, str], ...]:
+def _list_phones(row: Row[*tuple[Any, ...]], work_phone: str = "") -> tuple[tuple[str, str], ...]:
     """List (number, label) for the distinct phones of a party, the mobile first."""
     labels: dict[str, str] = {}
     for number in (row.mobile, work_phone, row.phone):

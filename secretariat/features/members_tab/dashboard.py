@@ -63,47 +63,46 @@ def compute_member_figures(
         trend_days = [*(day for day in trend_days[:-1] if day >= coverage.entered_on), today]
     next_year_starts_on = add_months(year_starts_on, 12)
 
-    counts = [0] * len(trend_days)
-    joined_count = left_count = unreachable_count = 0
-    candidates: list[str] = []
-    lacking_papers: list[MemberRow] = []
+    candidates = []
+    lacking_papers = []
+    counted_rows = []  # the active members, and those who have left
     for row in rows:
         # Somebody who has not renewed may not come back.
         if row.missing_papers and not row.is_to_renew:
             lacking_papers.append(row)
         if row.state is State.CANDIDATE:
             candidates.append(row.name)
+        if row.state is State.ACTIVE or row.left_on is not None:
+            counted_rows.append(row)
 
-        is_active = row.state is State.ACTIVE
-        if not is_active and row.left_on is None:
-            continue
-        if row.is_unreachable:
-            unreachable_count += 1
+    def count_in_year(days: Iterable[date | None]) -> int:
+        return sum(day is not None and year_starts_on <= day < next_year_starts_on for day in days)
 
-        # Count the member on the days of the trend from her arrival until her departure.
-        left_on = None if is_active else row.left_on
-        first_index = 0 if row.joined_on is None else bisect_left(trend_days, row.joined_on)
-        end_index = len(trend_days) if left_on is None else bisect_left(trend_days, left_on)
-        for index in range(first_index, end_index):
-            counts[index] += 1
-
-        if is_active and row.joined_on is not None and year_starts_on <= row.joined_on < next_year_starts_on:
-            joined_count += 1
-        if left_on is not None and year_starts_on <= left_on < next_year_starts_on:
-            left_count += 1
-
+    counts = _count_members_by_day(counted_rows, trend_days)
     return MemberFigures(
         count=counts[-1],
-        joined_count=joined_count,
-        left_count=left_count,
+        joined_count=count_in_year(row.joined_on for row in counted_rows if row.state is State.ACTIVE),
+        left_count=count_in_year(row.left_on for row in counted_rows if row.state is not State.ACTIVE),
         candidates=tuple(candidates),
-        unreachable_count=unreachable_count,
+        unreachable_count=sum(row.is_unreachable for row in counted_rows),
         lacking_papers_count=len(lacking_papers),
         missing_paper_names=tuple(sorted({paper.name for row in lacking_papers for paper in row.missing_papers})),
         is_year_covered=coverage.covers(year_starts_on, today),
         start_month=year_starts_on.month,
         trend=tuple(counts),
     )
+
+
+def _count_members_by_day(rows: Iterable[MemberRow], days: Sequence[date]) -> list[int]:
+    """Count on each of the sorted days the members who had arrived and had not yet left."""
+    counts = [0] * len(days)
+    for row in rows:
+        left_on = None if row.state is State.ACTIVE else row.left_on
+        first_index = 0 if row.joined_on is None else bisect_left(days, row.joined_on)
+        end_index = len(days) if left_on is None else bisect_left(days, left_on)
+        for index in range(first_index, end_index):
+            counts[index] += 1
+    return counts
 
 
 def _list_month_ends(today: date, count: int) -> list[date]:

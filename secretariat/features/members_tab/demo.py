@@ -10,7 +10,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import SaveList
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.features.members_tab import FEATURE
-from secretariat.features.members_tab.member_filter_evaluation import GROUP, LATE
+from secretariat.features.members_tab.member_filter_fields import GROUP, LATE
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:

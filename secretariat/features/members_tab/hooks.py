@@ -46,15 +46,15 @@ if TYPE_CHECKING:
 
 
 def _add_commands(commands: Subparsers) -> None:
-    from secretariat.features.members_tab import cli
+    from secretariat.features.members_tab.cli.members import add_commands
 
-    cli.add_commands(commands)
+    add_commands(commands)
 
 
 def _add_journal_command(commands: Subparsers) -> None:
-    from secretariat.features.members_tab import cli
+    from secretariat.features.members_tab.cli.journal import add_journal_command
 
-    cli.add_journal_command(commands)
+    add_journal_command(commands)
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands, Tab.MEMBERS), order=10)

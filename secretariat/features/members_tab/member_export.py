@@ -1,17 +1,14 @@
-"""Export members as the displayed list, as full re-importable records, or as vCards."""
+"""Export the full records of members, in a form that the import reads back."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
-from enum import Enum
 from pathlib import Path
-from typing import Any, Generic, TypeVar
 
 from sqlalchemy.orm import Session
 
-from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
@@ -23,12 +20,6 @@ from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_import.exported_prices import format_exported_price
-from secretariat.features.member_import.vcard_to_table import (
-    EXTRA_KEY_PREFIX,
-    RELATIVE_EMAIL_KEY,
-    RELATIVE_PHONE_KEY,
-    extract_vcard_cells,
-)
 from secretariat.features.members.fields.consent_cells import format_consent_cells
 from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
 from secretariat.features.members.fields.export_headers import (
@@ -40,7 +31,6 @@ from secretariat.features.members.fields.export_headers import (
     get_season_headers,
 )
 from secretariat.features.members.fields.importable_fields import FIELDS, MAX_CONTACTS
-from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
@@ -48,13 +38,13 @@ from secretariat.features.members.queries.dues_options import (
 )
 from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.season_members import load_members_on
-from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, format_extra_value, get_extra_title
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT, FamilyContact
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.members import PartyKind, get_category_title
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.export_cells import format_export_cell, get_export_cell, use_plain_spaces
 from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_list import (
     load_guardians,
@@ -63,23 +53,14 @@ from secretariat.features.members_tab.queries.member_list import (
 )
 from secretariat.features.members_tab.queries.membership_cells import load_membership_cells
 from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.vcard_export import iter_exported_vcards
 from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
-from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
+from secretariat.formats.vcards import write_vcards
 from secretariat.formats.workbook_writer import CELL_LIMIT
-
-R = TypeVar("R")
 
 VCARD_EXTENSION = ".vcf"
 # Details that the prefecture requires of officers. A column is omitted if no contact has a value.
 _OFFICER_FIELDS = frozenset(field.key for field in FIELDS if field.form is PartyKind.PERSON)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ExportColumn(Generic[R]):
-    """Describe an exported column: its title and the getter of a row's typed value."""
-
-    title: str
-    value: Callable[[R], Value]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,23 +83,6 @@ class _MemberTable:
         self.headers.append(header)
         for member, row in zip(self.members, self.rows, strict=True):
             row.append(values_by_party_id.get(member.party_id))
-
-
-def export_rows(
-    target: Path,
-    columns: Sequence[ExportColumn[R]],
-    rows: Sequence[R],
-    *,
-    title: str = "",
-    progress: Progress | None = None,
-) -> int:
-    """Write the columns and rows, in order, as CSV, XLSX or ODS, and return the row count.
-
-    Raises ``UnknownExtensionError``, ``InfrastructureError`` for a failed write, or ``OperationCancelledError``.
-    """
-    cells = [[column.value(row) for column in columns] for row in rows]
-    write_table(target, [column.title for column in columns], cells, title=title, progress=progress)
-    return len(rows)
 
 
 def search_member_rows(session: Session, on: date, search: str, *, is_past: bool = False) -> list[MemberRow]:
@@ -166,12 +130,13 @@ def export_members(
 
     keys, extras = _select_columns(members)
     member_kind = load_member_kind(session)
-    if not member_kind.has_organisations and all(member.values["kind"] is PartyKind.PERSON for member in members):
+    has_only_persons = all(member.values["kind"] is PartyKind.PERSON for member in members)
+    if not member_kind.has_organisations and has_only_persons:
         keys = [key for key in keys if key not in (*OrganisationField, "name")]
 
     family_contacts = load_family_contacts(session, on)
     if target.suffix.lower() == VCARD_EXTENSION:
-        write_vcards(target, _iter_exported_vcards(members, keys, family_contacts), progress=progress)
+        write_vcards(target, iter_exported_vcards(members, keys, family_contacts), progress=progress)
         return MemberExportResult(count=len(members))
 
     table = _build_field_table(members, keys, extras, member_kind)
@@ -179,7 +144,8 @@ def export_members(
         *_iter_linked_columns(session, on, member_kind),
         *_iter_season_columns(session, day, in_season),
     ]
-    if with_dues and (dues_columns := list(_iter_dues_columns(session, on, year))):
+    dues_columns = list(_iter_dues_columns(session, on, year)) if with_dues else []
+    if dues_columns:
         computed_columns += dues_columns
         computed_columns += _iter_price_columns(session, day, in_season)
     for header, values in computed_columns:
@@ -215,7 +181,7 @@ def _build_field_table(
 
     rows = []
     for member in members:
-        row = [_get_cell_value(member, key) for key in keys]
+        row = [get_export_cell(member, key) for key in keys]
         row += [convert_extra_to_cell(member.values["extra"].get(name)) for name in extras]
         rows.append(row)
     return _MemberTable(members, headers, rows)
@@ -234,7 +200,7 @@ def _add_mail_columns(
         recipient = recipients[member.party_id]
         if family_contacts:
             parent_phone = family_contacts.get(member.party_id, NO_FAMILY_CONTACT).phone
-            row += (_format_cell("phone", parent_phone), recipient.email or None)
+            row += (format_export_cell("phone", parent_phone), recipient.email or None)
         row += (format_civility_call(recipient), "\n".join(recipient.address_lines) or None)
 
 
@@ -301,7 +267,7 @@ def _iter_season_columns(
     if discounts := {id_: member.discount for id_, member in members.items() if member.discount}:
         currency = load_currency(session)
         texts = {
-            party_id: _use_plain_spaces(format_discount(discount, currency, season))
+            party_id: use_plain_spaces(format_discount(discount, currency, season))
             for party_id, discount in discounts.items()
         }
         yield _("Discount"), texts
@@ -357,136 +323,3 @@ def _find_unused_prefixes(members: Sequence[ExistingMember]) -> set[str]:
         if not any(member.values[key] for member in members):
             unused.add(key)
     return unused
-
-
-def _get_cell_value(member: ExistingMember, key: str) -> Value:
-    """Return a member's cell for an import key, such as ``email``, ``postal.city`` or ``contact.2.email``."""
-    if key.startswith("contact."):
-        _contact, number, name = key.split(".")
-        index = int(number) - 1
-        return _format_cell(name, getattr(member.contacts[index], name)) if index < len(member.contacts) else None
-
-    _prefix, _dot, name = key.rpartition(".")
-    return _format_cell(name, member.values.get(key))
-
-
-def _format_cell(name: str, value: Any) -> Value:
-    if value is None or value == "":
-        return None
-    if name in ("phone", "mobile"):
-        return _use_plain_spaces(locale_formatting.format_phone(value)) if value.startswith("+33") else str(value)
-    if name == "siret":
-        return _use_plain_spaces(locale_formatting.format_siret(value))
-    if name == "domains":
-        # A name may contain a comma; a semicolon shows the import that commas are not separators.
-        joined = "; ".join(value)
-        return f"{joined};" if "," in joined and ";" not in joined else joined
-    cell: Value = format_field_value(name, value) if isinstance(value, (tuple, Enum)) else value
-    return cell
-
-
-def _use_plain_spaces(text: str) -> str:
-    """Replace narrow spaces, which would become « ? » if the file is saved in a legacy encoding."""
-    return " ".join(text.split())
-
-
-def _iter_exported_vcards(
-    members: Sequence[ExistingMember], keys: Sequence[str], family_contacts: Mapping[int, FamilyContact]
-) -> Iterator[VCard]:
-    for member in members:
-        for card in _build_full_vcards(member, keys):
-            yield _add_family_contact(card, family_contacts.get(member.party_id, NO_FAMILY_CONTACT))
-
-
-def _build_full_vcards(member: ExistingMember, keys: Sequence[str]) -> list[VCard]:
-    """Build a member's vCards. The first carries the fields that vCard lacks, the others the member number."""
-    first, *others = _iter_vcards(member)
-    standard_cells = extract_vcard_cells([first, *others])
-
-    record = {key: _get_cell_value(member, key) for key in keys if not standard_cells.get(key)}
-    record |= {
-        EXTRA_KEY_PREFIX + get_extra_title(name): convert_extra_to_cell(value)
-        for name, value in member.values["extra"].items()
-    }
-    texts = {key: str(value) for key, value in record.items() if value is not None}
-
-    number = (("number", texts["number"]),) if "number" in texts else ()
-    return [
-        replace(first, custom_values=tuple(texts.items())),
-        *(replace(card, custom_values=number) for card in others),
-    ]
-
-
-def _add_family_contact(card: VCard, contact: FamilyContact) -> VCard:
-    """Put a relative's e-mail address and phone first on a card, marked so that an import leaves them out."""
-    if contact.email and all(email.value != contact.email for email in card.emails):
-        emails = _build_contact_points(contact.email, "HOME") + card.emails
-        card = replace(card, emails=emails, custom_values=(*card.custom_values, (RELATIVE_EMAIL_KEY, contact.email)))
-    if contact.phone and all(phone.value != contact.phone for phone in card.telephones):
-        phones = _build_contact_points(contact.phone, "HOME") + card.telephones
-        card = replace(
-            card, telephones=phones, custom_values=(*card.custom_values, (RELATIVE_PHONE_KEY, contact.phone))
-        )
-    return card
-
-
-def _iter_vcards(member: ExistingMember) -> Iterator[VCard]:
-    """Yield a person's vCard, or one per contact of an organisation, or else the organisation's own."""
-    values = member.values
-    address = VCardAddress(
-        box=values["locality"] or "",
-        extended=values["building"] or "",
-        street=values["street"] or "",
-        city=values["city"] or "",
-        postcode=values["postcode"] or "",
-        country=values["country"] or "",
-        kinds=("WORK",),
-    )
-    addresses = (address,) if address.street or address.city else ()
-    site = values["website"] or ""
-
-    if values["kind"] is PartyKind.PERSON:
-        yield VCard(
-            full_name=values["name"],
-            family_name=values["last_name"],
-            given_name=values["first_name"],
-            prefix=values["civility"],
-            emails=_build_contact_points(values["email"], "HOME"),
-            telephones=_build_contact_points(values["phone"], "HOME") + _build_contact_points(values["mobile"], "CELL"),
-            addresses=addresses,
-            url=site,
-        )
-    elif member.contacts:
-        for contact in member.contacts:
-            yield _build_contact_vcard(values, contact, addresses, site)
-    else:
-        yield VCard(
-            full_name=values["name"],
-            organization=values["name"],
-            emails=_build_contact_points(values["email"], "WORK"),
-            telephones=_build_contact_points(values["phone"], "WORK") + _build_contact_points(values["mobile"], "CELL"),
-            addresses=addresses,
-            url=site,
-        )
-
-
-def _build_contact_vcard(
-    values: dict[str, Any], contact: ContactRow, addresses: tuple[VCardAddress, ...], site: str
-) -> VCard:
-    return VCard(
-        full_name=contact.name,
-        family_name=contact.last_name,
-        given_name=contact.first_name,
-        prefix=contact.civility,
-        organization=values["name"],
-        title=contact.function,
-        # Never fall back to the organisation's e-mail: a re-import would give it to the contact.
-        emails=_build_contact_points(contact.email, "WORK"),
-        telephones=_build_contact_points(contact.phone, "WORK") + _build_contact_points(contact.mobile, "CELL"),
-        addresses=addresses,
-        url=site,
-    )
-
-
-def _build_contact_points(value: str, kind: str) -> tuple[VCardContactPoint, ...]:
-    return (VCardContactPoint(value=value, kinds=(kind,)),) if value else ()

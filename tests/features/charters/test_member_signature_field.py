@@ -16,11 +16,8 @@ from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.members.commands import AddMember, EditMember, SaveList
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
-from secretariat.features.members_tab.member_filter_evaluation import (
-    build_filter_fields,
-    build_list_predicate,
-    load_date_fields,
-)
+from secretariat.features.members_tab.member_filter_evaluation import build_list_predicate
+from secretariat.features.members_tab.member_filter_fields import build_filter_fields, load_date_fields
 from tests.helpers.services.charters import SECOND, sign, write
 from tests.helpers.services.newsletter_sample import add_newsletter_readers
 

@@ -12,7 +12,7 @@ from secretariat.features.meetings.queries.voters import load_voters
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.members.queries.membership_cards import load_cards_draft
 from secretariat.features.members_tab.dashboard import load_member_figures
-from secretariat.features.members_tab.member_filter_evaluation import find_missing_member_fields
+from secretariat.features.members_tab.member_filter_fields import find_missing_member_fields
 from secretariat.features.members_tab.queries.member_list import load_joining_details
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.merge.commands import MergeRecords

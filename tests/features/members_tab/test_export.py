@@ -24,7 +24,7 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
-from secretariat.features.members_tab.member_export import ExportColumn
+from secretariat.features.members_tab.list_export import ExportColumn
 from secretariat.formats.table_reader import read_table
 from secretariat.formats.vcards import read_vcards
 from tests.helpers.services.import_files import counts, create_association, csv_file

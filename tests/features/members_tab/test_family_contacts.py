@@ -6,7 +6,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members_tab.member_export import ExportColumn, export_rows
+from secretariat.features.members_tab.list_export import ExportColumn, export_rows
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.services.import_files import counts

@@ -12,14 +12,8 @@ from secretariat.features.members.commands import ChangeState, SaveCustomField, 
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.features.members.rules.members import State
-from secretariat.features.members_tab.member_filter_evaluation import (
-    GROUP,
-    LATE,
-    FilterFieldType,
-    build_filter_fields,
-    build_list_predicate,
-    parse_criterion,
-)
+from secretariat.features.members_tab.member_filter_evaluation import build_list_predicate, parse_criterion
+from secretariat.features.members_tab.member_filter_fields import GROUP, LATE, FilterFieldType, build_filter_fields
 from tests.helpers.services.duplicates_sample import edit
 from tests.helpers.services.meetings_sample import pay, prepare
 from tests.helpers.tables import assert_undoable

@@ -161,7 +161,7 @@ def _attach_contacts(session: Session, members: dict[int, ExistingMember], on: d
 
 
 def _execute_for_ids(
-    session: Session, query: Select[Any], column: InstrumentedAttribute[int], ids: Collection[int]
+    session: Session, query: Select[*tuple[Any, ...]], column: InstrumentedAttribute[int], ids: Collection[int]
 ) -> Iterable[Any]:
     """Run a query filtered by ``ids`` if they are few, else unfiltered; the caller then skips extra rows."""
     return session.execute(query.where(column.in_(ids)) if len(ids) <= MAX_IDS_IN_QUERY else query)

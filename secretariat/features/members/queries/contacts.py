@@ -23,6 +23,9 @@ from secretariat.features.members.rows import (
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 from secretariat.features.members.rules.members import ContactRoleKind
 
+RankedContact = Row[int, int, int, date | None, str]
+"""A row of ``iter_ranked_contacts``."""
+
 _ROLE_ORDER = {role: rank for rank, role in enumerate(ContactRoleKind)}
 
 
@@ -91,7 +94,7 @@ def _merge_person_fields(contact: Contact, party: Party) -> dict[str, Any]:
     return facts
 
 
-def iter_ranked_contacts(session: Session, organisation_id: int | None = None) -> Iterator[tuple[int, Row[Any]]]:
+def iter_ranked_contacts(session: Session, organisation_id: int | None = None) -> Iterator[tuple[int, RankedContact]]:
     """Yield ``(rank, contact)`` for the current and past contacts of all organisations, or of one.
 
     The rank is printed on cards and does not change when others leave. A contact has ``id``, ``organisation_id``,

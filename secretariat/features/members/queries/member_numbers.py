@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Any
 
-from sqlalchemy import BigInteger, Row, cast, func, select
+from sqlalchemy import BigInteger, cast, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.signed_qr_codes import list_candidate_member_numbers
@@ -14,7 +13,7 @@ from secretariat.features.members.models import (
     Membership,
     PartyMerge,
 )
-from secretariat.features.members.queries.contacts import iter_ranked_contacts
+from secretariat.features.members.queries.contacts import RankedContact, iter_ranked_contacts
 from secretariat.features.members.queries.merges import resolve_merged_party_id
 
 _MAX_SEQUENTIAL_DIGITS = 9
@@ -32,7 +31,7 @@ def load_former_numbers(session: Session) -> dict[str, str]:
     return dict(session.execute(query.join(kept, kept.party_id == PartyMerge.kept_id)).all())
 
 
-def find_contact_by_card_number(session: Session, party_id: int, number: str) -> Row[Any] | None:
+def find_contact_by_card_number(session: Session, party_id: int, number: str) -> RankedContact | None:
     """Return the member's current contact with a card number such as ``0042-02``.
 
     Return None for the member's own number or if no contact matches.

@@ -20,7 +20,8 @@ from secretariat.features.members_tab.queries.member_list import load_member_cou
 from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 
 if TYPE_CHECKING:
-    from secretariat.features.members_tab.member_export import ExportColumn, MemberExportResult
+    from secretariat.features.members_tab.list_export import ExportColumn
+    from secretariat.features.members_tab.member_export import MemberExportResult
 
 R = TypeVar("R")
 
@@ -121,6 +122,6 @@ class MemberOverviewService(BaseService):
 
         Raises ``UnknownExtensionError``, or ``InfrastructureError`` if the file cannot be written.
         """
-        from secretariat.features.members_tab.member_export import export_rows
+        from secretariat.features.members_tab.list_export import export_rows
 
         return export_rows(target, columns, rows, title=title, progress=progress)

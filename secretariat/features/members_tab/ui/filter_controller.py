@@ -21,6 +21,15 @@ from secretariat.features.members.rules.members import PARTY_KIND_LABELS
 from secretariat.features.members.text import format_image_answer
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, is_state_offered
 from secretariat.features.members_tab.member_filter_evaluation import (
+    NO,
+    YES,
+    build_list_predicate,
+    build_member_predicate,
+    format_criterion_value,
+    parse_criterion,
+    to_criterion_value,
+)
+from secretariat.features.members_tab.member_filter_fields import (
     ACTIVITY,
     ACTIVITY_OR_RENEWAL,
     ALL,
@@ -28,21 +37,14 @@ from secretariat.features.members_tab.member_filter_evaluation import (
     IMAGE_RIGHTS,
     LATE,
     MISSING,
-    NO,
     NOT_RENEWED,
     PAPERS,
     SEARCH,
     UP_TO_DATE,
-    YES,
     FilterFieldType,
     MemberFilterField,
     build_filter_fields,
-    build_list_predicate,
-    build_member_predicate,
-    format_criterion_value,
     get_filter_field,
-    parse_criterion,
-    to_criterion_value,
 )
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.filter_definitions import (

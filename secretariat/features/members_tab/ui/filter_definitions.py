@@ -17,7 +17,8 @@ from secretariat.features.members.rules.filter_criteria import Criterion, Criter
 from secretariat.features.members.rules.members import CHANNEL_LABELS, get_category_title
 from secretariat.features.members.text import format_image_answer
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
-from secretariat.features.members_tab.member_filter_evaluation import (
+from secretariat.features.members_tab.member_filter_evaluation import NO, YES, to_criterion_value
+from secretariat.features.members_tab.member_filter_fields import (
     ACTIVITY,
     ALL,
     CANDIDATES,
@@ -25,17 +26,14 @@ from secretariat.features.members_tab.member_filter_evaluation import (
     IMAGE_RIGHTS,
     LATE,
     MISSING,
-    NO,
     NOT_RENEWED,
     PAPERS,
     UNPAID,
     UP_TO_DATE,
-    YES,
     FilterFieldType,
     MemberFilterField,
     build_filter_fields,
     list_member_groups,
-    to_criterion_value,
 )
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings

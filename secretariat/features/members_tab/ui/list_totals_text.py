@@ -9,7 +9,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.members.rules.members import State
-from secretariat.features.members_tab.member_filter_evaluation import ALL, CANDIDATES, get_member_group
+from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATES, get_member_group
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui import cell_values
 from secretariat.features.members_tab.ui.filter_definitions import build_state_predicate

@@ -27,7 +27,7 @@ from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.members.routes import ActivityMembersRoute
-from secretariat.features.members_tab.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
+from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATES, FORMER, get_member_group
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
     DuplicatesRoute,

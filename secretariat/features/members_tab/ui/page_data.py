@@ -30,7 +30,7 @@ from secretariat.features.members.rows import (
 from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
 from secretariat.features.members.rules.members import PartyKind
-from secretariat.features.members_tab.member_filter_evaluation import load_date_fields
+from secretariat.features.members_tab.member_filter_fields import load_date_fields
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.hookspecs.members_tab import MemberDateField
 

@@ -12,7 +12,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import Territory
-from secretariat.features.members_tab.member_filter_evaluation import (
+from secretariat.features.members_tab.member_filter_fields import (
     ACTIVITY,
     ALL,
     CANDIDATES,

@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.members.commands import SaveList
-from secretariat.features.members_tab.member_filter_evaluation import NOT_RENEWED
+from secretariat.features.members_tab.member_filter_fields import NOT_RENEWED
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.formats.table_reader import read_table
 from secretariat.ui.background_jobs import JobRunner

@@ -13,7 +13,7 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import AddMember, BulkChange
 from secretariat.features.members.rules.members import PartyKind, State
-from secretariat.features.members_tab.member_filter_evaluation import NOT_RENEWED
+from secretariat.features.members_tab.member_filter_fields import NOT_RENEWED
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext

@@ -30,7 +30,7 @@ from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import ENDED, Channel, State
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
-from secretariat.features.members_tab.member_filter_evaluation import FORMER, LATE, UP_TO_DATE
+from secretariat.features.members_tab.member_filter_fields import FORMER, LATE, UP_TO_DATE
 from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.members_tab.ui.filter_definitions import count_states, format_state_chip
 from secretariat.features.members_tab.ui.page import MembersPage

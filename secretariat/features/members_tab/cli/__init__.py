@@ -1,0 +1,1 @@
+"""Define the command line of the members tab."""
