@@ -54,7 +54,8 @@ from secretariat.features.bank.reading.statement_file import propose_statement_c
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordHeadcounts
 from secretariat.features.events.commands.tickets import ImportParticipants
-from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
+from secretariat.features.evoting.rules.import_analysis import preview_vote_import
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.members.models import Membership

@@ -19,7 +19,7 @@ import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.member_list_enrolments
 import secretariat.features.dues.service.rate_saving
 import secretariat.features.events.rules.participant_import.table_parser
-import secretariat.features.evoting.rules.import_context
+import secretariat.features.evoting.rules.voter_lookup
 import secretariat.features.member_import.dues_options
 import secretariat.features.member_import.imported_lines
 import secretariat.features.member_import.line_names
@@ -81,7 +81,7 @@ ALLOWED = {
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_import.ui.import_columns_step: 1,
     secretariat.features.member_import.line_names: 1,  # words that stand in the place of a name
-    secretariat.features.evoting.rules.import_context: 1,  # an exact name, or the user is asked
+    secretariat.features.evoting.rules.voter_lookup: 1,  # an exact name, or the user is asked
 }
 
 

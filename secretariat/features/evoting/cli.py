@@ -89,7 +89,8 @@ def import_votes(context: CommandContext, arguments: Namespace) -> None:
 
     from secretariat.features.evoting.commands import ImportOnlineVotes
     from secretariat.features.evoting.rules.ballot_lines import BallotStatus, format_ballot_status
-    from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
+    from secretariat.features.evoting.rules.import_analysis import preview_vote_import
+    from secretariat.features.evoting.rules.import_preview import VoteImportOptions
     from secretariat.features.meetings.rules.vote_enums import VoteChannel
     from secretariat.features.meetings.voting.text import format_turnout
     from secretariat.formats.sandboxed_readers import open_votes

@@ -12,14 +12,9 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.signed_qr_codes import compute_code_signature
 from secretariat.db.statement_cache import load_records_by
-from secretariat.features.evoting.rules.import_context import (
-    VOTE_OVER_REASON,
-    ElectionRoundSetup,
-    Poll,
-    VoteImportContext,
-    VoterContact,
-    VoterLookup,
-)
+from secretariat.features.evoting.rules.import_context import VoteImportContext, VoterContact
+from secretariat.features.evoting.rules.polls import VOTE_OVER_REASON, ElectionRoundSetup, Poll
+from secretariat.features.evoting.rules.voter_lookup import VoterLookup
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election, OnlineBox, OnlineVote
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries

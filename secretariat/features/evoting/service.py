@@ -18,16 +18,12 @@ from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.queries import load_vote_import_context
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
-from secretariat.features.evoting.rules.import_preview import (
-    TIE_KEY_PREFIX,
-    VoteImportBlocker,
-    VoteImportPreview,
-    build_tie_key,
-    may_store_original_file,
-    preview_vote_import,
-)
-from secretariat.features.evoting.rules.totals import BallotBox
+from secretariat.features.evoting.rules.ballot_boxes import BallotBox
+from secretariat.features.evoting.rules.import_analysis import may_store_original_file, preview_vote_import
+from secretariat.features.evoting.rules.import_checks import TIE_KEY_PREFIX, build_tie_key
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportPreview
+from secretariat.features.evoting.rules.polls import Poll
 from secretariat.features.evoting.rules.voter_list_export import (
     InvitedVoter,
     VotingTool,

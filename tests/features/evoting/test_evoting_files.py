@@ -12,13 +12,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.evoting.rules.ballot_lines import SET_ASIDE, BallotStatus
-from secretariat.features.evoting.rules.column_detection import VoteColumnRole
-from secretariat.features.evoting.rules.import_preview import (
-    VoteImportBlocker,
-    VoteImportPreview,
-    may_store_original_file,
-)
-from secretariat.features.evoting.rules.value_matching import parse_vote_timestamps
+from secretariat.features.evoting.rules.column_meanings import VoteColumnRole
+from secretariat.features.evoting.rules.import_analysis import may_store_original_file
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportPreview
+from secretariat.features.evoting.rules.timestamps import parse_vote_timestamps
 from secretariat.features.evoting.rules.voter_list_export import (
     VotingTool,
     build_invited_voters,

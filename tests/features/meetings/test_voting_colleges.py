@@ -10,7 +10,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview, preview_vote_import
+from secretariat.features.evoting.rules.import_analysis import preview_vote_import
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.models.meetings import RollLine

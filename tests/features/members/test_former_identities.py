@@ -8,7 +8,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.bank.queries.matching_context import load_matching_context
-from secretariat.features.evoting.rules.import_context import VoterLookup
+from secretariat.features.evoting.rules.voter_lookup import VoterLookup
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.queries.former_identities import FormerIdentities, load_former_identities
 from secretariat.features.members.queries.membership_cards import load_card_holders

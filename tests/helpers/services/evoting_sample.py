@@ -13,7 +13,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview, preview_vote_import
+from secretariat.features.evoting.rules.import_analysis import preview_vote_import
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 
 from secretariat.features.evoting.rules.ballot_lines import BallotStatus
-from secretariat.features.evoting.rules.column_detection import (
+from secretariat.features.evoting.rules.column_detection import detect_vote_columns
+from secretariat.features.evoting.rules.column_meanings import (
     IDENTITY_ROLES,
     VoteColumnMapping,
     VoteColumnRole,
     build_column_key,
-    detect_vote_columns,
 )
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.line_counting import build_ballot_keys

@@ -9,51 +9,40 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from secretariat.core.i18n import N_, TextChoices, _
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
-from secretariat.features.evoting.rules.value_matching import (
-    MappingPrompt,
-    VoteAnswerParser,
-    has_resolution_number,
-    is_answer_code,
-    list_poll_targets,
-    match_poll_title,
-    normalize_phrase,
-    parse_poll_target,
-    parse_tick,
-    parse_vote_choice,
-    starts_with_date,
+from secretariat.features.evoting.rules.choice_words import normalize_phrase, parse_tick, parse_vote_choice
+from secretariat.features.evoting.rules.column_meanings import (
+    COLUMN_ROLE_VALUES,
+    IDENTITY_ROLES,
+    VoteColumnMapping,
+    VoteColumnRole,
+    build_column_key,
+    build_column_options,
 )
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.poll_matching import (
+    has_resolution_number,
+    match_poll_title,
+    parse_poll_target,
+)
+from secretariat.features.evoting.rules.polls import Poll
+from secretariat.features.evoting.rules.timestamps import starts_with_date
+from secretariat.features.evoting.rules.value_matching import MappingPrompt, VoteAnswerParser, is_answer_code
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile, get_column_title
 from secretariat.importing.cells import compute_share, is_email, is_yes_no
 from secretariat.importing.fields import CellTest, ImportField
 from secretariat.importing.headers import Evidence, get_vocabulary
 
-
-class VoteColumnRole(TextChoices):
-    """List the meanings of a column that does not hold the votes of one poll."""
-
-    NUMBER = "number", N_("Voter’s number")
-    EMAIL = "email", N_("Voter’s e-mail")
-    NAME = "name", N_("Voter’s name")
-    VOTED = "voted", N_("Took part")
-    TIME = "time", N_("Time")
-    WEIGHT = "weight", N_("Votes")
-    TOPIC = "topic", N_("Which question")
-    ANSWER = "answer", N_("Answer to the question")
-    GIVER = "giver", N_("On behalf of")
-    DRAFT = "draft", N_("Draft")
-    UNREAD = "", N_("Ignored column")
-
-
-IDENTITY_ROLES = (VoteColumnRole.NUMBER, VoteColumnRole.EMAIL, VoteColumnRole.NAME)
-COLUMN_ROLE_VALUES = frozenset(role.value for role in VoteColumnRole)
-COLUMN_KEY_PREFIX = "column|"
 _SAMPLE_ROWS = 300
 # A column about a poll whose cells are not known answers may still hold votes, if they are few and short.
 _MAX_DISTINCT_ANSWERS = 6
 _ANSWER_LENGTH_LIMIT = 40
+# The most words that a header may have to be read in each way.
+_MAX_WORDS_NAME = 2
+_MAX_WORDS_SIGN_OFF = 2
+_MAX_WORDS_WEIGHT = 3
+_MAX_WORDS_PARTICIPATION = 3
+_MAX_WORDS_VOTED = 5
 
 
 def _split_keywords(text: str) -> frozenset[str]:
@@ -93,48 +82,6 @@ _VOTE_FIELDS = tuple(
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class VoteColumnMapping:
-    """Hold each column's meaning, a role or a poll key, and the prompts about unresolved columns."""
-
-    meanings: tuple[str, ...]
-    prompts: tuple[MappingPrompt, ...] = ()
-
-    def get_indexes(self, *roles: VoteColumnRole) -> list[int]:
-        """Return the indexes of the columns with the given roles, in the order of the roles."""
-        indexes = []
-        for role in roles:
-            indexes += [index for index, meaning in enumerate(self.meanings) if meaning == role]
-        return indexes
-
-    @property
-    def vote_columns(self) -> dict[int, str]:
-        """Return the poll key of each column that holds votes, by column index."""
-        return {index: meaning for index, meaning in enumerate(self.meanings) if meaning not in COLUMN_ROLE_VALUES}
-
-    @property
-    def has_choices(self) -> bool:
-        """Return whether the file contains the voters' individual choices."""
-        return bool(self.vote_columns or self.get_indexes(VoteColumnRole.ANSWER))
-
-
-def build_column_key(index: int) -> str:
-    """Build the key under which the user's mapping of a column is stored."""
-    return f"{COLUMN_KEY_PREFIX}{index}"
-
-
-def build_column_options(polls: Sequence[Poll], *, is_short: bool = False) -> tuple[tuple[str, str], ...]:
-    """List the (value, label) meanings that a vote file's column can have, with poll subjects last."""
-    roles = [(role.value, _(role.label)) for role in VoteColumnRole]
-    poll_options = list_poll_targets(polls, is_short=is_short)
-    return (
-        *roles[: len(IDENTITY_ROLES)],
-        *poll_options[: len(polls)],
-        *roles[len(IDENTITY_ROLES) :],
-        *poll_options[len(polls) :],
-    )
-
-
 def is_submission_time_header(header: str) -> bool:
     """Return whether a header denotes the time at which a response was submitted."""
     return not _SUBMISSION_KEYWORDS.isdisjoint(split_header_words(header))
@@ -166,6 +113,12 @@ class _Column:
     @property
     def has_for_or_against(self) -> bool:
         return any(normalize_phrase(cell) in ("pour", "contre") for cell in self.cells)
+
+    @property
+    def has_choice_header(self) -> bool:
+        """Return whether the header only says that the column holds a choice, as « Votre vote » does."""
+        words = self.words
+        return bool(words) and words <= _CHOICE_KEYWORDS
 
     @property
     def is_free(self) -> bool:
@@ -247,7 +200,7 @@ def _detect_role(column: _Column, context: VoteImportContext) -> VoteColumnRole 
         return None
     if _are_nearly_all(starts_with_date, cells):
         return VoteColumnRole.TIME
-    if compute_share(is_email, cells) >= 1 / 2:
+    if _are_at_least_half(is_email, cells):
         return VoteColumnRole.EMAIL
     return _detect_role_from_header(column, context)
 
@@ -264,7 +217,7 @@ def _detect_role_from_header(column: _Column, context: VoteImportContext) -> Vot
         return VoteColumnRole.DRAFT
 
     is_answer = "vote" in words and not words & {"voix", "poids", "weight"}  # unlike « Votes »
-    if VoteColumnRole.WEIGHT in roles and column.is_numeric and len(words) < 4 and not is_answer:
+    if VoteColumnRole.WEIGHT in roles and column.is_numeric and len(words) <= _MAX_WORDS_WEIGHT and not is_answer:
         return VoteColumnRole.WEIGHT
     if column.is_numeric and "id" in words and len(words) > 1:
         return None
@@ -273,7 +226,7 @@ def _detect_role_from_header(column: _Column, context: VoteImportContext) -> Vot
     if VoteColumnRole.NUMBER in roles and is_known:
         return VoteColumnRole.NUMBER if _are_nearly_all(_has_digit, cells) else VoteColumnRole.NAME
     is_name = VoteColumnRole.NAME in roles and not column.is_numeric and not _are_nearly_all(parse_vote_choice, cells)
-    return VoteColumnRole.NAME if is_name and (is_known or len(words) < 3) else None
+    return VoteColumnRole.NAME if is_name and (is_known or len(words) <= _MAX_WORDS_NAME) else None
 
 
 def _is_participation(column: _Column, context: VoteImportContext) -> bool:
@@ -281,9 +234,11 @@ def _is_participation(column: _Column, context: VoteImportContext) -> bool:
     words = column.words
     # The accent matters: « Voté » marks participation, « Vote » holds a choice.
     if "voté" in header.casefold() or "voted" in words or normalize_phrase(header).startswith("a vote"):
-        return len(words) < 6 and not column.has_for_or_against
+        return len(words) <= _MAX_WORDS_VOTED and not column.has_for_or_against
 
-    is_short = words <= _PARTICIPATION_KEYWORDS or (len(words) < 4 and match_poll_title(header, context.polls) is None)
+    is_short = words <= _PARTICIPATION_KEYWORDS or (
+        len(words) <= _MAX_WORDS_PARTICIPATION and match_poll_title(header, context.polls) is None
+    )
     return bool(words & _PARTICIPATION_KEYWORDS) and is_short and _are_nearly_all(_is_tick, column.cells)
 
 
@@ -327,7 +282,7 @@ def _are_votes(column: _Column, target: str, context: VoteImportContext, *, has_
     key, subject = parse_poll_target(target)
     if not cells:
         return bool(subject)
-    if compute_share(parse_vote_choice, cells) >= 1 / 2 or (words and words <= _CHOICE_KEYWORDS):
+    if _are_at_least_half(parse_vote_choice, cells) or column.has_choice_header:
         return True
 
     polls = []
@@ -369,7 +324,7 @@ def _detect_voter_columns(columns: Sequence[_Column], context: VoteImportContext
     for column in columns:
         if not column.is_free or column.words & _PROXY_KEYWORDS:
             continue
-        if compute_share(lambda cell: context.people.find(cell) is not None, column.cells) < 1 / 2:
+        if not _are_at_least_half(lambda cell: context.people.find(cell) is not None, column.cells):
             continue
 
         is_alone = not _list_columns(columns, *IDENTITY_ROLES)
@@ -401,7 +356,7 @@ def _propose_poll_for_lone_column(column: _Column, free_keys: Sequence[str], cur
     """Propose the current or only poll for a file's only vote column, unless that may be a sign-off sheet's."""
     words = column.words
     are_ticks = all(is_yes_no(normalize_phrase(cell)) for cell in column.cells)
-    if are_ticks and len(words) < 3 and not words & (_CHOICE_KEYWORDS - {"vote"}):
+    if are_ticks and len(words) <= _MAX_WORDS_SIGN_OFF and not words & (_CHOICE_KEYWORDS - {"vote"}):
         return
 
     if current_poll_key in free_keys:
@@ -409,8 +364,12 @@ def _propose_poll_for_lone_column(column: _Column, free_keys: Sequence[str], cur
     elif len(free_keys) == 1:
         column.proposal = free_keys[0]
 
-    if words and words <= _CHOICE_KEYWORDS:
+    if column.has_choice_header:
         column.meaning = column.proposal
+
+
+def _are_at_least_half(test: CellTest, cells: Sequence[str]) -> bool:
+    return compute_share(test, cells) >= 1 / 2
 
 
 def _are_nearly_all(test: CellTest, cells: Sequence[str]) -> bool:

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from secretariat.core.i18n import N_
 from secretariat.features.evoting.rules.ballot_lines import BallotLine, BallotStatus
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.polls import Poll
 from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
 from secretariat.features.meetings.voting.rules.imported_ballots import NULL
 

@@ -8,19 +8,14 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import N_
 from secretariat.features.evoting.rules.ballot_lines import SET_ASIDE, BallotLine, BallotStatus
-from secretariat.features.evoting.rules.column_detection import (
-    VoteColumnMapping,
-    VoteColumnRole,
-    is_submission_time_header,
-)
-from secretariat.features.evoting.rules.import_context import VoteImportContext, VoterLookup
+from secretariat.features.evoting.rules.column_detection import is_submission_time_header
+from secretariat.features.evoting.rules.column_meanings import VoteColumnMapping, VoteColumnRole
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.poll_matching import build_topic_title, parse_poll_target
 from secretariat.features.evoting.rules.poll_titles import IGNORED_TARGET, PollTitleResolver
-from secretariat.features.evoting.rules.value_matching import (
-    VoteAnswerParser,
-    build_topic_title,
-    parse_poll_target,
-    parse_vote_timestamps,
-)
+from secretariat.features.evoting.rules.timestamps import parse_vote_timestamps
+from secretariat.features.evoting.rules.value_matching import VoteAnswerParser
+from secretariat.features.evoting.rules.voter_lookup import VoterLookup
 from secretariat.features.meetings.voting.rules.imported_ballots import BLANK
 from secretariat.formats.table_types import VoteFile
 
@@ -134,7 +129,7 @@ def _parse_answers(
         line.ticks[index] = ticks
 
         ballot = line.ballots.setdefault(key, [])
-        is_unticked_candidate = poll.seats is not None and bool(subject) and ticks == () and bool(line.cells[index])
+        is_unticked_candidate = poll.is_election and bool(subject) and ticks == () and bool(line.cells[index])
         if is_unticked_candidate:
             ballot.append(BLANK)
         elif ticks:

@@ -5,15 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from secretariat.core.i18n import _
-from secretariat.features.evoting.rules.column_detection import (
-    VoteColumnRole,
-)
+from secretariat.features.evoting.rules.column_meanings import VoteColumnRole
 from secretariat.features.evoting.rules.import_context import VoteImportContext
-from secretariat.features.evoting.rules.value_matching import (
-    MappingPrompt,
-    list_poll_targets,
-    match_poll_title,
-)
+from secretariat.features.evoting.rules.poll_matching import list_poll_targets, match_poll_title
+from secretariat.features.evoting.rules.value_matching import MappingPrompt
 
 TOPIC_KEY_PREFIX = "topic|"  # of the keys under which the user’s mappings of question titles are stored
 

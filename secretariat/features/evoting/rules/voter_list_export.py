@@ -9,7 +9,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.core.i18n import N_, TextChoices, _, document_language, ngettext
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, VoterContact
+from secretariat.features.evoting.rules.import_context import VoteImportContext, VoterContact
+from secretariat.features.evoting.rules.polls import Poll
 from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
 from secretariat.features.meetings.voting.rules.imported_ballots import ABSTENTION
 from secretariat.formats.table_writer import escape_csv_cell
@@ -57,7 +58,7 @@ def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]
         givers_by_holder.setdefault(holder, []).append(giver)
 
     rows = []
-    for party_id, elector in context.moment.electors.items():
+    for party_id, elector in context.presence.electors.items():
         givers = sorted(
             (context.electors[giver] for giver in givers_by_holder.get(party_id, ())), key=lambda giver: giver.sort_key
         )

@@ -21,8 +21,10 @@ from secretariat.core.tones import OptionalTone
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
-from secretariat.features.evoting.rules.import_preview import get_channel_refusal, may_store_original_file
+from secretariat.features.evoting.rules.import_analysis import may_store_original_file
+from secretariat.features.evoting.rules.import_checks import get_channel_refusal
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.polls import VOTE_OVER_REASON
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.evoting.ui import import_preview as evoting_text

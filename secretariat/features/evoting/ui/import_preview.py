@@ -14,16 +14,17 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_list, format_short_day_month, format_time
 from secretariat.core.tones import ForegroundColour, Tone
+from secretariat.features.evoting.rules.ballot_boxes import BallotBox
 from secretariat.features.evoting.rules.ballot_lines import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
     format_ballot_status,
 )
-from secretariat.features.evoting.rules.column_detection import COLUMN_KEY_PREFIX
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, build_against_key, is_against_key
+from secretariat.features.evoting.rules.column_meanings import COLUMN_KEY_PREFIX
+from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
-from secretariat.features.evoting.rules.totals import BallotBox
+from secretariat.features.evoting.rules.polls import Poll, build_against_key, is_against_key
 from secretariat.features.meetings.rules.presence import Elector
 from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
@@ -332,7 +333,7 @@ def _build_poll_result(box: BallotBox, *, is_held_back: bool, is_quorate: bool) 
         parts += _build_election_result(box, outcome)
     else:
         parts += _build_resolution_result(box, outcome)
-        if box.is_final and box.poll.is_for_or_against and not outcome.awaits_casting:
+        if box.is_final and not box.poll.is_election and not outcome.awaits_casting:
             if outcome.is_adopted:
                 pill.set_state(_("Adopted"), "ok", "done")
             else:

@@ -14,11 +14,7 @@ from PySide6.QtWidgets import QAbstractItemView, QGridLayout, QLabel, QWidget
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.tones import ForegroundColour
 from secretariat.features.evoting.rules.ballot_lines import UNRESOLVED_BALLOT_STATUSES, BallotLine, BallotStatus
-from secretariat.features.evoting.rules.column_detection import (
-    COLUMN_ROLE_VALUES,
-    VoteColumnRole,
-    build_column_options,
-)
+from secretariat.features.evoting.rules.column_meanings import COLUMN_ROLE_VALUES, VoteColumnRole, build_column_options
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportPreview
 from secretariat.features.evoting.rules.value_matching import MappingPrompt

@@ -12,9 +12,11 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.tones import OptionalTone, Tone
+from secretariat.features.evoting.rules.ballot_boxes import BallotBox
+from secretariat.features.evoting.rules.import_checks import count_expected_votes
 from secretariat.features.evoting.rules.import_context import VoteImportContext
-from secretariat.features.evoting.rules.import_preview import VoteImportPreview, count_expected_votes
-from secretariat.features.evoting.rules.totals import BallotBox, compute_remaining_votes, find_totals_mismatch
+from secretariat.features.evoting.rules.import_preview import VoteImportPreview
+from secretariat.features.evoting.rules.totals_checks import compute_remaining_votes, find_totals_mismatch
 from secretariat.features.evoting.ui.import_preview import build_poll_title_label, may_show_result
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import BALLOT_COUNT_KEY, BLANK, NULL
@@ -137,7 +139,7 @@ class VoteTotalsCard(CardPanel):
         grid = QGridLayout()
         set_layout_spacing(grid, spacing=2)
         grid.setHorizontalSpacing(8)
-        column_count = 3 if poll.is_for_or_against else 2
+        column_count = 2 if poll.is_election else 3
 
         for index, key in enumerate(keys):
             field = _Field(", ".join(filter(None, (poll.name, college, poll.count_labels[key]))))
@@ -197,7 +199,7 @@ def _get_field_keys(box: BallotBox, edited_polls: frozenset[str]) -> tuple[str, 
     """
     if box.total_counts and box.poll.key not in edited_polls and not may_show_result(box):
         return ()
-    has_all = box.poll.is_secret or box.poll.seats is not None
+    has_all = box.poll.is_secret or box.poll.is_election
     return tuple(key for key in box.poll.count_labels if has_all or key not in (BLANK, NULL) or key in box.total_counts)
 
 

@@ -18,18 +18,16 @@ from secretariat.features.evoting.rules.ballot_lines import (
     BallotStatus,
     find_same_voter_line_ids,
 )
-from secretariat.features.evoting.rules.column_detection import COLUMN_KEY_PREFIX, build_column_key
-from secretariat.features.evoting.rules.import_context import VoteImportContext
-from secretariat.features.evoting.rules.import_preview import (
-    TIE_KEY_PREFIX,
+from secretariat.features.evoting.rules.column_meanings import COLUMN_KEY_PREFIX, build_column_key
+from secretariat.features.evoting.rules.import_analysis import (
     VoteFileKind,
-    VoteImportBlocker,
-    VoteImportOptions,
-    VoteImportPreview,
     classify_vote_file,
     is_result_mapping_key,
     preview_vote_import,
 )
+from secretariat.features.evoting.rules.import_checks import TIE_KEY_PREFIX
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.rules.poll_titles import TOPIC_KEY_PREFIX
 from secretariat.features.evoting.rules.value_matching import WORD_KEY_PREFIX
 from secretariat.features.evoting.ui import import_preview as evoting_text

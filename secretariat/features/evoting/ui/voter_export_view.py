@@ -13,7 +13,8 @@ from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QPushButton, QSiz
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time
-from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.polls import VOTE_OVER_REASON
 from secretariat.features.evoting.rules.voter_list_export import (
     InvitedVoter,
     VoterStatus,
