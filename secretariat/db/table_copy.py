@@ -203,7 +203,7 @@ def _read_snapshot(source: str) -> Iterator[Connection]:
 
     try:
         with translating_database_errors(source):
-            migrate.needs_migration(engine, source)
+            migrate.needs_migration(engine, source)  # only for its errors: an older schema is copied as it is
             with engine.connect().execution_options(**options) as connection:
                 yield connection
     finally:
