@@ -29,7 +29,7 @@ from secretariat.db.raw_sqlite import read_file_key
 _DIGEST_SIZE = 16
 _MAX_SIZE = 4_096
 _MAX_NAME_LENGTH = 80
-_HEADER_SIZE = 3 * _DIGEST_SIZE
+_HEADER_SIZE = 3 * _DIGEST_SIZE  # a note starts with the digests of ``_identify_computer``
 WRITE_PROTECTED_MESSAGE = N_(
     "You can only read: “{name}” is write-protected. To change it, copy it to your documents and open the copy."
 )

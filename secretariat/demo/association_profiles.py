@@ -33,7 +33,7 @@ class DemoProfile:
     events: int
     board: int
     domains: int
-    brackets: tuple[tuple[int, int | None, Decimal], ...]
+    brackets: tuple[tuple[int, int | None, Decimal], ...]  # (lowest headcount, highest or None, yearly dues)
     flat_dues: Decimal
     summer_month: int
     local_names: Mapping[str, str]

@@ -33,7 +33,9 @@ class DemoEventSeries(NamedTuple):
     def format_title(self, day: date) -> str:
         """Return the event's title for a date. No theme repeats within a year."""
         themes = sample_names.CLUB_THEMES if self.kind is EventKind.CLUB else sample_names.THEMES
-        return self.pattern.format(theme=themes[(5 * day.year + day.month + 3 * SERIES.index(self)) % len(themes)])
+        # The multipliers only vary the themes from year to year and from series to series.
+        position = 5 * day.year + day.month + 3 * SERIES.index(self)
+        return self.pattern.format(theme=themes[position % len(themes)])
 
 
 SERIES = (

@@ -30,25 +30,6 @@ _FACTUR_X = "factur-x.xml"
 ANNEX_RELATION = "Supplement"
 
 
-class EmbeddedFile(NamedTuple):
-    """Hold a file embedded in a PDF (PDF/A-3); ``name`` must be ASCII.
-
-    ``relation`` is ``Data`` for a table's source, ``Alternative`` for the whole document in another format, or
-    ``ANNEX_RELATION`` for an annex.
-    """
-
-    name: str
-    media_type: str
-    description: str
-    data: bytes
-    relation: str = "Data"
-
-
-def build_factur_x_file(xml: bytes) -> EmbeddedFile | None:
-    """Wrap an invoice's Factur-X XML as an embedded file; return None if the XML is empty."""
-    return EmbeddedFile(_FACTUR_X, "text/xml", "Factur-X", xml, "Alternative") if xml else None
-
-
 # PDF/A does not define the PDF/UA and Factur-X properties, so they need extension schemas.
 _ARCHIVE = """<pdfaid:part xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">3</pdfaid:part>\
 <pdfaid:conformance xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">A</pdfaid:conformance>
@@ -70,6 +51,25 @@ _PDF_UA_SCHEMA = _SCHEMA.format(
 )
 _FX = "urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#"
 _INVOICE = {"DocumentType": "INVOICE", "DocumentFileName": _FACTUR_X, "Version": "1.0", "ConformanceLevel": "EN 16931"}
+
+
+class EmbeddedFile(NamedTuple):
+    """Hold a file embedded in a PDF (PDF/A-3); ``name`` must be ASCII.
+
+    ``relation`` is ``Data`` for a table's source, ``Alternative`` for the whole document in another format, or
+    ``ANNEX_RELATION`` for an annex.
+    """
+
+    name: str
+    media_type: str
+    description: str
+    data: bytes
+    relation: str = "Data"
+
+
+def build_factur_x_file(xml: bytes) -> EmbeddedFile | None:
+    """Wrap an invoice's Factur-X XML as an embedded file; return None if the XML is empty."""
+    return EmbeddedFile(_FACTUR_X, "text/xml", "Factur-X", xml, "Alternative") if xml else None
 
 
 @cache

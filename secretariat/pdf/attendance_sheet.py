@@ -104,7 +104,8 @@ def write_attendance_sheet(
     Raises ``PdfWriteError``.
     """
     per_sheet = MAX_SIGNING_COLUMNS if len(sheet.signing) <= MAX_SIGNING_COLUMNS else _COLUMNS_PER_SPLIT_SHEET
-    parts = [sheet.signing[index : index + per_sheet] for index in range(0, len(sheet.signing) or 1, per_sheet)]
+    # Without signature columns of its own, the sheet is written once, with the usual ones.
+    parts = [sheet.signing[index : index + per_sheet] for index in range(0, len(sheet.signing), per_sheet)] or [()]
     with create_pdf(target, title=sheet.title, author=sheet.letterhead.name, invariant=invariant) as pdf:
         return sum(_write(pdf, replace(sheet, signing=part), progress) for part in parts)
 
@@ -221,7 +222,8 @@ def _build_row(row: AttendanceSheetRow, lefts: Sequence[float]) -> Strip:
     texts.append(PlacedText(_VOTES_X + 8.0 - votes_width, middle, ((Face.REGULAR, row.votes),), 9.0, CELLS.following))
 
     # Tag a cell for every column, even for the empty ones to sign in.
-    empty_count = 1 if lefts[0] == _SIGNATURE_X else len(lefts) - 1
+    has_votes_column = lefts[0] == _SIGNATURE_X  # otherwise the first signature column takes its place
+    empty_count = 1 if has_votes_column else len(lefts) - 1
     texts += [PlacedText(_SIGNATURE_X, middle, (), 9.0, CELLS.following)] * empty_count
 
     if row.note:

@@ -11,7 +11,9 @@ from typing import Any
 from reportlab import rl_config
 from reportlab.pdfbase.pdfdoc import PDFArray, PDFDocument, PDFObject, PDFTrueTypeFont, format
 
-from secretariat.pdf.accessibility_tags import (
+from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile, build_xmp_packet, read_srgb_profile
+from secretariat.pdf.front_pages import format_viewer_preferences
+from secretariat.pdf.structure_tree import (
     DOCUMENT,
     MAX_OBJECTS_PER_STREAM,
     PAGES,
@@ -22,8 +24,6 @@ from secretariat.pdf.accessibility_tags import (
     fill_object_numbers,
     format_pdf_string,
 )
-from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile, build_xmp_packet, read_srgb_profile
-from secretariat.pdf.front_pages import format_viewer_preferences
 
 # Keep fonts and images binary: a fifth smaller than ASCII85, and no conversion is needed.
 rl_config.useA85 = 0

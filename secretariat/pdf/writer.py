@@ -10,12 +10,12 @@ from typing import Any, BinaryIO, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, get_language
-from secretariat.pdf.accessibility_tags import PageShape, PdfSection, SectionTemplate
 from secretariat.pdf.archive_metadata import EmbeddedFile
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output, remember_generated_pdf
 from secretariat.pdf.canvas import PdfCanvas, PlacedDrawing, SharedDrawing
 from secretariat.pdf.font_subset_encoding import PdfTextEncoder
 from secretariat.pdf.fonts import subsetting_lock
+from secretariat.pdf.structure_tree import PageShape, PdfSection, SectionTemplate
 from secretariat.pdf.styles import MM, PAGE_HEIGHT, PAGE_WIDTH
 
 MAX_FULLY_TAGGED = 20
