@@ -63,13 +63,15 @@ def test_child_and_sister_use_the_childs_address_if_the_guardian_has_none(app: A
 def test_second_parent_gets_news_without_personal_documents(app: Application, child: int) -> None:
     write_to(app, [child])
     original, copy = send_emails(app)
-    assert (original.address, len(original.files)) == (MOTHER, 1)
-    assert (copy.address, copy.files) == (FATHER, ())
+    assert original.address == MOTHER
+    assert len(original.files) == 1
+    assert copy.address == FATHER
+    assert copy.files == ()
     assert "Maël Roux" in copy.text
     assert "Isabelle" not in copy.text
 
 
-def test_second_parent_gets_no_pasted_link(app: Application, child: int) -> None:
+def test_second_parent_gets_no_link_from_a_message_about_a_vote(app: Application, child: int) -> None:
     body = "Votez sur https://vote.example/?a=1&b=jeton, www.jeton.example ou forms.example/jeton avant lundi."
     text = replace(app.member_letters.build_letters([child]).with_body(body), subject="https://vote.example/jeton")
     queue_mailing(app, text, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
@@ -79,11 +81,16 @@ def test_second_parent_gets_no_pasted_link(app: Application, child: int) -> None
     assert "lundi" in copy.text
 
 
-def test_second_parent_gets_no_reminder_and_no_copy_that_was_declined(app: Application, child: int) -> None:
+def test_second_parent_gets_no_copy_of_a_reminder(app: Application, child: int) -> None:
+    reminders = app.dues_letters.prepare_reminders()
+    queue_mailing(app, reminders, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
+    assert [email.address for email in send_emails(app)] == [MOTHER]
+
+
+def test_second_parent_gets_no_copy_if_the_writer_declines_it(app: Application, child: int) -> None:
     declined = replace(app.member_letters.build_letters([child]), with_parent_copies=False)
-    for text in (app.dues_letters.prepare_reminders(), declined):
-        queue_mailing(app, text, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
-        assert [email.address for email in send_emails(app)] == [MOTHER]
+    queue_mailing(app, declined, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
+    assert [email.address for email in send_emails(app)] == [MOTHER]
 
 
 def test_second_parent_unsubscribes_alone(app: Application, child: int) -> None:
@@ -115,7 +122,7 @@ def test_new_address_asks_whether_the_household_moves(app: Application, moves_al
     assert len(home_keys) == (2 if moves_alone else 1)
 
 
-@pytest.mark.parametrize("is_new", [False, True])
+@pytest.mark.parametrize("is_new", [False, True], ids=["contact for years", "contact since today"])
 @pytest.mark.parametrize("how", ["removed", "died", "moved"])
 def test_nothing_more_goes_to_a_contact_who_left(app: Application, how: str, is_new: bool) -> None:
     firm, contact = add_firm(app, since=app.today if is_new else LONG_AGO)
@@ -143,12 +150,17 @@ def test_planned_departure_stops_mail_and_copies_on_its_day(app: Application, cl
     write_to(app, [firm])
     clock.instant += timedelta(days=1)
     assert send_emails(app) == []
-    with pytest.raises(UserError):
+    with pytest.raises(UserError, match="a quitté l’organisation"):
         app.outbox.send_copy(sent.id, SENDER)
 
 
 @pytest.mark.parametrize(
-    ("email", "keeps", "expected"), [(CYRIL, False, ""), (CYRIL, True, CYRIL), ("info@c.fr", False, "info@c.fr")]
+    ("email", "keeps", "expected"),
+    [
+        pytest.param(CYRIL, False, "", id="personal address dropped"),
+        pytest.param(CYRIL, True, CYRIL, id="personal address kept"),
+        pytest.param("info@c.fr", False, "info@c.fr", id="generic address always kept"),
+    ],
 )
 def test_last_contact_leaving_asks_about_the_address(app: Application, email: str, keeps: bool, expected: str) -> None:
     firm, contact = add_firm(app, email)
@@ -183,7 +195,8 @@ def test_mistyped_domain_is_explained_and_no_longer_written_to(app: Application,
 
     assert row is not None
     assert row.reply.endswith("name=lion.example type=A: Host not found")
-    assert (row.trouble, row.is_ready) == ("domain", False)
+    assert row.trouble == "domain"
+    assert not row.is_ready
     assert list(app.outbox.bounced_addresses()) == [MOTHER]
 
 

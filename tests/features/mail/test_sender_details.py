@@ -25,14 +25,20 @@ def read_first_letter(letters: Correspondence, *, by_email: bool = True) -> str:
     return " ".join(render_letter_text(letters.build_letter(letters.addressees[0], by_email=by_email)).split())
 
 
-def test_newsletter_always_says_how_to_unsubscribe(app: Application) -> None:
+def test_newsletter_without_a_mail_account_says_how_to_unsubscribe(app: Application) -> None:
     create_club(app)
     add_person(app, "Yves Briand", email="yves@example.org")
     load_letters = app.service(NewsletterService).letters
     assert "cette lettre, répondez à ce message" in read_first_letter(load_letters())
     assert "cette lettre, prévenez un responsable" in read_first_letter(load_letters(), by_email=False)
 
+
+def test_newsletter_gives_the_address_of_the_mail_account_for_unsubscribing(app: Application) -> None:
+    create_club(app)
+    add_person(app, "Yves Briand", email="yves@example.org")
+    load_letters = app.service(NewsletterService).letters
     app.mail_accounts.save(ACCOUNT)
+
     letters = load_letters()
     html = render_letter_html(letters.build_letter(letters.addressees[0], by_email=True))
     assert f"mailto:{ACCOUNT.address}?subject=" in html
@@ -41,7 +47,9 @@ def test_newsletter_always_says_how_to_unsubscribe(app: Application) -> None:
 
 
 @pytest.mark.parametrize(("typed", "added"), [("Nadia Ferrand", f", {ACCOUNT.address}"), ("Nadia, 06 39 98 00 01", "")])
-def test_press_contact_can_be_reached(app: Application, typed: str, added: str) -> None:
+def test_press_contact_without_details_is_given_the_address_of_the_mail_account(
+    app: Application, typed: str, added: str
+) -> None:
     create_club(app)
     app.mail_accounts.save(ACCOUNT)
     contact(app, "Aube")
@@ -67,6 +75,7 @@ def test_only_a_queued_email_delays_reminders_beyond_one_interval(
     prepare = app.dues_letters.prepare_reminders
     queue_mailing(app, prepare(), {party_id: (channel,)}, enclosures=(), sender=ACCOUNT.address)
 
+    # The interval between two reminders is thirty days.
     clock.instant += timedelta(days=29)
     assert addressee(prepare(), party_id).exclusion_reason is not None
     clock.instant += timedelta(days=1)

@@ -1,4 +1,8 @@
-"""Test that queued mail is checked again before sending, and withdrawn if it is out of date."""
+"""Test that queued mail is checked again before sending, and withdrawn if it is out of date.
+
+Queued e-mails wait ``SEND_DELAY_S`` so that they can be recalled: the tests advance the clock by a minute before
+delivering, or queue with ``held_s=0``.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +57,7 @@ def smtp_server(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[M
         yield running
 
 
-@pytest.mark.parametrize("amount", ["1200", "100"])
+@pytest.mark.parametrize("amount", ["1200", "100"], ids=["paid in full", "partly paid"])
 def test_a_reminder_is_withdrawn_if_the_member_pays_before_it_is_sent(
     app: Application, smtp_server: MailServer, clock: FixedClock, amount: str
 ) -> None:
@@ -67,7 +71,8 @@ def test_a_reminder_is_withdrawn_if_the_member_pays_before_it_is_sent(
     assert app.deliver().sent == 2
     assert sorted(smtp_server.readers) == ["awa@exemple.fr", "yann@exemple.fr"]
     (message,) = [row for row in app.outbox.messages(mailing) if row.party_id == members["Horizon"]]
-    assert (str(message.state), message.reply) == ("withdrawn", StaleReason.OWED)
+    assert str(message.state) == "withdrawn"
+    assert message.reply == StaleReason.OWED
 
     if amount == "100":  # the rest is asked for anew, with the sum of today
         exclusions_by_id = {
@@ -84,7 +89,7 @@ def _convene(app: Application, sample: MeetingSample) -> int:
     return queue_mailing(app, text, chosen, enclosures=(), sender=USER)
 
 
-def test_nobody_is_convened_to_a_meeting_that_was_cancelled(
+def test_convocations_are_withdrawn_when_the_meeting_is_cancelled_and_leave_after_an_undo(
     app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     sample = prepare(app)
@@ -133,6 +138,7 @@ def test_a_cancellation_goes_to_those_convened_and_is_withdrawn_if_the_meeting_i
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1  # they share an address
 
+    # Only those who received the convocation are told of the cancellation.
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     text = app.meetings.convocation_letters(sample.meeting_id)
     assert sorted(addressee.name for addressee in text.addressees) == ["Abeille Data", "Doyenne"]
@@ -143,12 +149,14 @@ def test_a_cancellation_goes_to_those_convened_and_is_withdrawn_if_the_meeting_i
     assert app.deliver().sent == 1
     assert states(app.outbox.messages(mailing)) == {"Abeille Data": "accepted"}
 
+    # Abeille has now been told, so only Doyenne is left.
     exclusions = {
         addressee.name: addressee.exclusion_reason
         for addressee in app.meetings.convocation_letters(sample.meeting_id).addressees
     }
     assert [name for name, exclusion in exclusions.items() if exclusion is None] == ["Doyenne"]
 
+    # Her cancellation is still queued when the meeting is restored.
     mailing = queue_mailing(app, text, {sample.members["Doyenne"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
     with app.store.write("It takes place") as unit:
         unit.get(Meeting, sample.meeting_id).state = MeetingState.CONVENED
@@ -166,12 +174,13 @@ def test_an_event_reminder_is_withdrawn_when_the_event_is_moved_or_cancelled(
         app.events.register(RegisterParticipant(event_id=event_id, name=name, email=f"{name[0]}@ami.example"))
     clock.instant += timedelta(minutes=1)
 
-    def remind(kind: str, rank: int) -> int:
+    def queue_letter(kind: str, rank: int) -> int:
         text = app.event_letters.prepare_mailing(event_id, kind)
         chosen = {text.addressees[rank].party_id: (Channel.EMAIL,)}
         return queue_mailing(app, text, chosen, enclosures=(), sender=USER)
 
-    mailing = remind("event_reminder", 0)
+    # The event is moved while a reminder waits.
+    mailing = queue_letter("event_reminder", 0)
     clock.instant += timedelta(seconds=10)
     app.events.edit_event(edited(app, event_id, starts_on=TODAY + timedelta(days=8), ends_on=TODAY + timedelta(days=8)))
     clock.instant += timedelta(minutes=1)
@@ -179,11 +188,13 @@ def test_an_event_reminder_is_withdrawn_when_the_event_is_moved_or_cancelled(
     (message,) = app.outbox.messages(mailing)
     assert message.reply == StaleReason.EVENT
 
-    remind("event_change", 0)
+    # The letter that announces the change does leave.
+    queue_letter("event_change", 0)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1
 
-    remind("event_reminder", 1)
+    # The event is cancelled while the other participant's reminder waits.
+    queue_letter("event_reminder", 1)
     clock.instant += timedelta(seconds=10)
     app.events.cancel_event(event_id)
     clock.instant += timedelta(minutes=1)
@@ -194,26 +205,31 @@ def test_no_convocation_leaves_after_the_day_of_the_meeting(
     app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     _convene(app, prepare(app))
-    clock.instant += HELD_ON - date(2027, 6, 1) + timedelta(days=2)
+    clock.instant += HELD_ON - app.today + timedelta(days=2)
     assert app.deliver().sent == 0
 
+    # Releasing the held mailing by hand does not send it either.
     app.outbox.release(app.outbox.mailings()[0].id)
     assert app.deliver().sent == 0
-    assert (smtp_server.readers, set(app.outbox.mailings()[0].emails)) == ([], {"withdrawn"})
+    assert smtp_server.readers == []
+    assert set(app.outbox.mailings()[0].emails) == {"withdrawn"}
 
 
 def test_a_clock_that_is_days_ahead_holds_convocations_without_withdrawing_them(
     app: Application, smtp_server: MailServer, clock: FixedClock
 ) -> None:
     sample = prepare(app)
-    clock.instant += HELD_ON - date(2027, 6, 1) - timedelta(days=2)
+    clock.instant += HELD_ON - app.today - timedelta(days=2)
     _convene(app, sample)
 
+    # The clock jumps to two days after the meeting.
     clock.instant += timedelta(days=4)
     assert app.deliver().until is None
     (mailing,) = app.outbox.mailings()
-    assert (mailing.hold, set(mailing.emails)) == ("date", {"waiting"})
+    assert mailing.hold == "date"
+    assert set(mailing.emails) == {"waiting"}
 
+    # Once the clock is put right, every held e-mail can be sent.
     clock.instant -= timedelta(days=4)
     assert app.outbox.release(mailing.id) == app.deliver().sent
 
@@ -243,9 +259,9 @@ def test_a_reminded_member_is_not_due_another_reminder_for_thirty_days(
     assert [row.next_on for row in detail.rows if row.id == members["Awa"]] == [app.today + timedelta(days=30)]
 
 
-@pytest.mark.parametrize("bounces", [True, False])
-def test_no_receipt_leaves_for_a_payment_that_was_cancelled(
-    app: Application, smtp_server: MailServer, bounces: bool
+@pytest.mark.parametrize("is_cancelled", [True, False], ids=["cancelled", "kept"])
+def test_a_receipt_leaves_only_if_its_payment_was_not_cancelled(
+    app: Application, smtp_server: MailServer, is_cancelled: bool
 ) -> None:
     member = create_debtors(app)["Horizon"]
     pay(app, member, "100")
@@ -253,10 +269,10 @@ def test_no_receipt_leaves_for_a_payment_that_was_cancelled(
     text = app.dues_letters.prepare_receipts([payment])
     queue_mailing(app, text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
 
-    pay(app, member, "50")
-    if bounces:
+    pay(app, member, "50")  # another payment does not make the receipt out of date
+    if is_cancelled:
         app.dues.cancel_payment(CancelPayment(id=payment, version=version, reason="Impayé"))
-    assert app.deliver().sent == (0 if bounces else 1)
+    assert app.deliver().sent == (0 if is_cancelled else 1)
 
 
 def test_a_queued_newsletter_is_not_sent_to_a_reader_who_has_unsubscribed_since(
@@ -290,18 +306,21 @@ def deliver_after_change(app: Application, text: Correspondence, meanwhile: Call
 
 
 @pytest.mark.usefixtures("smtp_server")
-def test_a_request_to_sign_is_withdrawn_if_the_charter_changes_or_is_signed(app: Application) -> None:
-    first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
+def test_requests_to_sign_are_withdrawn_if_the_charter_changes(app: Application) -> None:
+    newsletter_sample.add_newsletter_readers(app)
     charter = charters.write(app)
-    build_requests = app.service(CharterDocumentsService).build_requests
-    assert (
-        deliver_after_change(app, build_requests(charter), lambda: charters.write(app, charter))
-        == [StaleReason.TEXT] * 2
-    )
-    assert deliver_after_change(app, build_requests(charter), lambda: charters.sign(app, charter, first)) == [
-        "",
-        StaleReason.ANSWERED,
-    ]
+    requests = app.service(CharterDocumentsService).build_requests(charter)
+    reasons = deliver_after_change(app, requests, lambda: charters.write(app, charter))
+    assert reasons == [StaleReason.TEXT] * 2
+
+
+@pytest.mark.usefixtures("smtp_server")
+def test_a_request_to_sign_is_withdrawn_if_its_recipient_signs(app: Application) -> None:
+    signer = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
+    charter = charters.write(app)
+    requests = app.service(CharterDocumentsService).build_requests(charter)
+    reasons = deliver_after_change(app, requests, lambda: charters.sign(app, charter, signer))
+    assert reasons == ["", StaleReason.ANSWERED]
 
 
 @pytest.mark.usefixtures("smtp_server")
@@ -312,15 +331,16 @@ def test_the_certificate_of_a_withdrawn_signature_is_not_sent(app: Application) 
     gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
     withdrawal = WithdrawSignature(id=gone, withdrawn_on=app.today)
     text = app.service(CharterDocumentsService).build_certificates(charter)
-    assert deliver_after_change(app, text, lambda: app.service(ChartersService).withdraw(withdrawal)) == [
-        "",
-        "",
-        StaleReason.SIGNATURE,
-    ]
+    reasons = deliver_after_change(app, text, lambda: app.service(ChartersService).withdraw(withdrawal))
+    assert reasons == ["", "", StaleReason.SIGNATURE]
 
 
 @pytest.mark.usefixtures("smtp_server")
-@pytest.mark.parametrize("changes", [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}])
+@pytest.mark.parametrize(
+    "changes",
+    [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}],
+    ids=["refuses all releases", "refuses embargoes"],
+)
 def test_a_press_release_is_withdrawn_if_it_is_corrected_or_its_recipient_now_refuses_it(
     app: Application, changes: dict[str, bool]
 ) -> None:
@@ -330,14 +350,13 @@ def test_a_press_release_is_withdrawn_if_it_is_corrected_or_its_recipient_now_re
     letters = app.service(PressDocumentsService).build_letters
     embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
 
-    assert (
-        deliver_after_change(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo))
-        == [StaleReason.TEXT] * 2
-    )
-    assert deliver_after_change(app, letters(release_id), lambda: press.contact(app, "Aube", id=first, **changes)) == [
-        "",
-        StaleReason.RELEASE,
-    ]
+    # Adding an embargo corrects the release, so both e-mails are withdrawn.
+    reasons = deliver_after_change(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo))
+    assert reasons == [StaleReason.TEXT] * 2
+
+    # The release, now under embargo, is queued again, and one of its recipients refuses it.
+    reasons = deliver_after_change(app, letters(release_id), lambda: press.contact(app, "Aube", id=first, **changes))
+    assert reasons == ["", StaleReason.RELEASE]
 
 
 @pytest.mark.usefixtures("smtp_server")

@@ -70,10 +70,14 @@ def test_every_condition_and_field_of_the_default_templates_has_a_label(kind: Te
         _assert_all_nodes_labelled(kind, paragraph.nodes)
 
 
-def test_a_field_and_a_placeholder_mean_the_same_in_every_template() -> None:
+def test_a_field_means_the_same_in_every_template() -> None:
     for kind in TEMPLATES:
         for name, field in kind.fields.items():
             assert find_merge_field(name) == field, name
+
+
+def test_a_placeholder_means_the_same_in_every_template() -> None:
+    for kind in TEMPLATES:
         for placeholder in kind.placeholders:
             assert parse_placeholder(placeholder.mark) == placeholder
 
@@ -105,18 +109,21 @@ def test_a_paragraph_switched_off_is_not_printed_and_comes_back_identical(kind: 
         before = "".join(unparse_paragraph(passage) for passage in paragraphs[:rank])
         after = "".join(unparse_paragraph(passage) for passage in paragraphs[rank + 1 :])
         switched_off = f"{before}{{#éteint {unparse_template(paragraph.nodes)}#}}{paragraph.gap}{after}"
-        assert len(whole) - len(render(switched_off)) in (0, 1)
+        assert len(whole) - len(render(switched_off)) in (0, 1)  # 0 if a condition already hides the paragraph
 
         reparsed = parse_paragraphs(switched_off)
         assert [passage.is_off for passage in reparsed] == [index == rank for index in range(len(paragraphs))]
         assert "".join(unparse_template(passage.nodes) + passage.gap for passage in reparsed) == text
 
 
-def test_a_known_condition_is_described_in_french_and_an_unknown_one_is_not() -> None:
+def test_a_known_condition_is_described_in_french() -> None:
     assert describe_condition("has_quorum") == "les statuts fixent un quorum"
     assert describe_condition("not is_first and second_without_quorum") == (
         "c’est la seconde convocation et que la seconde assemblée se tient sans quorum"
     )
+
+
+def test_an_unknown_or_malformed_condition_has_no_description() -> None:
     assert describe_condition("votes > 3") == ""
     assert describe_condition("is broken (") == ""
 

@@ -20,7 +20,8 @@ def test_an_association_without_members_gets_a_sample_of_each_template_with_its_
     for kind in TEMPLATES:
         text = build_template_sample(app, kind.name)
         pages = BytesIO()
-        assert (text.kind, bool(text.remark)) == (kind.name, True)
+        assert text.kind == kind.name
+        assert text.remark
         text.write_pages(pages, text.addressees, ())
         assert "Caillou" in extract_pdf_text(pages.getvalue())
         assert app.association.detail().name in extract_pdf_text(pages.getvalue())

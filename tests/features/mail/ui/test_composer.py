@@ -95,7 +95,7 @@ def test_return_cycles_through_the_channels_of_a_recipient(composer: MailCompose
 
 
 def test_with_no_recipient_ticked_sending_is_disabled(composer: MailComposerPage, user: SimulatedUser) -> None:
-    user.press("Ctrl+A")
+    user.press("Ctrl+A")  # all are ticked, so this unticks them
     assert not list_selected_names(composer)
     assert not composer.foot.send.isEnabled()
     assert composer.message.empty_state.isVisible()
@@ -154,7 +154,7 @@ def test_clicking_an_attachment_previews_it_in_place_of_the_message(
 
 
 def test_a_paper_letter_is_previewed_as_pages(composer: MailComposerPage, user: SimulatedUser) -> None:
-    user.press("Return")
+    user.press("Return")  # switches the current recipient to paper
     user.wait(200)
     assert composer.message.pages.isVisible()
 
@@ -202,12 +202,14 @@ def test_a_sent_letter_can_be_undone_and_returns_to_the_composer(
     user.wait(200)
     user.type("Bonjour. ")
 
+    # The first Ctrl+Return closes the editor.
     before = demo_window.context.opened.outbox.mailings()
     user.press_twice("Ctrl+Return")
     app = demo_window.context.opened
     assert app.outbox.mailings() == before, "a key pressed twice accepts the text and sends nothing"
     assert "Bonjour" not in app.association.template("letter")  # the template is unchanged
 
+    # The next one sends: the e-mails become .eml files, and the letters open a print preview.
     user.press("Ctrl+Return")
     user.wait(300)
     for widget in QApplication.topLevelWidgets():
@@ -220,6 +222,7 @@ def test_a_sent_letter_can_be_undone_and_returns_to_the_composer(
     assert len(rows) == 3
     assert len(list(tmp_path.glob("*.eml"))) == sum(row.channel is Channel.EMAIL for row in rows)
 
+    # Undoing removes the mailing and reopens the composer as it was.
     user.press("Ctrl+Z")
     user.wait(300)
     assert demo_window.current_page() is composer
@@ -254,7 +257,7 @@ def test_the_preview_scrolls_to_the_changed_text_and_back_to_the_top_for_another
 def test_a_filter_selects_its_first_recipient_and_is_reset_for_the_next_mailing(
     composer: MailComposerPage, user: SimulatedUser
 ) -> None:
-    user.press("Return")
+    user.press("Return")  # switches the current recipient to paper
     by_email = next(
         recipient for recipient in composer.recipients.selected() if not composer.recipients.gets_letter(recipient)
     )
@@ -275,8 +278,8 @@ def test_the_proof_counts_only_the_paper_letters(
 ) -> None:
     titles: list[str] = []
     monkeypatch.setattr(composer_sending, "preview_print", lambda *_args, title, **_others: titles.append(title))
-    user.press("Return")
-    count = composer.count_messages()[1]
+    user.press("Return")  # switches the current recipient to paper
+    _emails, count = composer.count_messages()
     assert 0 < count < len(list_selected_names(composer))
     composer.sending.preview_proof()
     assert str(count) in titles[0].split("\u00a0")[0].split()
@@ -300,7 +303,7 @@ def test_a_recipient_added_by_number_is_previewed_at_once(demo_window: MainWindo
     composer = write_to(demo_window, user, 2)
     app = demo_window.context.app
     assert app is not None
-    other = app.overview.rows()[9]
+    other = app.overview.rows()[9]  # any member who is not a recipient yet
 
     user.click(composer.list.add)
     user.type(other.number)
@@ -317,7 +320,7 @@ def test_a_recipient_added_just_before_editing_gets_the_edited_text(
     composer = write_to(demo_window, user, 2)
     app = demo_window.context.app
     assert app is not None
-    other = app.overview.rows()[9]
+    other = app.overview.rows()[9]  # any member who is not a recipient yet
 
     composer.list.added.emit(other.id, "")
     composer.editing.open()
@@ -478,7 +481,9 @@ def test_the_page_preview_fills_the_available_width(composer: MailComposerPage, 
     user.wait(600)
     pages = composer.message.pages
     assert pages.isVisible()
-    assert pages._canvas.display_size.width() >= min(794, pages.width() - 60) > 500
+    a4_width = 794  # pixels, at 96 dpi
+    margins = 60
+    assert pages._canvas.display_size.width() >= min(a4_width, pages.width() - margins) > 500
 
 
 def test_recipients_are_added_one_by_one_or_all_active_members_at_once(
@@ -486,17 +491,19 @@ def test_recipients_are_added_one_by_one_or_all_active_members_at_once(
 ) -> None:
     demo_window.go_to(ComposerRoute())
     user.wait(200)
-    user.press("Esc")
+    user.press("Esc")  # closes the text editor
     composer = demo_window.current_page()
     rows = demo_window.context.opened.overview.rows()
     assert isinstance(composer, MailComposerPage)
     active = [row for row in rows if row.state == "active"]
 
+    # Three members are added by their numbers.
     for row in active[3:6]:
         user.type(row.number)
         user.press("Return")
     assert list_selected_names(composer) == [row.name for row in active[3:6]]
 
+    # In a new message, one button adds all active members.
     demo_window.go_to(ComposerRoute())
     user.wait(200)
     user.press("Esc")
@@ -522,14 +529,16 @@ def test_a_colleagues_change_to_the_template_is_announced_while_editing(
     assert editor.conflict_strip.text.text().startswith("Camille Morel a modifié ce texte à ")
     assert "Le mien" in editor.texts()[1]
 
+    # The colleague's text replaces the typed one on request, which can be undone.
     user.click(editor.conflict_strip.see)
-    assert (editor.texts()[1].strip(), editor.conflict_strip.isVisible()) == ("Le texte d’une collègue.", False)
+    assert editor.texts()[1].strip() == "Le texte d’une collègue."
+    assert not editor.conflict_strip.isVisible()
 
     user.press("Ctrl+Z")
     assert "Le mien" in editor.texts()[1]
 
 
-def test_a_member_found_by_a_contacts_name_gets_the_letter_and_its_copy_at_that_contact(
+def test_a_member_found_by_a_contacts_name_is_written_to_at_that_contact_until_she_leaves(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     composer = write_to(demo_window, user, 2)
@@ -549,12 +558,14 @@ def test_a_member_found_by_a_contacts_name_gets_the_letter_and_its_copy_at_that_
     assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")
     assert "WYZYNSKI" in " ".join(reader.address_lines)
 
+    # A copy of the e-mail goes to the same contact.
     mailing = queue_mailing(
         app, composer.correspondence, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"
     )
     copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
     assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"]
 
+    # Once she has left, a copy is refused.
     with app.store.write("She leaves") as unit:
         unit.get(Contact, reader.contact_id or 0).until = date(2000, 1, 1)
     with pytest.raises(UserError, match="a quitté"):
@@ -572,6 +583,8 @@ def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_ad
     user.wait(200)
 
     user.click(composer.header.add_recipient)
+
+    # The last address is Zoé's again, in capitals: it adds nobody.
     for typed in ("wyzynski", "mairie@example.org", "ZW@example.org"):
         user.type(typed)
         user.press("Return")
@@ -606,12 +619,13 @@ def test_the_chosen_signatory_is_remembered_for_that_kind_of_letter(
 ) -> None:
     app = demo_window.context.opened
     app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier", is_default=False))
-    for is_chosen in (False, True):
+    # The signatory is chosen for the first letter; the second must have him without being told.
+    for is_second_letter in (False, True):
         demo_window.go_to(WriteToMembersRoute(app.members.active_ids()[:2], "welcome"))
         user.wait(200)
         composer = demo_window.current_page()
         assert isinstance(composer, MailComposerPage)
-        if not is_chosen:
+        if not is_second_letter:
             composer.options.signer_chosen.emit("Olivier Lucas")
             user.wait(200)
         assert composer.correspondence is not None
@@ -663,6 +677,7 @@ def test_attachments_too_heavy_for_microsoft_block_sending(
     assert "Microsoft" in composer.foot.send.toolTip()
     assert not composer.foot.send.isEnabled()
 
+    # The limit does not apply to e-mails saved as drafts.
     composer.options.sender_chosen.emit("drafts")
     assert composer.foot.send.isEnabled()
 
@@ -685,11 +700,12 @@ def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposer
     composer.start_composing(ComposerRoute(), lambda *_args: replace(text, addressees=addressees))
     user.wait(200)
     assert not check.isHidden()
-    assert (check.text.text(), check.toolTip()) == ("2 adresses postales sans rue", "Anne\nAtelier")
+    assert check.text.text() == "2 adresses postales sans rue"
+    assert check.toolTip() == "Anne\nAtelier"
     assert composer.foot.send.isEnabled()
 
 
-def test_checks_of_letters_do_not_mention_email_addresses(composer: MailComposerPage) -> None:
+def test_the_checks_say_that_addresses_are_hidden_only_if_there_are_emails(composer: MailComposerPage) -> None:
     options = composer.options
     group = composer.correspondence.addressees[:1]
     for emails, envelopes in (([group], []), ([], [group])):

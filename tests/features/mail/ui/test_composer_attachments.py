@@ -19,6 +19,7 @@ from secretariat.features.mail.mail_merge import read_mail_attachment
         (b"%PDF-1.7 the rest is missing", "est endommagé ou n’est pas un PDF"),
         (bytes(MAX_ATTACHMENT_SIZE + 1), "dépasse 25"),
     ],
+    ids=["empty", "damaged", "oversized"],
 )
 def test_an_empty_damaged_or_oversized_file_is_refused_as_an_attachment(
     tmp_path: Path, content: bytes, message: str

@@ -89,7 +89,8 @@ def driver(
 def test_a_draft_for_one_member_is_not_offered_for_another_and_can_be_reopened(driver: ComposerDriver) -> None:
     driver.write("Secret")
     driver.go(WriteToMembersRoute((driver.second_member,)))
-    assert ("Secret" in driver.composer.correspondence.body, driver.composer.enclosure_keys()) == (False, ())
+    assert "Secret" not in driver.composer.correspondence.body
+    assert driver.composer.enclosure_keys() == ()
 
     driver.choose_draft_entry(0)
     driver.assert_draft_restored("Secret")
@@ -109,7 +110,8 @@ def test_undoing_a_mailing_restores_its_draft_even_after_another_was_begun(drive
     driver.write("Oups")
     driver.send()
     driver.go(ComposerRoute())
-    assert ("Oups" in driver.composer.correspondence.body, driver.composer.recipients.all) == (False, {})
+    assert "Oups" not in driver.composer.correspondence.body
+    assert driver.composer.recipients.all == {}
 
     driver.window.undo()
     driver.user.wait(300)
@@ -127,7 +129,7 @@ def test_a_mailing_withdrawn_from_the_outbox_becomes_a_draft_that_can_be_discard
     driver.assert_draft_restored("Oups")
 
     driver.composer.leave()
-    driver.choose_draft_entry(-1)
+    driver.choose_draft_entry(-1)  # the last entry discards the draft
     assert not driver.window.current_page().drafts_menu.button.isVisible()
 
 
@@ -140,6 +142,7 @@ def test_choosing_another_template_leaves_an_unticked_attachment_unticked(driver
     assert driver.composer.correspondence.kind == other != "letter"
     assert "devis.txt" not in tuple(driver.composer.enclosure_keys())
 
+    # Attaching the file again ticks it.
     driver.composer.attach_file(driver.folder / "devis.txt")
     driver.user.wait()
     assert "devis.txt" in tuple(driver.composer.enclosure_keys())
@@ -156,6 +159,8 @@ def test_drafts_that_cannot_be_written_leave_no_mailing(
     driver: ComposerDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     driver.write("Un")
+
+    # The folder chosen for the .eml files is in fact a file.
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: driver.folder / "devis.txt")
     driver.send()
     assert not driver.window.context.opened.outbox.mailings()
@@ -242,4 +247,5 @@ def test_undoing_a_mailing_deletes_only_its_own_eml_files(driver: ComposerDriver
 
     driver.window.context.opened.undo()
     driver.user.wait()
-    assert set(driver.folder.rglob("*.eml")) == first != set()
+    assert first
+    assert set(driver.folder.rglob("*.eml")) == first

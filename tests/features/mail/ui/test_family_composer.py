@@ -61,7 +61,8 @@ def test_the_checks_counts_and_preview_of_a_convocation_group_families(
     composer = compose(demo_window, user, SendConvocationRoute(app.meetings.save_meeting(meeting)))
     check = composer.options.duplicates_check
     assert check.text.text() == "1 famille recevra un seul e-mail pour tous ses membres, avec la convocation de chacun"
-    assert (composer.count_messages(), len(composer.recipients.selected())) == ((1, 1), 5)
+    assert composer.count_messages() == (1, 1)  # e-mails, envelopes
+    assert len(composer.recipients.selected()) == 5
 
     text = composer.message.mail.text.toPlainText()
     assert text.startswith("Madame, Monsieur, chers adhérents,\nCe message concerne aussi Tom Barbier.")
@@ -69,8 +70,11 @@ def test_the_checks_counts_and_preview_of_a_convocation_group_families(
     tiles = [tile.accessibleName() for tile in composer.message.mail.findChildren(MailAttachmentTile)]
     assert [sum(name in tile for tile in tiles) for name in ("Jean-Pierre", "Monique", "Tom", "agenda")] == [1] * 4
 
+    # Sending everything on paper keeps the same recipients, and a second click goes back to e-mail.
     composer.options.all_on_paper.click()
-    assert (composer.count_messages()[0], len(composer.recipients.selected())) == (0, 5)
+    emails, _envelopes = composer.count_messages()
+    assert emails == 0
+    assert len(composer.recipients.selected()) == 5
     composer.options.all_on_paper.click()
     assert composer.count_messages() == (1, 1)
 
@@ -89,6 +93,7 @@ def test_quick_message_is_signed_by_its_writer_unless_she_chooses(demo_window: M
         user.wait(400)
         assert composer.message.mail.text.toPlainText().endswith(ending)
 
+    # The choice is not remembered for the next quick message.
     signers = compose(demo_window, user, WriteToMembersRoute(party_ids[:2])).options.signers
     assert signers.currentText() == "Moi (Camille Morel)"
 
@@ -146,9 +151,11 @@ def test_a_plain_message_opens_ready_to_type_and_asks_for_recipients_next(
     editor = composer.editing.editor
     assert not editor.fields.isVisible()
 
+    # The merge fields appear only on request.
     user.click(editor.insert)
     assert editor.fields.isVisible()
 
+    # Accepting the text moves the focus to the recipient picker.
     user.press("Ctrl+Return")
     user.type("monique")
     user.wait(200)
