@@ -26,8 +26,10 @@ def test_bank_money_without_any_statement_is_a_closing_issue(app: Application) -
 
     pay(app, members["Caillou"], 300, method=PaymentMethod.CASH)
     assert not lacks_statement()
+
     pay(app, members["Brume"], 600)
     assert lacks_statement()
+
     statement(app, (app.today, "VIR BRUME", 600))
     assert not lacks_statement()
 
@@ -52,20 +54,23 @@ def test_the_issue_of_unmatched_lines_states_income_and_expenses_separately(app:
 def test_the_archive_holds_the_original_statements_of_its_period(app: Application, tmp_path: Path) -> None:
     prepare_with_dues(app)
     statements = [bank_file(f"{day};VIR BRUME;;600,00") for day in ("15/12/2026", "15/03/2027", "15/04/2027")]
+
+    # December's statement is before the period. March's is imported twice.
     for content in (*statements, statements[1]):
         app.service(BankService).import_file(content, file_name="../export.csv")
 
     def export_originals(*pieces: AccountingDocumentKind) -> list[bytes]:
         app.closing.export_archive(tmp_path / "a.zip", YEAR, pieces)
         attachments = {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name}
+
+        # The folder in the imported name must not reach the archive.
         assert all(name.count("/") == 1 for name in attachments)
         return list(attachments.values())
 
-    assert (export_originals(AccountingDocumentKind.LINES), export_originals(AccountingDocumentKind.DUES)) == (
-        statements[1:],
-        [],
-    )
+    assert export_originals(AccountingDocumentKind.LINES) == statements[1:]
+    assert export_originals(AccountingDocumentKind.DUES) == []
 
-    for _step in ("an archive", "the other one", "the import of April"):
+    # Undo the two exports, then the import of April's statement.
+    for _step in range(3):
         app.undo()
     assert export_originals(AccountingDocumentKind.LINES) == statements[1:2]

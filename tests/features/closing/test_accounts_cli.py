@@ -27,7 +27,8 @@ def test_accounts_show_and_journal_agree_with_the_debts_at_the_end_of_the_year(r
     owed = sum(Decimal(row["balance"]) for row in debts)
     # The totals cover dues only. A demonstration built in January also has unpaid places booked in December.
     dues_owed = sum(Decimal(row["balance"]) for row in debts if row["is_due"])
-    assert (summary["last_on"], summary["lock"]) == (f"{year}-12-31", None)
+    assert summary["last_on"] == f"{year}-12-31"
+    assert summary["lock"] is None
     assert Decimal(summary["totals"][-1]["amount"]) == dues_owed
     assert sum(Decimal(row["debit"]) - Decimal(row["credit"]) for row in lines if row["account"] == "411000") == owed
 
@@ -52,15 +53,21 @@ def test_accounts_lock_and_unlock_move_the_lock_date(run: Run, demo: Path, year:
 def test_accounts_commands_refuse_invalid_arguments_with_one_line(
     run: Run, demo: Path, year: int, tmp_path: Path
 ) -> None:
-    for arguments in (("show", "--from", "1/1/2020"), ("file", tmp_path / "a.pdf"), ("lock", f"31/12/{year + 2}")):
+    period_without_end = ("show", "--from", "1/1/2020")
+    archive_that_is_no_zip = ("file", tmp_path / "a.pdf")
+    lock_in_the_future = ("lock", f"31/12/{year + 2}")
+
+    for arguments in (period_without_end, archive_that_is_no_zip, lock_in_the_future):
         refused = run("--db", demo, "accounts", *arguments)
-        assert (refused.code, len(refused.err.splitlines())) == (1, 1)
+        assert refused.code == 1
+        assert len(refused.err.splitlines()) == 1
 
 
 def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, tmp_path: Path) -> None:
     earlier = [row["cancelled_by"] for row in run_json(run, demo, "invoices", "list")]
     due = run_json(run, demo, "debts")[-1]  # a place: the demonstration invoices only dues
 
+    # The tax must be chosen. Asked a second time, the command returns the same invoice.
     assert "--tax" in run("--db", demo, "invoices", "issue", due["reference"]).err
     (invoice,) = run_json(run, demo, "invoices", "issue", due["reference"], "--tax", "vat-20", "--order", "BC-12")
     assert run_json(run, demo, "invoices", "issue", due["reference"]) == [invoice]
@@ -73,4 +80,7 @@ def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, t
 
 
 def test_crediting_an_unknown_invoice_fails(run: Run, demo: Path) -> None:
-    assert run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?").code == 1
+    refused = run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?")
+
+    assert refused.code == 1
+    assert "Aucune facture ne porte le numéro" in refused.err

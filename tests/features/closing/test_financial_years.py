@@ -35,8 +35,8 @@ from tests.helpers.services import grants
 
 LAST_SEASON = AccountingPeriod(date(2025, 9, 1), date(2026, 8, 31))
 SEASON = AccountingPeriod(date(2026, 9, 1), date(2027, 8, 31))
-SHORT = AccountingPeriod(date(2026, 9, 1), date(2026, 12, 31))
-LONG = AccountingPeriod(date(2026, 9, 1), date(2027, 12, 31))
+SHORT_YEAR = AccountingPeriod(date(2026, 9, 1), date(2026, 12, 31))
+LONG_YEAR = AccountingPeriod(date(2026, 9, 1), date(2027, 12, 31))
 UNTIL_AUGUST = AccountingPeriod(date(2025, 1, 1), date(2025, 8, 31))
 
 
@@ -71,20 +71,21 @@ def list_due_dates(app: Application, party_id: int) -> list[tuple[date, date]]:
 def test_a_december_closing_makes_one_short_year_and_leaves_memberships(app: Application, anne: int) -> None:
     dues = list_due_dates(app, anne)
 
-    close_in_december(app, SHORT)
+    close_in_december(app, SHORT_YEAR)
 
     report = app.ledger.report(2026)
-    assert (report.previous_period, report.period) == (LAST_SEASON, SHORT)
+    assert (report.previous_period, report.period) == (LAST_SEASON, SHORT_YEAR)
     assert [app.ledger.report(year).result for year in (2025, 2026, 2027)] == [-7, 40, -9]
     assert "2026 dure 4" in describe_basis(report)
     assert list_due_dates(app, anne) == dues
 
 
 def test_the_accountants_file_and_quarters_follow_the_financial_year(app: Application, anne: int) -> None:
-    close_in_december(app, SHORT)
+    close_in_december(app, SHORT_YEAR)
 
     accounts = app.closing.accounts()
-    assert (accounts.span, accounts.year) == (SHORT, "2026")
+    assert accounts.span == SHORT_YEAR
+    assert accounts.year == "2026"
     assert [quarter.last_on.month for quarter in accounts.quarters] == [6, 3, 12, 11, 8]
 
 
@@ -98,10 +99,11 @@ def test_years_entered_late_can_all_close_in_december(app: Application, anne: in
 def test_a_long_year_passes_on_the_budget_of_the_year_that_disappears(app: Application, anne: int) -> None:
     app.ledger.set_budget(find_category(app, CategoryKey.RENT), 2027, Decimal(100))
 
-    close_in_december(app, LONG)
+    close_in_december(app, LONG_YEAR)
 
     report = app.ledger.report()
-    assert (report.result, report.next_year.label) == (31, "2028")
+    assert report.result == 31
+    assert report.next_year.label == "2028"
     assert [row.next_budget for row in report.categories if row.next_budget] == [100]
 
 
@@ -119,7 +121,7 @@ def test_two_years_that_start_in_one_calendar_year_have_a_budget_each(app: Appli
 
 def test_choosing_the_former_closing_date_cancels_a_change_of_financial_year(app: Application, anne: int) -> None:
     app.closing.lock(LAST_SEASON.last_on)
-    close_in_december(app, SHORT)
+    close_in_december(app, SHORT_YEAR)
     assert SEASON in app.closing.settings().list_transitions(8)
 
     app.closing.set_closing_date(SetClosingDate(month=8, transition=SEASON))
@@ -127,27 +129,39 @@ def test_choosing_the_former_closing_date_cancels_a_change_of_financial_year(app
     assert app.association.detail().financial_year_starts == ()
 
 
-@pytest.mark.parametrize("transition", [None, AccountingPeriod(LAST_SEASON.first_on, SHORT.last_on)])
+@pytest.mark.parametrize(
+    "transition",
+    [
+        pytest.param(None, id="all years"),
+        pytest.param(AccountingPeriod(LAST_SEASON.first_on, SHORT_YEAR.last_on), id="locked year made longer"),
+    ],
+)
 def test_the_dates_of_a_locked_year_cannot_change(
     app: Application, anne: int, transition: AccountingPeriod | None
 ) -> None:
     app.closing.lock(LAST_SEASON.last_on)
 
-    assert app.closing.settings().list_transitions(12)[:2] == [SHORT, LONG]
+    assert app.closing.settings().list_transitions(12)[:2] == [SHORT_YEAR, LONG_YEAR]
     with pytest.raises(PeriodLockedError):
         close_in_december(app, transition)
 
 
 def test_undo_cannot_change_the_dates_of_a_year_that_was_locked_since(app: Application, anne: int) -> None:
-    close_in_december(app, SHORT)
+    close_in_december(app, SHORT_YEAR)
     (change,) = app.history(limit=1)
-    app.closing.lock(SHORT.last_on)
+    app.closing.lock(SHORT_YEAR.last_on)
 
     with pytest.raises(PeriodLockedError):
         app.undo(change.id)
 
 
-@pytest.mark.parametrize("dates", [(date(2026, 10, 1), SHORT.last_on), (SHORT.first_on, date(2026, 12, 15))])
+@pytest.mark.parametrize(
+    "dates",
+    [
+        pytest.param((date(2026, 10, 1), SHORT_YEAR.last_on), id="starts within a year"),
+        pytest.param((SHORT_YEAR.first_on, date(2026, 12, 15)), id="ends within a month"),
+    ],
+)
 def test_a_first_year_with_impossible_dates_is_refused(app: Application, anne: int, dates: tuple[date, date]) -> None:
     with pytest.raises(UserError):
         close_in_december(app, AccountingPeriod(*dates))
@@ -172,7 +186,7 @@ def test_every_offered_change_keeps_earlier_years_and_gives_each_year_its_own_ke
 def test_the_deadlines_of_grants_and_gifts_follow_the_closing(app: Application, anne: int) -> None:
     grant_id = grants.granted(app, 500)
 
-    close_in_december(app, SHORT)
+    close_in_december(app, SHORT_YEAR)
 
     assert grants.row(app, grant_id).report_due_on == date(2027, 6, 30)
     assert app.service(GiftsService).book(2026).declaration.deadline == date(2027, 5, 4)
@@ -181,13 +195,13 @@ def test_the_deadlines_of_grants_and_gifts_follow_the_closing(app: Application, 
 def test_a_grant_awarded_before_the_change_is_earned_in_its_new_year(app: Application, anne: int) -> None:
     grants.granted(app, 500, year_from=2027)
 
-    close_in_december(app, SHORT)
+    close_in_december(app, SHORT_YEAR)
 
     assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 500
 
 
 def test_a_grant_for_a_long_year_is_renewed_for_the_year_after(app: Application, anne: int) -> None:
-    close_in_december(app, LONG)
+    close_in_december(app, LONG_YEAR)
 
     renewed_id = app.service(GrantsService).renew_grant(grants.asked(app))
 
@@ -213,7 +227,8 @@ def test_a_paid_season_stays_unless_somebody_agrees_to_move_it(app: Application,
     choose_calendar_seasons(app)
 
     assert list_due_dates(app, anne) == dues
-    assert (app.association.period().label, app.association.detail().tagline) == ("2026-2027", "Depuis 1990")
+    assert app.association.period().label == "2026-2027"
+    assert app.association.detail().tagline == "Depuis 1990"
 
 
 @pytest.mark.parametrize("is_locked", [False, True])
@@ -229,7 +244,7 @@ def test_moving_the_season_leaves_earlier_financial_years(app: Application, anne
 
 
 def test_a_partly_locked_season_cannot_move(app: Application, anne: int) -> None:
-    app.closing.lock(SHORT.last_on)
+    app.closing.lock(SHORT_YEAR.last_on)
 
     with answering(lambda _question: True), pytest.raises(UserError, match="verrouillés"):
         choose_calendar_seasons(app)
@@ -241,7 +256,10 @@ def test_the_commands_create_calendar_accounts_and_name_a_year_by_its_month(run:
     app = Application(Store.open(file))
     record(app, "-7", CategoryKey.RENT, date(2025, 3, 1))
     record(app, "-9", CategoryKey.RENT, date(2025, 10, 1))
-    assert (app.association.period().starts_on.month, app.ledger.report(2025).expenses) == (9, 16)
+    assert app.association.period().starts_on.month == 9
+    assert app.ledger.report(2025).expenses == 16
+
+    # Two financial years now start in 2025: in January and in September.
     app.closing.set_closing_date(SetClosingDate(month=8, transition=UNTIL_AUGUST))
     app.close_without_backup()
 

@@ -106,7 +106,7 @@ def assert_refused_by_lock(app: Application, action: Callable[[], object]) -> Pe
     return error.value
 
 
-def test_a_payment_cannot_be_recorded_or_cancelled_on_a_locked_date(app: Application, clock: FixedClock) -> None:
+def test_a_payment_is_recorded_or_cancelled_only_on_a_date_after_the_lock(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     payment = pay(app, members["Caillou"], "300")
     lock_2027(app, clock)
@@ -115,7 +115,8 @@ def test_a_payment_cannot_be_recorded_or_cancelled_on_a_locked_date(app: Applica
     date_error = assert_refused_by_lock(app, lambda: pay(app, members["Brume"], "600", YEAR_END))
     assert isinstance(date_error, LockedDateError)
     assert set(date_error.errors) == {"paid_on"}
-    assert ("31/12/2027" in str(date_error), "01/01/2028" in str(date_error)) == (True, True)
+    assert "31/12/2027" in str(date_error)
+    assert "01/01/2028" in str(date_error)
 
     cancellation = CancelPayment(id=payment, version=1, reason="Impayé", ended_on=JUNE)
     assert assert_refused_by_lock(app, lambda: app.dues.cancel_payment(cancellation)).payment_id == payment
@@ -138,7 +139,9 @@ def test_a_refusal_says_to_enable_the_accounts_tab_only_when_it_is_disabled(
     app.association.set_feature_enabled("accounts_tab", has_tab)
 
     for action in (lambda: pay(app, members["Brume"], "600"), lambda: app.undo(campaign)):
-        assert ("activez d’abord la fonctionnalité" in str(assert_refused_by_lock(app, action))) != has_tab
+        message = str(assert_refused_by_lock(app, action))
+        says_to_enable_tab = "activez d’abord la fonctionnalité" in message
+        assert says_to_enable_tab == (not has_tab)
 
 
 def test_undo_is_refused_if_it_would_change_a_locked_period(app: Application, clock: FixedClock) -> None:
@@ -147,6 +150,7 @@ def test_undo_is_refused_if_it_would_change_a_locked_period(app: Application, cl
     lock_2027(app, clock)
     assert "2027" in str(assert_refused_by_lock(app, lambda: app.undo(campaign)))
 
+    # The refusal to undo a payment identifies that payment.
     app.closing.unlock(UnlockAccounts(first_on=date(2027, 1, 1), reason="Un chèque oublié"))
     payment = pay(app, members["Caillou"], "300")
     entry = app.history()[0].id
@@ -185,29 +189,43 @@ def test_a_write_in_progress_is_refused_when_another_workstation_locks_its_perio
     other.close_without_backup()
 
 
-def test_bulk_payments_and_dues_requests_respect_the_lock(app: Application, clock: FixedClock) -> None:
+def test_payments_in_bulk_are_all_refused_if_one_has_a_locked_date(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     lock_2027(app, clock)
 
     days = dict(zip(members.values(), (TODAY, YEAR_END), strict=False))
     commands = [RecordPayment(party_id=id_, paid_on=day, amount=Decimal(10)) for id_, day in days.items()]
     assert_refused_by_lock(app, lambda: app.dues.record_payments(commands))
+
+
+def test_dues_are_called_only_on_a_date_after_the_lock(app: Application, clock: FixedClock) -> None:
+    prepare_with_dues(app)
+    lock_2027(app, clock)
+
     assert_refused_by_lock(app, lambda: app.dues.call_dues(build_dues_call(1, year=2028, called_on=YEAR_END)))
 
+    # The lock hinders neither a later call, nor its undo and redo.
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=TODAY))
     app.undo()
     app.redo()
 
 
-def test_a_lock_cannot_be_undone_and_unlocking_records_its_reason(app: Application, clock: FixedClock) -> None:
-    members = prepare_with_dues(app)
+def test_a_lock_cannot_be_undone(app: Application, clock: FixedClock) -> None:
+    prepare_with_dues(app)
     lock_2027(app, clock)
 
     with pytest.raises(NothingToUndoError):
         app.undo()
 
+
+def test_unlocking_needs_a_reason() -> None:
     with pytest.raises(ValidationError):
         UnlockAccounts(first_on=JUNE, reason=" ")
+
+
+def test_unlocking_records_its_reason_and_leaves_earlier_days_locked(app: Application, clock: FixedClock) -> None:
+    members = prepare_with_dues(app)
+    lock_2027(app, clock)
 
     app.closing.unlock(UnlockAccounts(first_on=JUNE, reason="Un chèque oublié"))
     assert app.history()[0].label == _(
@@ -220,17 +238,28 @@ def test_a_lock_cannot_be_undone_and_unlocking_records_its_reason(app: Applicati
     assert app.closing.locked_until() is None, "nothing was before"
 
 
-def test_locking_today_locking_twice_and_unlocking_an_open_day_are_refused(app: Application, clock: FixedClock) -> None:
+def test_today_cannot_be_locked(app: Application, clock: FixedClock) -> None:
     prepare_with_dues(app)
     lock_2027(app, clock)
 
-    for action in (
-        lambda: app.closing.lock(TODAY),
-        lambda: app.closing.lock(YEAR_END),
-        lambda: app.closing.unlock(UnlockAccounts(first_on=date(2028, 1, 1), reason="Rien")),
-    ):
-        with pytest.raises(InvalidLockDateError):
-            action()
+    with pytest.raises(InvalidLockDateError, match="pas terminée"):
+        app.closing.lock(TODAY)
+
+
+def test_a_period_cannot_be_locked_twice(app: Application, clock: FixedClock) -> None:
+    prepare_with_dues(app)
+    lock_2027(app, clock)
+
+    with pytest.raises(InvalidLockDateError, match="déjà verrouillés"):
+        app.closing.lock(YEAR_END)
+
+
+def test_a_day_that_is_not_locked_cannot_be_unlocked(app: Application, clock: FixedClock) -> None:
+    prepare_with_dues(app)
+    lock_2027(app, clock)
+
+    with pytest.raises(InvalidLockDateError, match="ne sont pas verrouillés"):
+        app.closing.unlock(UnlockAccounts(first_on=date(2028, 1, 1), reason="Rien"))
 
 
 def test_every_table_with_an_amount_is_covered_by_the_lock_or_is_outside_the_accounts() -> None:
@@ -274,6 +303,7 @@ def test_no_amount_or_date_of_a_locked_row_can_change_and_no_locked_row_can_be_d
     pay(app, prepare_with_dues(app)["Caillou"], "300")
     save_opening(app, 100, JUNE)
 
+    # Give a row to each locked table that is still empty.
     with app.store.write("All") as unit:
         one = Decimal(1)
         dates = {"issued_on": JUNE, "due_on": JUNE}
@@ -310,9 +340,9 @@ def test_a_locked_expense_keeps_its_figures_but_takes_a_label_a_tick_and_a_recei
     id_ = app.ledger.save_transaction(build_expense(app))
     lock_2027(app, clock)
 
-    assert set(assert_refused_by_lock(app, lambda: app.ledger.save_transaction(build_expense(app))).errors) == {
-        "paid_on"
-    }
+    new_expense_error = assert_refused_by_lock(app, lambda: app.ledger.save_transaction(build_expense(app)))
+    assert set(new_expense_error.errors) == {"paid_on"}
+
     insurance = SplitDraft(Decimal(-600), category_id=find_category(app, CategoryKey.INSURANCE))
     for changes in ({"splits": (insurance,)}, {"paid_on": TODAY}, {"method": PaymentMethod.CASH}):
         assert_refused_by_lock(app, partial(app.ledger.save_transaction, build_expense(app, id=id_, **changes)))
@@ -351,6 +381,8 @@ def test_a_sale_paid_in_a_locked_year_and_dated_after_it_keeps_its_category(
     lock_2027(app, clock)
 
     assert_refused_by_lock(app, lambda: app.ledger.save_receivable(replace(sale, id=id_, category_id=services)))
+
+    # The sale's amount is dated after the lock, so it may still change.
     app.ledger.save_receivable(replace(sale, id=id_, amount=Decimal(60)))
 
 
@@ -365,6 +397,8 @@ def test_an_opening_balance_dated_after_the_lock_does_not_move_the_locked_year(
     lock_2027(app, clock)
 
     app.ledger.save_transaction(build_expense(app, paid_on=date(2028, 1, 6)))
+
+    # The bank (512) held 1000 on 15 January, after the 600 of 5 January. The expense added since does not count.
     assert app.closing.accounts(YEAR).net_amount("512") == 1600
     assert "solde de départ" in str(assert_refused_by_lock(app, lambda: save_opening(app, 900, date(2028, 1, 1))))
 
@@ -409,17 +443,20 @@ def test_a_cheque_of_a_locked_year_goes_to_the_bank_and_bounces_in_the_next(
     assert set(error.value.errors) == {"banked_on"}
 
     def read_balances(span: AccountingPeriod) -> list[Decimal]:
+        """Return the balances of the cheques to deposit and of the bank."""
         return [app.closing.accounts(span).net_amount(number) for number in ("5112", "512")]
 
     if has_slip:
         app.dues.create_deposit_slip([cheque])
     else:
         app.dues.mark_cheques_deposited([cheque])
-    assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 300])
+    assert read_balances(YEAR) == [300, 0]
+    assert read_balances(NEXT_YEAR) == [0, 300]
 
     version = app.dues.payments()[0].version
     app.dues.cancel_payment(CancelPayment(id=cheque, version=version, reason="Impayé", ending=PaymentReversal.BOUNCED))
-    assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 0])
+    assert read_balances(YEAR) == [300, 0]
+    assert read_balances(NEXT_YEAR) == [0, 0]
 
 
 def test_a_new_label_leaves_a_locked_cheque_at_the_bank_and_a_transfer_ticked(

@@ -93,26 +93,33 @@ def test_a_co_option_waits_for_the_assembly_until_it_is_ratified(app: Applicatio
     assert_undoable(app, lambda: app.committees.ratify(mandate, ASSEMBLY))
     assert CommitteeWarningKind.TO_RATIFY not in load_warning_kinds(app)
 
+    # An elected member's mandate cannot be ratified.
     with pytest.raises(NotCoOptedError):
         app.committees.ratify(elected, ASSEMBLY)
 
 
-def test_an_organisation_and_a_group_hold_no_more_seats_than_the_statutes_allow(app: Application) -> None:
+def test_an_organisation_holds_no_more_seats_than_the_statutes_allow(app: Application) -> None:
+    board = create_board(app)
+    subsidiary = company(app, "Filiale A", company(app, "Groupe"))
+    add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=subsidiary)
+
+    with pytest.raises(SeatLimitExceededError, match="Filiale A"):
+        add_mandate(app, board, person(app, "Zoé Abel"), organisation_id=subsidiary)
+
+
+def test_a_groups_seat_limit_refuses_one_more_mandate_and_warns_of_those_above_it(app: Application) -> None:
     board = create_board(app)
     group = company(app, "Groupe")
     first = company(app, "Filiale A", group)
     second = company(app, "Filiale B", group)
-
     add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=first)
-    with pytest.raises(SeatLimitExceededError, match="Filiale A"):
-        add_mandate(app, board, person(app, "Zoé Abel"), organisation_id=first)
-
     add_mandate(app, board, person(app, "Luc Petit"), organisation_id=second)
     assert CommitteeWarningKind.GROUP not in load_warning_kinds(app)
 
     set_rule(app, "seats_per_group", 2)
     with pytest.raises(SeatLimitExceededError, match="Groupe"):
         add_mandate(app, board, person(app, "Eva Roy"), organisation_id=group)
+
     set_rule(app, "seats_per_group", 1)
     assert CommitteeWarningKind.GROUP in load_warning_kinds(app)
 
@@ -154,14 +161,14 @@ def test_seats_to_fill_are_those_that_end_and_those_that_are_empty(app: Applicat
     add_mandate(app, board, person(app, "Ali Zeller"), planned_end_on=ASSEMBLY)
     add_mandate(app, board, person(app, "Zoé Abel"), planned_end_on=date(2029, 6, 17))
     (detail,) = app.committees.committee_details(TODAY, ASSEMBLY)
-    assert ([mandate.person for mandate in detail.ending], detail.vacancy_count, detail.to_fill_count) == (
-        ["Ali Zeller"],
-        5,
-        6,
-    )
+    assert [mandate.person for mandate in detail.ending] == ["Ali Zeller"]
+    assert detail.vacancy_count == 5
+    assert detail.to_fill_count == 6
 
+    # Without a planned assembly, the seats are counted one year from today.
     (without_assembly,) = app.committees.committee_details(TODAY)
-    assert (without_assembly.assembly_on, without_assembly.has_assembly) == (date(2028, 6, 1), False)
+    assert without_assembly.assembly_on == date(2028, 6, 1)
+    assert not without_assembly.has_assembly
 
 
 def test_loading_a_board_takes_the_same_number_of_sql_statements_whatever_its_size(app: Application) -> None:
@@ -277,7 +284,7 @@ def test_the_list_for_the_prefecture_gives_every_officer_with_the_required_detai
         assert phrase in text, phrase
 
 
-def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Application, tmp_path: Path) -> None:
+def test_co_presidents_sign_jointly_until_one_gets_the_power_to_sign_alone(app: Application, tmp_path: Path) -> None:
     board = create_board(app)
     first = person(app, "Odile Ray", civility="Mme")
     second = person(app, "Ali Zeller", civility="M.")
@@ -295,6 +302,7 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
         (mandate_id, "Odile Ray")
     ]
 
+    # With a second one, the warning goes and the list of officers says that both sign jointly.
     add_mandate(
         app, board, second, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.JOINT
     )
@@ -316,7 +324,7 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
     assert signing == {"Ray": SignaturePower.JOINT, "Zeller": SignaturePower.SEPARATE}
 
 
-def test_volunteer_hours_for_a_committee_or_a_task_are_summed_by_member_and_year(app: Application) -> None:
+def test_volunteer_hours_are_saved_undoably_and_summed_by_member_and_year(app: Application) -> None:
     volunteering = app.service(VolunteeringService)
     board = create_board(app)
     ali = person(app, "Ali Zeller")
@@ -329,6 +337,8 @@ def test_volunteer_hours_for_a_committee_or_a_task_are_summed_by_member_and_year
     first = assert_undoable(app, lambda: save(90, date(2027, 1, 31), body_id=board, organisation_id=member))
     save(45, date(2027, 12, 31), task=" Mise sous  pli ")
     save(600, date(2026, 12, 31), task="Autre année")
+
+    # The first entry is corrected to 120 minutes.
     assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
 
     assert [(row.minutes, row.body or row.task) for row in volunteering.hours(2027)] == [

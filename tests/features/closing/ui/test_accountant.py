@@ -77,18 +77,20 @@ def notices(demo_window: MainWindow) -> list[Notice]:
 
 
 @pytest.mark.quick
-def test_the_page_fits_a_small_window_and_each_issue_button_opens_another_page(
+def test_the_page_fits_a_small_window_leads_to_each_issue_and_says_when_a_period_is_empty(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     pay(demo_window, method=PaymentMethod.CHEQUE, deposit_from=get_last_year(demo_window).last_on)
     demo_window.resize(911, 485)
     view = open_last_year(demo_window)
 
+    # The cards are stacked, and nothing is cut.
     assert view.issues_card.y() < view.documents_card.y() < view.lock_card.y()
     assert view.issues_card.height() >= view.issues_card.minimumSizeHint().height()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
 
+    # The button of each closing issue leaves the page.
     assert view.accounts is not None
     assert {ClosingIssueKind.CHEQUES, ClosingIssueKind.CREDITS} <= {gap.lack for gap in view.accounts.gaps}
     for index in range(len(view.accounts.gaps)):
@@ -99,9 +101,11 @@ def test_the_page_fits_a_small_window_and_each_issue_button_opens_another_page(
         demo_window.go_to(AccountingRoute())
         user.wait(600)
 
+    # A period without any transaction shows the empty state.
     view.show_period(AccountingPeriod.from_months(date(2001, 1, 1), 12))
     settle(demo_window)
-    assert (view.empty.isVisible(), view.empty.title.text()) == (True, "Aucune opération en 2001")
+    assert view.empty.isVisible()
+    assert view.empty.title.text() == "Aucune opération en 2001"
 
 
 def test_every_kind_of_closing_issue_has_its_own_text_and_button(demo_window: MainWindow) -> None:
@@ -146,7 +150,7 @@ def test_an_exported_archive_can_be_saved_again_unchanged_after_the_accounts_cha
     assert (home / "encore.zip").read_bytes() == exported.read_bytes()
 
 
-def test_ctrl_e_exports_the_ticked_documents_and_offers_an_email(
+def test_an_archive_is_exported_with_ctrl_e_attached_to_an_email_and_outdated_by_a_payment(
     demo_window: MainWindow, user: SimulatedUser, home: Path, notices: list[Notice], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     view = open_last_year(demo_window)
@@ -157,6 +161,7 @@ def test_ctrl_e_exports_the_ticked_documents_and_offers_an_email(
         lambda _context, path: opened_paths.append(path),
     )
 
+    # Untick the list of dues, and export the rest.
     view.documents_card.documents_button.click()
     settle(demo_window)
     view.documents_card.lines[AccountingDocumentKind.DUES].tick.click()
@@ -168,18 +173,22 @@ def test_ctrl_e_exports_the_ticked_documents_and_offers_an_email(
         assert [Path(entry).suffix for entry in archive.namelist()[:3]] == [".pdf", ".txt", ".pdf"]
         assert not [entry for entry in archive.namelist() if entry.startswith("Cotisations")]
         assert "volat" in archive.namelist()[-1], "hours were given last year"
-    assert (notices[-1].written, view.documents_card.export_button.text()) == (home / name, "Recréer le dossier")
+    assert notices[-1].written == home / name
+    assert view.documents_card.export_button.text() == "Recréer le dossier"
 
+    # The notice's action opens an e-mail with the archive attached.
     assert notices[-1].on_action is not None
     notices[-1].on_action()
     settle(demo_window)
     parts = email.message_from_bytes(opened_paths[0].read_bytes()).walk()
     assert [part.get_payload(decode=True) for part in parts if part.get_filename()] == [(home / name).read_bytes()]
 
+    # A new payment makes the archive out of date.
     pay(demo_window)
     settle(demo_window)
     assert view.documents_card.pill.text == "À renvoyer au comptable"
 
+    # A single document can be previewed.
     view.documents_card.lines[AccountingDocumentKind.OWED].preview_button.click()
     settle(demo_window)
     preview_shown().reject()
@@ -194,18 +203,24 @@ def test_locking_is_confirmed_blocks_undo_and_is_lifted_with_a_reason(
     entry = app.history()[0].id
     view = open_last_year(demo_window)
 
+    # Each double click asks once. Answering no locks nothing; answering yes locks the year.
     question_titles = list[str]()
     for answer in (False, True):
-        demo_window.context.ask = lambda _parent, title, _text, answer=answer, **_options: (
-            question_titles.append(title) or answer
-        )
+
+        def ask(_parent: QWidget, title: str, _text: str, answer: bool = answer, **_options: object) -> bool:
+            question_titles.append(title)
+            return answer
+
+        demo_window.context.ask = ask
         user.double_click(view.lock_card.lock)
         user.wait(600)
         settle(demo_window)
         assert app.closing.locked_until() == (year.last_on if answer else None)
     assert [format_short_date(year.last_on) in title for title in question_titles] == [True, True]
-    assert (view.lock_card.text.text()[:13], view.lock_card.lock.isVisible()) == ("Verrouillé le", False)
+    assert view.lock_card.text.text().startswith("Verrouillé le")
+    assert not view.lock_card.lock.isVisible()
 
+    # Undoing the payment is refused, and the notice leads to the form that cancels it.
     demo_window.undo(entry)
     settle(demo_window)
     assert "période verrouillée" in notices[-1].text
@@ -216,23 +231,29 @@ def test_locking_is_confirmed_blocks_undo_and_is_lifted_with_a_reason(
     assert get_dues_page(demo_window).payments.list.table.current_row().id == payment
     assert "ended_on" in find_open_form(demo_window).fields
 
+    # The first entry of the menu unlocks, and asks for the reason.
     open_last_year(demo_window).build_more_menu().actions()[0].trigger()
     user.wait(200)
     user.type("Un chèque oublié")
     user.press("Return")
     settle(demo_window)
-    assert (app.closing.locked_until(), view.lock_card.lock.isVisible()) == (year.day_before, True)
+    assert app.closing.locked_until() == year.day_before
+    assert view.lock_card.lock.isVisible()
 
 
-def test_the_current_period_cannot_be_locked_and_a_custom_period_can_be_typed(
+def test_choosing_the_current_year_disables_the_lock_and_choosing_other_dates_shows_that_period(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     view = open_last_year(demo_window)
     year = get_last_year(demo_window).first_on.year
+
+    # The first period of the list is the current year.
     view.period.activated.emit(0)
     settle(demo_window)
-    assert (view.lock_card.lock.isEnabled(), "provisoire" in view.dates.text()) == (False, True)
+    assert not view.lock_card.lock.isEnabled()
+    assert "provisoire" in view.dates.text()
 
+    # The last entry asks for two dates.
     view.period.activated.emit(view.period.count() - 1)
     user.wait(200)
     for day in (f"10/02/{year}", f"20/03/{year}"):
@@ -247,7 +268,7 @@ def test_the_exported_payments_add_up_to_the_amount_received_without_cancelled_o
     demo_window: MainWindow, home: Path
 ) -> None:
     pay(demo_window)
-    get_app(demo_window).undo()
+    get_app(demo_window).undo()  # leaves a cancelled payment in the list
     demo_window.context.ask_save = lambda *_args: home / "paiements.csv"
     demo_window.go_to(PaymentsRoute())
     settle(demo_window)

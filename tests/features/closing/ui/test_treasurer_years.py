@@ -147,7 +147,7 @@ def create_scale_and_call_2026(treasurer: Treasurer) -> None:
     )
 
 
-def three_cheques_go_to_the_bank(treasurer: Treasurer) -> None:
+def deposit_three_cheques(treasurer: Treasurer) -> None:
     treasurer.advance_to(2026, 2, 10)
     enter_deposit_slip(treasurer, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
     treasurer.assert_screens(
@@ -181,7 +181,7 @@ def three_cheques_go_to_the_bank(treasurer: Treasurer) -> None:
     )
 
 
-def the_first_statement_is_matched(treasurer: Treasurer) -> None:
+def match_first_statement(treasurer: Treasurer) -> None:
     """Match the first statement; check that the deposit counts once and no reminder is due yet."""
     treasurer.advance_to(2026, 3, 2)
     treasurer.import_statement(
@@ -222,7 +222,7 @@ def the_first_statement_is_matched(treasurer: Treasurer) -> None:
     )
 
 
-def two_headcounts_correct_their_calls(treasurer: Treasurer) -> None:
+def correct_two_dues_from_headcounts(treasurer: Treasurer) -> None:
     """Enter two headcounts: Caillou owes 300 more, in thirty days, and Granit keeps its excess of 300 as credit."""
     treasurer.advance_to(2026, 3, 20)
 
@@ -262,7 +262,7 @@ def two_headcounts_correct_their_calls(treasurer: Treasurer) -> None:
     )
 
 
-def estive_leaves_and_still_owes(treasurer: Treasurer) -> None:
+def record_resignation_of_estive(treasurer: Treasurer) -> None:
     """Record Estive's resignation: its 600 stay in every total without reminders. Caillou's 300 are now late."""
     treasurer.advance_to(2026, 6, 30)
     treasurer.member_menu("Estive", "Changer l’état")
@@ -294,7 +294,7 @@ def estive_leaves_and_still_owes(treasurer: Treasurer) -> None:
     )
 
 
-def next_year_is_called_in_december(treasurer: Treasurer) -> None:
+def call_2027_in_december(treasurer: Treasurer) -> None:
     """Call 2027 (2 × 320 + 3 × 640 + 960 + 160, less Granit's 300); the debts of 2026 stay listed separately."""
     treasurer.advance_to(2026, 12, 10)
     scale = treasurer.dues("Tarifs").scale
@@ -340,7 +340,7 @@ def next_year_is_called_in_december(treasurer: Treasurer) -> None:
     )
 
 
-def two_cheques_come_before_christmas(treasurer: Treasurer) -> None:
+def deposit_two_december_cheques(treasurer: Treasurer) -> None:
     """Deposit two cheques: Fougère pays 2026 late, and Alizé pays 2027 in advance."""
     treasurer.advance_to(2026, 12, 21)
     enter_deposit_slip(treasurer, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
@@ -372,7 +372,7 @@ def two_cheques_come_before_christmas(treasurer: Treasurer) -> None:
     assert treasurer.dues("Cotisations").season.card.title.text() == "Cotisations 2027"
 
 
-def the_year_is_given_to_the_accountant_and_locked(treasurer: Treasurer) -> None:
+def export_and_lock_2026(treasurer: Treasurer) -> None:
     """Match the statement with the school's September payment, then hand over and lock the year."""
     treasurer.advance_to(2027, 1, 5)
     treasurer.import_statement(
@@ -429,7 +429,7 @@ def export_fec_balances(treasurer: Treasurer, name: str) -> dict[str, Decimal]:
     return {number: Decimal(amount) for number, amount in sums.items() if amount}
 
 
-def a_december_cheque_bounces_in_january(treasurer: Treasurer) -> None:
+def match_bounced_december_cheque(treasurer: Treasurer) -> None:
     """Match a bounce: Fougère owes 2026 again from that day on, and the locked year does not change."""
     treasurer.advance_to(2027, 1, 18)
     treasurer.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
@@ -469,7 +469,7 @@ def a_december_cheque_bounces_in_january(treasurer: Treasurer) -> None:
     )
 
 
-def estive_is_readmitted(treasurer: Treasurer) -> None:
+def readmit_estive(treasurer: Treasurer) -> None:
     """Readmit Estive, which enrols it for 2027 since that year is called, and check the outstanding amounts."""
     treasurer.advance_to(2027, 4, 1)
     treasurer.click("Anciens", treasurer.members())
@@ -504,7 +504,7 @@ def estive_is_readmitted(treasurer: Treasurer) -> None:
     )
 
 
-def most_pay_in_spring(treasurer: Treasurer) -> None:
+def record_spring_payments(treasurer: Treasurer) -> None:
     """Record the spring's payments: Estive pays two years with one cheque, Caillou with one transfer."""
     treasurer.advance_to(2027, 4, 20)
     enter_deposit_slip(treasurer, 1240, ("est", "1240", "3001"))
@@ -548,7 +548,7 @@ def most_pay_in_spring(treasurer: Treasurer) -> None:
     )
 
 
-def two_members_are_late_for_three_years(treasurer: Treasurer) -> None:
+def call_2028_and_export_2027(treasurer: Treasurer) -> None:
     """Call 2028, which nobody pays: Dolmen then owes 500 + 960 + 960, and Fougère 300 + 320 + 320."""
     treasurer.advance_to(2027, 12, 9)
     treasurer.home()
@@ -595,6 +595,7 @@ def two_members_are_late_for_three_years(treasurer: Treasurer) -> None:
         "110": -6026,
     }
 
+    # The archive of the locked year is still the same, byte for byte.
     treasurer.reads_accounts(2026)
     export_fec_balances(treasurer, "again.zip")
     assert (treasurer.folder / "again.zip").read_bytes() == (treasurer.folder / "2026.zip").read_bytes()
@@ -602,14 +603,14 @@ def two_members_are_late_for_three_years(treasurer: Treasurer) -> None:
 
 def test_two_years_of_a_treasurer_add_up_on_every_screen(treasurer: Treasurer) -> None:
     create_scale_and_call_2026(treasurer)
-    three_cheques_go_to_the_bank(treasurer)
-    the_first_statement_is_matched(treasurer)
-    two_headcounts_correct_their_calls(treasurer)
-    estive_leaves_and_still_owes(treasurer)
-    next_year_is_called_in_december(treasurer)
-    two_cheques_come_before_christmas(treasurer)
-    the_year_is_given_to_the_accountant_and_locked(treasurer)
-    a_december_cheque_bounces_in_january(treasurer)
-    estive_is_readmitted(treasurer)
-    most_pay_in_spring(treasurer)
-    two_members_are_late_for_three_years(treasurer)
+    deposit_three_cheques(treasurer)
+    match_first_statement(treasurer)
+    correct_two_dues_from_headcounts(treasurer)
+    record_resignation_of_estive(treasurer)
+    call_2027_in_december(treasurer)
+    deposit_two_december_cheques(treasurer)
+    export_and_lock_2026(treasurer)
+    match_bounced_december_cheque(treasurer)
+    readmit_estive(treasurer)
+    record_spring_payments(treasurer)
+    call_2028_and_export_2027(treasurer)
