@@ -39,18 +39,30 @@ def training_ids(file: Path) -> tuple[int, int]:
     return attended, empty
 
 
-def test_an_empty_or_unknown_event_is_refused_in_one_line(
-    run: Run, file: Path, training_ids: tuple[int, int], tmp_path: Path
+@pytest.mark.parametrize("command", ["badges", "certificates"])
+def test_a_training_without_a_registration_is_refused_in_one_line(
+    run: Run, file: Path, training_ids: tuple[int, int], tmp_path: Path, command: str
 ) -> None:
     _attended, empty = training_ids
     target = tmp_path / "papier.pdf"
 
-    for command, event in (("badges", empty), ("certificates", empty), ("badges", 99)):
-        refused = run("--db", file, command, event, target)
-        assert (refused.code, len(refused.err.splitlines()), target.exists()) == (1, 1, False)
+    refused = run("--db", file, command, empty, target)
+    assert refused.code == 1
+    assert len(refused.err.splitlines()) == 1
+    assert not target.exists()
 
 
-def test_badges_and_certificates_are_written_for_an_attended_training(
+@pytest.mark.usefixtures("training_ids")
+def test_badges_of_an_unknown_event_are_refused_in_one_line(run: Run, file: Path, tmp_path: Path) -> None:
+    target = tmp_path / "papier.pdf"
+
+    refused = run("--db", file, "badges", 99, target)
+    assert refused.code == 1
+    assert len(refused.err.splitlines()) == 1
+    assert not target.exists()
+
+
+def test_badges_with_blank_ones_overflow_a_partly_used_sheet(
     run: Run, file: Path, training_ids: tuple[int, int], tmp_path: Path
 ) -> None:
     attended, _empty = training_ids
@@ -58,4 +70,12 @@ def test_badges_and_certificates_are_written_for_an_attended_training(
 
     output = json.loads(run("--db", file, "badges", attended, target, "--blank", 2, "--start", 7, "--json").out)
     assert output == {"file": str(target), "badges": 3, "pages": 2}
+
+
+def test_a_certificate_is_written_for_the_one_attendee(
+    run: Run, file: Path, training_ids: tuple[int, int], tmp_path: Path
+) -> None:
+    attended, _empty = training_ids
+    target = tmp_path / "papier.pdf"
+
     assert json.loads(run("--db", file, "certificates", attended, target, "--json").out)["certificates"] == 1

@@ -28,6 +28,7 @@ def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
 
 
 def offer_activities(app: Application, year: int, *names: str) -> None:
+    """Set the free activities of the season that starts in ``year``; without names, remove them all."""
     with app.store.write("Activités") as unit:
         write_activities(unit, [PricedActivity(name=name, amount=Decimal(0)) for name in names], year)
 

@@ -57,7 +57,8 @@ def test_the_sheet_shows_who_arrived_and_the_price_of_each_participant(app: Appl
         ("Jean-Paul d'Arc", "15,00 €", True),
         ("Zoé Aubert", "15,00 €", False),
     ]
-    assert sheet.totals[1][1] == "1"
+    _registered, (_label, present_count) = sheet.totals
+    assert present_count == "1"
 
 
 @pytest.mark.parametrize(
@@ -92,7 +93,7 @@ def test_the_sheet_of_an_event_without_registrations_has_one_page(app: Applicati
 
 
 def test_the_sheet_is_written_when_a_stored_name_has_line_breaks(app: Application, tmp_path: Path) -> None:
-    """Whatever stands in a file that was taken over, the paper is written."""
+    """Test that the sheet is written whatever names an older file holds."""
     event_id = app.events.create_event(draft())
     app.events.register(
         RegisterParticipant(event_id=event_id, name="Paul\nMartin", organisation_name="Quai\nLibre\nDioptrix")

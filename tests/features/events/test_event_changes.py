@@ -34,7 +34,7 @@ DAY = date(2027, 6, 15)
 
 
 def create_meal(app: Application, price: int = 20, **fields: object) -> int:
-    """Create a meal for which Anne and then Luc register."""
+    """Create a meal at ``price`` euros, for which Anne and then Luc register."""
     add_association(app)
     meal = app.events.create_event(draft("Repas", DAY, guest_price=Decimal(price), **fields))
     for name in ("Anne Roy", "Luc Blin"):
@@ -82,9 +82,9 @@ def test_unpaid_places_follow_a_new_price_with_a_notice(app: Application) -> Non
     assert "2 places passent de 0,00 € à 40,00 €" in " ".join(" ".join(published_changes[0].notices).split())
 
 
-@pytest.mark.parametrize(("agrees", "balance"), [(False, 0), (True, -5)])
+@pytest.mark.parametrize(("agrees", "balance"), [(False, 0), (True, -5)], ids=["declined", "agreed"])
 def test_a_paid_place_follows_a_new_price_only_if_the_user_agrees(app: Application, agrees: bool, balance: int) -> None:
-    meal = create_meal(app)
+    meal = create_meal(app, price=20)
     pay(app, app.events.registrations(meal)[0], 20)
 
     with answering(lambda question: agrees and "Anne Roy" in question.text):
@@ -93,7 +93,7 @@ def test_a_paid_place_follows_a_new_price_only_if_the_user_agrees(app: Applicati
 
 
 def test_a_price_set_by_hand_stays_even_after_it_equalled_the_rate(app: Application) -> None:
-    meal = create_meal(app)
+    meal = create_meal(app, price=20)
     anne, luc = app.events.registrations(meal)
     edit_place(app, anne, price=Decimal(10))
     edit_place(app, luc, price=Decimal(20), note="Sans sel")
@@ -124,7 +124,7 @@ def test_a_place_offered_on_the_attendance_list_stays_free(app: Application) -> 
 
 
 def test_a_place_without_a_price_source_follows_a_new_price_only_if_it_had_the_former_one(app: Application) -> None:
-    meal = create_meal(app)
+    meal = create_meal(app, price=20)
     edit_place(app, app.events.registrations(meal)[0], price=Decimal(0))
 
     with app.store.write("Upgrade") as unit:
@@ -192,6 +192,8 @@ def test_a_cancellation_message_mentions_a_refund_only_to_those_who_paid(app: Ap
 def test_a_participant_promoted_from_the_waiting_list_needs_a_new_confirmation(app: Application) -> None:
     meal = create_meal(app, capacity=1)
     send_confirmations(app, meal)
+
+    # Anne confirms her place, which needs no new message; a second place then goes to Luc.
     app.events.mark_registration(app.events.registrations(meal)[0].id, RegistrationState.CONFIRMED)
     edit_meal(app, meal, capacity=2)
     assert list(read_messages(app, meal, "registration")) == ["Luc Blin"]

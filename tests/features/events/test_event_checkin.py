@@ -52,7 +52,7 @@ def find_registration_id(app: Application, event_id: int, name: str) -> int:
     return next(row.id for row in app.events.registrations(event_id) if row.name == name)
 
 
-def test_cancelling_or_excusing_returns_the_promoted_participant_with_phone_and_email(
+def test_cancelling_or_excusing_promotes_the_first_who_waits_and_sends_the_excused_to_the_end_of_the_list(
     app: Application, person: tuple[int, int]
 ) -> None:
     yasmine, company = person
@@ -70,6 +70,7 @@ def test_cancelling_or_excusing_returns_the_promoted_participant_with_phone_and_
         (RegistrationState.WAITING, 2),
     ]
 
+    # Yasmine has no phone of her own, so her company's is given.
     (promoted,) = app.events.cancel_registration(alice).promoted
     assert (promoted.name, promoted.phone, promoted.email) == ("Yasmine Toumi", "+33545000000", "")
 
@@ -101,20 +102,26 @@ def test_nobody_is_given_a_place_once_the_event_has_begun(app: Application, cloc
     assert [after[name] for name in ("Xavier", "Wendy")] == [before[name] for name in ("Xavier", "Wendy")]
 
 
-def test_absence_is_refused_before_the_event_and_for_the_waiting_list(
-    app: Application, full: int, clock: FixedClock
-) -> None:
-    early, waiting = (find_registration_id(app, full, name) for name in ("Zoé", "Wendy"))
+def test_absence_is_refused_until_the_event_begins(app: Application, full: int, clock: FixedClock) -> None:
+    zoe_id = find_registration_id(app, full, "Zoé")
     with pytest.raises(InvalidRegistrationStateError):
-        app.events.mark_registration(early, RegistrationState.ABSENT)
+        app.events.mark_registration(zoe_id, RegistrationState.ABSENT)
 
     clock.instant = app.events.detail(full).row.starts_at
+    app.events.mark_registration(zoe_id, RegistrationState.ABSENT)
+    assert states(app, full)["Zoé"] is RegistrationState.ABSENT
+
+
+def test_absence_is_refused_for_the_waiting_list(app: Application, full: int, clock: FixedClock) -> None:
+    wendy_id = find_registration_id(app, full, "Wendy")
+    clock.instant = app.events.detail(full).row.starts_at
     with pytest.raises(InvalidRegistrationStateError):
-        app.events.mark_registration(waiting, RegistrationState.ABSENT)
-    app.events.mark_registration(early, RegistrationState.ABSENT)
+        app.events.mark_registration(wendy_id, RegistrationState.ABSENT)
 
 
-def test_a_check_in_after_the_event_has_no_arrival_time(app: Application, clock: FixedClock, full: int) -> None:
+def test_a_check_in_after_the_event_has_no_arrival_time_but_counts_once(
+    app: Application, clock: FixedClock, full: int
+) -> None:
     clock.instant = datetime(2027, 6, 10, 4, 53, tzinfo=PARIS)
     zoe_id = find_registration_id(app, full, "Zoé")
 
@@ -136,7 +143,9 @@ def test_an_organisation_registered_under_its_own_name_pays_the_member_price(
 
 
 @pytest.mark.parametrize(
-    "text", [build_card_code(KEY, "0042", THIS_YEAR), build_card_code(KEY, "0042-01", THIS_YEAR), "42", "0042"]
+    "text",
+    [build_card_code(KEY, "0042", THIS_YEAR), build_card_code(KEY, "0042-01", THIS_YEAR), "42", "0042"],
+    ids=["card", "numbered card", "short number", "full number"],
 )
 def test_a_card_or_member_number_identifies_its_holder_and_her_registration(
     app_with_card_key: Application, person: tuple[int, int], text: str
@@ -155,17 +164,20 @@ def test_a_card_or_member_number_identifies_its_holder_and_her_registration(
     assert holder.registration_ids == (find_registration_id(app_with_card_key, event_id, "Yasmine Toumi"),)
 
 
-def test_an_expired_card_a_forged_card_and_a_proxy_code_are_rejected(
-    app_with_card_key: Application, person: tuple[int, int]
+@pytest.mark.parametrize(
+    "code",
+    [
+        pytest.param(build_card_code(KEY, "0042", date(2025, 12, 31)), id="expired card"),
+        pytest.param(build_card_code("forged", "0042", THIS_YEAR), id="forged card"),
+        pytest.param(build_proxy_code(KEY, "2027-AGO-01", "0042"), id="proxy code"),
+    ],
+)
+def test_a_code_that_is_not_a_valid_card_is_rejected(
+    app_with_card_key: Application, person: tuple[int, int], code: str
 ) -> None:
     event_id = app_with_card_key.events.create_event(draft())
-    for code in (
-        build_card_code(KEY, "0042", date(2025, 12, 31)),
-        build_card_code("forged", "0042", THIS_YEAR),
-        build_proxy_code(KEY, "2027-AGO-01", "0042"),
-    ):
-        with pytest.raises(CodeRejectedError):
-            app_with_card_key.events.identify_card_holder(event_id, code)
+    with pytest.raises(CodeRejectedError):
+        app_with_card_key.events.identify_card_holder(event_id, code)
 
 
 def test_last_years_card_is_accepted_for_an_event_of_last_year_or_january(
@@ -180,13 +192,20 @@ def test_last_years_card_is_accepted_for_an_event_of_last_year_or_january(
     assert app_with_card_key.events.identify_card_holder(january, build_card_code(KEY, "0042", LAST_YEAR)) is not None
 
 
-def test_an_unknown_member_number_is_neither_found_nor_accepted_as_a_name(app_with_card_key: Application) -> None:
+def test_an_unknown_member_number_is_not_found(app_with_card_key: Application) -> None:
     event_id = app_with_card_key.events.create_event(draft())
     with pytest.raises(NotFoundError):
         app_with_card_key.events.identify_card_holder(event_id, "33")
+
+
+def test_a_name_is_not_taken_for_a_card(app_with_card_key: Application) -> None:
+    event_id = app_with_card_key.events.create_event(draft())
     assert app_with_card_key.events.identify_card_holder(event_id, "Martin") is None
+
+
+def test_a_number_is_refused_as_the_name_of_a_participant() -> None:
     with pytest.raises(ValidationError):
-        RegisterParticipant(event_id=event_id, name="33")
+        RegisterParticipant(event_id=1, name="33")
 
 
 @pytest.mark.parametrize("pasted", ["mot " * 5000, "日" * 30_000], ids=["many words", "one word"])

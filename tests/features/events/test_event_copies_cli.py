@@ -29,11 +29,18 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "s.secretariat"
 
 
-def test_copying_an_event_warns_of_a_holiday_and_refuses_a_second_copy_on_that_day(run: Run, file: Path) -> None:
+def test_a_dry_run_warns_that_the_copy_falls_on_a_holiday(run: Run, file: Path) -> None:
+    assert "férié" in run("--db", file, "events", "copy", 1, "--on", f"14/07/{YEAR}", "--dry-run").out
+
+
+def test_an_event_is_copied_to_a_day_only_once(run: Run, file: Path) -> None:
     copy = ("--db", file, "events", "copy", 1, "--on", f"14/07/{YEAR}")
-    assert "férié" in run(*copy, "--dry-run").out
+    run(*copy, "--dry-run")  # creates nothing, so it does not count
     assert [line["date"] for line in json.loads(run(*copy, "--json").out)] == [f"{YEAR}-07-14"]
-    assert run(*copy).code == 1
+
+    refused = run(*copy)
+    assert refused.code == 1
+    assert "figurent déjà au calendrier" in refused.err
 
 
 @pytest.mark.parametrize(("option", "days"), [("--weekly", ["06-24", "07-01", "07-08"]), ("--fortnightly", ["07-01"])])
@@ -49,8 +56,11 @@ def test_an_event_is_copied_to_next_season_on_its_weekday(run: Run, file: Path) 
 
 
 @pytest.mark.parametrize(
-    "arguments", [("9", "--next-season"), ("1", "--weekly"), ("1", "--weekly", "--until", "01/01/2020")]
+    "arguments",
+    [("9", "--next-season"), ("1", "--weekly"), ("1", "--weekly", "--until", "01/01/2020")],
+    ids=["unknown event", "frequency without an end", "end in the past"],
 )
 def test_invalid_copy_arguments_are_refused_in_one_line(run: Run, file: Path, arguments: tuple[str, ...]) -> None:
     result = run("--db", file, "events", "copy", *arguments)
-    assert (result.code, len(result.err.splitlines())) == (1, 1)
+    assert result.code == 1
+    assert len(result.err.splitlines()) == 1

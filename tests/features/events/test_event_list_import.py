@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date, datetime
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -87,6 +88,13 @@ def choose_for_ambiguous_lines(app: Application, command: ImportParticipants, ch
     return replace(command, answers=ParticipantImportAnswers(chosen=keys))
 
 
+def summarise_places(app: Application, event_id: int) -> dict[str, tuple[Decimal, Decimal, dict[str, str]]]:
+    """Return the price, the amount paid and the options of each participant, by name."""
+    return {
+        name: (row.price, row.paid, dict(row.options)) for name, row in registrations_by_name(app, event_id).items()
+    }
+
+
 def test_the_plan_of_a_helloasso_file_shows_the_match_and_action_of_each_ticket(app: Application) -> None:
     import_plan = plan_list_import(app, build_list_import(prepare_workshop(app), HELLOASSO, *TWELVE_TICKETS))
     assert describe_steps(import_plan) == [
@@ -103,7 +111,9 @@ def test_the_plan_of_a_helloasso_file_shows_the_match_and_action_of_each_ticket(
         ("Yves Lebrun", "Invité", "Commande annulée"),
         ("Anne Petit", "Invité", "Commande annulée"),
     ]
-    assert (len(import_plan.ticked), import_plan.taken, import_plan.added) == (8, 0, 8)
+    assert len(import_plan.ticked) == 8
+    assert import_plan.taken == 0
+    assert import_plan.added == 8
 
 
 def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_paid(
@@ -113,6 +123,7 @@ def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_pai
     debts = app.dues.debts()
     file = app.tickets.read_participant_file(write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
 
+    # Of the two Julien Marchand, the second choice is the one of Corail Interactive.
     import_twice(app, choose_for_ambiguous_lines(app, ImportParticipants(event_id=event_id, file=file), 2))
 
     rows = registrations_by_name(app, event_id)
@@ -127,7 +138,8 @@ def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_pai
         "Karim Khelifi": ("Caillou & Fils", 30, 30),
         "Zoé Lenoir": ("", 10, 10),
     }
-    assert (rows["Julien Marchand"].options, rows["Zoé Lenoir"].tariff) == ((("Repas", "végétarien"),), "Étudiant")
+    assert rows["Julien Marchand"].options == (("Repas", "végétarien"),)
+    assert rows["Zoé Lenoir"].tariff == "Étudiant"
     assert rows["Céline Weber"].email == "celine@cobalt.example", "not the buyer's address"
 
     new = load_all_rows(app, Contact)[-1]
@@ -138,7 +150,7 @@ def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_pai
     assert plan_list_import(app, ImportParticipants(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
 
 
-def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
+def test_the_old_and_the_new_export_of_eventbrite_are_imported(app: Application) -> None:
     event_id = prepare_workshop(app)
     old = build_list_import(
         event_id,
@@ -170,7 +182,7 @@ def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
     assert rows["Nadia Nasri"].payments[0].on == date(2027, 5, 27)
 
 
-def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_path: Path) -> None:
+def test_a_workbook_is_imported_with_its_payments_and_extra_columns(app: Application, tmp_path: Path) -> None:
     event_id = prepare_workshop(app)
     cells = [["NASRI", "Nadia", "", "oui", "sans gluten"], ["Martin", "Paul\nÉmile", "Atelier du Marais", "", ""]]
     write_table(tmp_path / "a.xlsx", ["Nom", "Prénom", "Société", "Payé", "Régime"], cells, title="Inscrits")
@@ -178,6 +190,14 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
         app, ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(tmp_path / "a.xlsx"))
     )
 
+    assert summarise_places(app, event_id) == {
+        "Nadia Nasri": (45, 45, {"Régime": "sans gluten"}),
+        "Paul Émile Martin": (90, 0, {}),
+    }
+
+
+def test_the_answers_of_a_form_register_those_who_come_with_their_companions(app: Application) -> None:
+    event_id = prepare_workshop(app)
     import_twice(
         app,
         build_list_import(
@@ -188,11 +208,7 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
         ),
     )
 
-    assert {
-        name: (row.price, row.paid, dict(row.options)) for name, row in registrations_by_name(app, event_id).items()
-    } == {
-        "Nadia Nasri": (45, 45, {"Régime": "sans gluten"}),
-        "Paul Émile Martin": (90, 0, {}),
+    assert summarise_places(app, event_id) == {
         "Zoé Lenoir": (90, 0, {}),
         "Accompagnant de Zoé Lenoir": (90, 0, {}),
     }
@@ -229,6 +245,7 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
         ParticipantImportAction.WAIT,
     ], "the oldest order first"
 
+    # In the later file Nadia is refunded, Zoé has filled in the meal column, and Olivier is new.
     changed = nadia.replace("Validé", "Remboursé"), zoe.replace(";;;;;", ";;;sans porc;;")
     later = build_list_import(event_id, HELLOASSO, yves, *changed, TWELVE_TICKETS[4])
     assert [description[2] for description in describe_steps(plan_list_import(app, later))] == [
@@ -240,16 +257,16 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
 
     assert [registration.name for registration in app.tickets.import_participants(later).promoted] == ["Yves Lebrun"]
     rows = registrations_by_name(app, event_id)
-    assert (rows["Nadia Nasri"].state, rows["Nadia Nasri"].paid, rows["Olivier Perrot"].state) == (
-        CANCELLED,
-        0,
-        WAITING,
-    )
+    assert rows["Nadia Nasri"].state == CANCELLED
+    assert rows["Nadia Nasri"].paid == 0
+    assert rows["Olivier Perrot"].state == WAITING
     assert app.tickets.import_participants(later).plan.ticked == ()
 
 
 @pytest.mark.parametrize(
-    ("choice_number", "paid"), [(1, {"Nadia Nasri": 45, "Accompagnant de Nadia Nasri": 45}), (2, {"Nadia Nasri": 90})]
+    ("choice_number", "paid"),
+    [(1, {"Nadia Nasri": 45, "Accompagnant de Nadia Nasri": 45}), (2, {"Nadia Nasri": 90})],
+    ids=["companion", "double payment"],
 )
 def test_a_name_on_two_paid_tickets_is_a_companion_or_a_double_payment_as_the_user_chooses(
     app: Application, choice_number: int, paid: dict[str, int]
@@ -273,14 +290,19 @@ def test_an_import_keeps_manual_registrations_and_restores_a_cancelled_one_only_
     event_id = prepare_workshop(app)
     for name in ("Anne Petit", "Zoé Lenoir"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
+
+    # The file has Olivier's ticket, Zoé's, and a cancelled one of Anne's.
     command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[4], TWELVE_TICKETS[8], TWELVE_TICKETS[10])
     app.tickets.import_participants(command)
     rows = registrations_by_name(app, event_id)
-    assert (rows["Anne Petit"].state, rows["Zoé Lenoir"].paid, len(rows)) == (RegistrationState.REGISTERED, 10, 3)
+    assert rows["Anne Petit"].state == RegistrationState.REGISTERED
+    assert rows["Zoé Lenoir"].paid == 10
+    assert len(rows) == 3
 
     app.events.cancel_registration(rows["Olivier Perrot"].id)
     import_plan = plan_list_import(app, command)
-    assert (import_plan.steps[0].action, import_plan.ticked) == (ParticipantImportAction.WITHDRAWN, ())
+    assert import_plan.steps[0].action == ParticipantImportAction.WITHDRAWN
+    assert import_plan.ticked == ()
 
     app.tickets.import_participants(
         replace(command, answers=ParticipantImportAnswers(ticked={import_plan.steps[0].id: True}))
@@ -296,7 +318,10 @@ def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Applicat
 
     import_twice(app, build_list_import(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
     (row,) = app.events.registrations(event_id)
-    assert (row.state, row.ticket, row.paid, app.events.refunds_due()) == (RegistrationState.REGISTERED, "2", 45, ())
+    assert row.state == RegistrationState.REGISTERED
+    assert row.ticket == "2"
+    assert row.paid == 45
+    assert app.events.refunds_due() == ()
 
 
 def test_after_the_event_a_pasted_list_marks_people_present_but_a_ticket_file_does_not(
@@ -323,10 +348,8 @@ def test_a_file_without_known_headers_is_read_with_the_column_roles_that_the_use
         prepare_workshop(app), "Nadia Nasri;Cobalt;nadia@cobalt.example", "Paul Martin;Marais;paul@a.example"
     )
     assert command.file is not None
-    assert (command.file.has_known_headers, command.file.roles) == (
-        False,
-        (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL),
-    )
+    assert not command.file.has_known_headers
+    assert command.file.roles == (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL)
 
     mapped_command = replace(
         command,
@@ -341,7 +364,7 @@ def test_a_file_without_known_headers_is_read_with_the_column_roles_that_the_use
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_negative_amounts_and_negated_statuses_are_respected(app: Application) -> None:
+def test_negative_amounts_and_negated_statuses_reduce_what_counts_as_paid(app: Application) -> None:
     event_id = prepare_workshop(app)
     lines = (
         ticket(1, "Zoé Lenoir", "", "-45,00"),
@@ -402,7 +425,9 @@ def test_importing_into_a_cancelled_event_is_refused(app: Application) -> None:
         app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Paul Martin"))
 
 
-def test_the_event_of_a_ticket_file_is_guessed_from_the_file_name(app: Application, tmp_path: Path) -> None:
+def test_the_event_of_a_ticket_file_is_guessed_from_the_file_name_or_else_is_the_soonest(
+    app: Application, tmp_path: Path
+) -> None:
     event_id = prepare_workshop(app)
     sooner = app.events.create_event(draft("Visite", date(2027, 6, 3)))
     for name, first in (("export-facture.csv", event_id), ("billets 2027-06-15.csv", event_id), ("a.csv", sooner)):
@@ -423,7 +448,7 @@ def test_a_long_list_takes_no_more_sql_statements_than_a_short_one(app: Applicat
     sql_event.listen(app.store.engine, "before_cursor_execute", lambda *arguments: statements.append(arguments[2]))
 
     statement_counts = []
-    for count in (3, 3, 300):
+    for count in (3, 3, 300):  # the first import only warms up
         event_id = app.events.create_event(draft(on=date(2027, 6, 15)))
         # Each digit of a number becomes a syllable, which gives distinct names.
         names = ("".join("bcdfghjklm"[int(digit)] + "a" for digit in f"{count + index}") for index in range(count))
@@ -435,7 +460,8 @@ def test_a_long_list_takes_no_more_sql_statements_than_a_short_one(app: Applicat
         assert len(app.tickets.import_participants(command).added_ids) == count
         statement_counts.append(len(statements))
 
-    assert statement_counts[1] == statement_counts[2]
+    _warm_up, short_list, long_list = statement_counts
+    assert short_list == long_list
 
 
 def test_the_total_rows_of_a_sheet_are_not_read_as_participants(app: Application) -> None:
@@ -458,7 +484,10 @@ def test_the_total_rows_of_a_sheet_are_not_read_as_participants(app: Application
     for command in (build_list_import(event_id, *rows), *pasted):
         assert [step.name for step in plan_list_import(app, command).steps] == ["Paul Somme"]
 
-    firms = build_list_import(event_id, rows[0], "Total Énergies;;;90", "NB Conseil;;;90")
+
+def test_firms_whose_names_begin_like_a_total_are_read_as_participants(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    firms = build_list_import(event_id, "Nom;Prénom;Société;Payé", "Total Énergies;;;90", "NB Conseil;;;90")
     assert len(plan_list_import(app, firms).steps) == 2
 
 
@@ -534,7 +563,7 @@ def test_a_ticket_with_an_invalid_order_date_is_still_read(app: Application) -> 
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("has_withdrawn", [False, True])
+@pytest.mark.parametrize("has_withdrawn", [False, True], ids=["registered", "withdrawn"])
 def test_refunds_are_recorded_once_each_whatever_the_order_of_rows(app: Application, has_withdrawn: bool) -> None:
     event_id = prepare_workshop(app)
     sale, first, second = (ticket(1, "Zoé Lenoir", "", amount) for amount in ("90,00", "-15,00", "-20,00"))
@@ -542,11 +571,10 @@ def test_refunds_are_recorded_once_each_whatever_the_order_of_rows(app: Applicat
     if has_withdrawn:
         app.events.cancel_registration(registrations_by_name(app, event_id)["Zoé Lenoir"].id)
 
+    # The last file has a second refund of 15 €, which is new.
     for lines in ((first, sale), (second, first, sale), (second,), (first, second, first, sale)):
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
 
     (row,) = app.events.detail(event_id).registrations
-    assert ([payment.amount for payment in row.payments], row.price) == (
-        [90, -15, -20, -15],
-        90 if has_withdrawn else 40,
-    )
+    assert [payment.amount for payment in row.payments] == [90, -15, -20, -15]
+    assert row.price == (90 if has_withdrawn else 40)

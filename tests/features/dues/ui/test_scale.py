@@ -1,4 +1,4 @@
-"""Test the scale editor: the forecast beside each amount, the brackets and the reductions."""
+"""Test the scale editor (forecast, brackets, reductions) and the offer to request next year's dues."""
 
 from __future__ import annotations
 
@@ -62,15 +62,19 @@ def read_total(view: ScaleView) -> str:
 
 def test_a_new_scale_is_shown_as_a_named_draft_until_it_is_saved(view: ScaleView, user: SimulatedUser) -> None:
     draft = view.frame.draft
-    assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Tarifs 2028", True, False)
+    assert draft.text() == "Tarifs 2028"
+    assert draft.isChecked()
+    assert not draft.isHidden()
     assert view.frame.choice.placeholderText() == "Tarifs 2028"
 
     user.click(view.save_button)
     user.wait(300)
-    assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Tarifs 2028")
+    assert draft.isHidden()
+    assert view.frame.choice.currentText() == "Tarifs 2028"
 
 
 def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, user: SimulatedUser) -> None:
+    # The focus starts in the amount of the first bracket.
     for amount in ("300", "620", "940"):
         user.type(amount)
         user.press("Tab")
@@ -84,18 +88,23 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
     assert_no_cut_text(view)
 
 
-def test_the_forecast_omits_a_bracket_without_an_amount_and_has_no_total_with_invalid_brackets(
-    view: ScaleView, user: SimulatedUser
-) -> None:
+def test_the_forecast_omits_a_bracket_without_an_amount(view: ScaleView, user: SimulatedUser) -> None:
+    # The amount of the first bracket is selected.
     user.press("Del")
     user.wait(300)
     assert read_total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"
     assert flat(view.frame.left_out.text()) == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
 
+
+def test_the_forecast_has_no_total_while_brackets_overlap(view: ScaleView, user: SimulatedUser) -> None:
+    user.press("Del")
+    user.wait(300)
+
     user.click(view.cards[0].rows[1].from_edit)
     user.type("5")
     user.wait(300)
-    assert (read_total(view), set(list_bracket_effects(view))) == ("Corrigez d’abord les tranches de tarif.", {""})
+    assert read_total(view) == "Corrigez d’abord les tranches de tarif."
+    assert set(list_bracket_effects(view)) == {""}
 
 
 def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, user: SimulatedUser) -> None:
@@ -127,11 +136,14 @@ def test_a_reduction_is_added_validated_and_saved(view: ScaleView, user: Simulat
     assert not rule.effect_label.text()
     assert flat(rule.complete.text()) == "Saisir la date de création de 3 entreprises"
 
+    # A percentage above 100 is refused.
     user.press("Tab")
     user.type("150")
     user.press("Ctrl+Return")
-    assert (rule.percent.hasFocus(), "de 1 à 100" in rule.message.text()) == (True, True)
+    assert rule.percent.hasFocus()
+    assert "de 1 à 100" in rule.message.text()
 
+    # The sign and the unit are ignored.
     rule.percent.selectAll()
     user.type("-25 %")
     user.press("Ctrl+Return")
@@ -151,6 +163,7 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
     view = shown.page.scale
     assert (view.name.text(), view.effective_on.value()) == ("Tarifs 2026-2027", date(2026, 9, 1))
 
+    # The scale after a saved one begins a year later.
     for row in view.amounts.rows():
         row.amount.set_value(Decimal(10))
     view.save()
@@ -177,6 +190,7 @@ def test_calling_the_next_year_is_offered_only_from_the_latest_campaign_once_it_
     latest, before, *_others = get_app(demo_window).dues.campaign_detail().campaigns
     assert is_offered()
 
+    # The dialog warns that the call is early.
     actions = list_entries(page.season.build_more_menu())
     next(action for action in actions if "année suivante" in action.text()).trigger()
     user.wait(200)
@@ -184,9 +198,11 @@ def test_calling_the_next_year_is_offered_only_from_the_latest_campaign_once_it_
     assert dialog.early_call_note.isVisible()
     dialog.reject()
 
+    # An earlier campaign does not offer it.
     page.season.show_year(before.year)
     assert not is_offered()
 
+    # Nor does the latest one before it begins.
     with get_app(demo_window).store.write("Sample") as unit:
         unit.get(Campaign, latest.id).starts_on = date(latest.year + 1, 1, 1)
     page.season.show_year(latest.year)
@@ -204,6 +220,7 @@ def test_a_narrow_window_shows_the_total_and_links_to_the_members_without_a_foun
     assert_within_reach(demo_window)
     assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
 
+    # The link to the missing dates leads to the list of those members.
     view.amounts.complete_requested.emit()
     user.wait()
     page = demo_window.current_page()
@@ -222,7 +239,9 @@ def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, user: Simulated
         shown.page.new_record()
         user.wait(300)
         page_text = " ".join(label.text() for label in shown.page.findChildren(QLabel) if label.isVisible())
-        assert ("FCFP" in page_text, "€" in page_text, re.search(r"\d,\d+\sF", page_text)) == (True, False, None)
+        assert "FCFP" in page_text
+        assert "€" not in page_text
+        assert re.search(r"\d,\d+\sF", page_text) is None
     shown.close()
 
 
@@ -230,13 +249,16 @@ def test_shift_tab_returns_to_the_previous_amount_and_left_moves_to_its_bracket(
     view: ScaleView, user: SimulatedUser
 ) -> None:
     rows = view.cards[0].rows
-    for keys, reached in ((("Tab", "Tab", "Shift+Backtab"), rows[1].amount), (("Home", "Left"), rows[1].to_edit)):
-        for key in keys:
-            user.press(key)
-        assert QApplication.focusWidget() is reached
+    for key in ("Tab", "Tab", "Shift+Backtab"):
+        user.press(key)
+    assert QApplication.focusWidget() is rows[1].amount
+
+    for key in ("Home", "Left"):
+        user.press(key)
+    assert QApplication.focusWidget() is rows[1].to_edit
 
 
-@pytest.mark.parametrize("is_new_scale", [False, True])
+@pytest.mark.parametrize("is_new_scale", [False, True], ids=["used scale", "unsaved scale"])
 def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
     screen: Screen,  # noqa: F811
     user: SimulatedUser,

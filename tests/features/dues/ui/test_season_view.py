@@ -104,6 +104,7 @@ class Club:
         self.settle()
 
     def settle(self) -> None:
+        """Process the pending events and jobs, in several rounds because an answer may start another job."""
         for _round in range(3):
             QApplication.processEvents()
             self.qtbot.waitUntil(lambda: not self.context.runner.pending())
@@ -113,6 +114,7 @@ class Club:
         return {row.name.split()[0]: column.text(row) for row in self.view.list.model.shown_rows()}
 
     def totals(self) -> tuple[Decimal, Decimal]:
+        """Return what was received and what is still owed for the current season."""
         season = self.app.dues.season_totals()
         return season.received, season.owed
 
@@ -188,7 +190,8 @@ def test_payment_form_proposes_the_household_rate_to_the_spouse_and_keeps_an_exc
 
     form.submit()
     club.settle()
-    assert (club.statuses()["Claire"], club.totals()) == ("Payé", (65, 65))
+    assert club.statuses()["Claire"] == "Payé"
+    assert club.totals() == (65, 65)
     assert flat(club.view.card.apart.text()) == "Avances non utilisées : 10,00 €"
 
 
@@ -205,12 +208,11 @@ def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> 
     club.settle()
 
     season = club.app.dues.current_season()
-    assert (season.rates[-1].name, season.rates[-1].amount, season.late_joining.prorata) == (
-        "Soutien",
-        80,
-        Prorata.MONTH,
-    )
+    assert season.rates[-1].name == "Soutien"
+    assert season.rates[-1].amount == 80
+    assert season.late_joining.prorata == Prorata.MONTH
 
+    # The first rate is Alice's, so it cannot be removed.
     view.editor.lines[0].remove.click()
     view.save_button.click()
     club.settle()
@@ -233,7 +235,8 @@ def test_the_new_season_is_offered_from_june_and_leads_to_its_list(club: Club) -
     club.page.go_to(club.routes[-1])
     club.settle()
 
-    assert (card.title.text(), card.new_season.isHidden()) == ("Cotisations 2027-2028", True)
+    assert card.title.text() == "Cotisations 2027-2028"
+    assert card.new_season.isHidden()
     assert club.statuses() == dict.fromkeys(RATES, "À renouveler")
     assert [row.expected for row in club.view.season.rows] == [45, 25, 65, 0, 0]
     assert [action.text() for action in list_entries(club.view.build_seasons_menu())] == ["2027-2028", "2026-2027"]
@@ -243,7 +246,8 @@ def test_a_june_payment_goes_to_the_season_on_screen_and_is_an_advance_in_the_cu
     club.open_next_season()
     club.choose_action("Alice", "A payé…")
     club.click(club.page.findChild(MarkPaidDialog).save_button)
-    assert (club.statuses()["Alice"], club.view.season.totals.received) == ("Payé", 40)
+    assert club.statuses()["Alice"] == "Payé"
+    assert club.view.season.totals.received == 40
     running = club.app.dues.season_totals()
     assert (running.received, running.owed, running.advances) == (0, 130, 40)
     assert (
@@ -264,6 +268,8 @@ def test_everybody_who_did_not_renew_is_listed_and_can_leave_even_with_a_debt_or
     club.context.choose = Mock(return_value=False)
     club.click(club.view.departure_button)
     assert club.statuses() == {}
+
+    # Their debts remain.
     assert sum(row.earlier for row in club.view.season.rows) == 130
 
 
@@ -328,17 +334,21 @@ def test_a_member_who_holds_a_credit_is_offered_for_enrolment(club: Club) -> Non
 
     club.click(club.view.enrol_with_credit)
     club.click(club.page.findChild(EnrolDialog).save_button)
-    assert (club.statuses()["Alice"], club.totals(), club.view.credit_offer.isHidden()) == ("Payé", (40, 0), True)
+    assert club.statuses()["Alice"] == "Payé"
+    assert club.totals() == (40, 0)
+    assert club.view.credit_offer.isHidden()
 
 
 def test_a_cancelled_due_can_be_requested_again_from_the_menu(club: Club) -> None:
     (due,) = club.app.dues.member_dues(club.ids["Alice"])
     club.app.dues.cancel_dues((CancelDue(id=due.id, version=due.version, reason="Erreur"),))
     club.choose_action("Alice", "Demander de nouveau…")
-    assert (club.statuses()["Alice"], club.totals()) == ("Annulée", (0, 90))
+    assert club.statuses()["Alice"] == "Annulée"
+    assert club.totals() == (0, 90)
 
     club.click(club.page.findChild(EnrolDialog).save_button)
-    assert (club.statuses()["Alice"], club.totals()) == ("Pas payé", (0, 130))
+    assert club.statuses()["Alice"] == "Pas payé"
+    assert club.totals() == (0, 130)
 
 
 def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -> None:
@@ -367,10 +377,11 @@ def test_a_lasting_discount_given_on_next_seasons_list_leaves_this_season_alone(
     dialog = club.page.findChild(FormDialog)
     club.qtbot.keyClicks(dialog.form.fields["discount"].control.number, "50")
     club.click(dialog.save_choice)
-    assert (club.view.season.rows[0].expected, club.totals()) == (20, (0, 130))
+    assert club.view.season.rows[0].expected == 20
+    assert club.totals() == (0, 130)
 
 
-@pytest.mark.parametrize("is_lasting", [True, False])
+@pytest.mark.parametrize("is_lasting", [True, False], ids=["lasting", "for one season"])
 def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app: Application, is_lasting: bool) -> None:
     alice_id = club.view.season.rows[0].id
     year = None if is_lasting else club.view.season.year
@@ -398,7 +409,7 @@ def open_form_from_dialog(club: Club) -> PaymentDialog:
     return club.page.findChild(PaymentDialog)
 
 
-@pytest.mark.parametrize("in_form", [False, True])
+@pytest.mark.parametrize("in_form", [False, True], ids=["in the dialog", "in the full form"])
 def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Club, in_form: bool) -> None:
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
@@ -440,7 +451,9 @@ def test_one_cheque_in_the_form_renews_the_family_and_its_notice_counts_the_enro
     assert club.app.dues.season_totals(2027).expected.count == 5
 
 
-@pytest.mark.parametrize(("payer", "housemate"), [("Alice", "Bruno"), ("Denis", "Claire")])
+@pytest.mark.parametrize(
+    ("payer", "housemate"), [("Alice", "Bruno"), ("Denis", "Claire")], ids=["own rates", "household rate"]
+)
 def test_a_housemate_unticked_in_the_dialog_stays_so_in_the_form(club: Club, payer: str, housemate: str) -> None:
     club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
     club.open_next_season()
@@ -451,6 +464,7 @@ def test_a_housemate_unticked_in_the_dialog_stays_so_in_the_form(club: Club, pay
 
 
 def test_the_home_page_counts_the_earlier_debt_of_a_member_who_left(club: Club) -> None:
+    # Zoé owes 40 € on top of the 130 € of the others.
     add_person(club.app, "Zoé Petit", email="zoe@example.org")
     club.move_to(date(2027, 9, 20))
     club.choose_action("Alice", "Enregistrer le départ…")
@@ -463,6 +477,9 @@ def test_the_overdue_summary_counts_the_current_season_and_gives_earlier_debts_s
     club.app.dues.enrol([club.ids["Bruno"]])
     detail = load_overdue_details(club.app)[LateDuesRoute()]
     assert flat(detail) == "1 adhérent, 25,00 € · Dettes antérieures : 130,00 €"
+
+
+def test_the_unpaid_filter_is_labelled_as_having_a_debt() -> None:
     assert format_state_chip("unpaid") == "Avec une dette"
 
 
@@ -529,7 +546,9 @@ def test_one_cheque_takes_three_clicks(club: Club) -> None:
     assert (payment.name, payment.amount, payment.method) == ("Alice Martin", 40, PaymentMethod.CHEQUE)
 
 
-@pytest.mark.parametrize(("is_single", "amounts"), [(True, [80]), (False, [40, 40])])
+@pytest.mark.parametrize(
+    ("is_single", "amounts"), [(True, [80]), (False, [40, 40])], ids=["one cheque", "a cheque each"]
+)
 def test_children_may_share_a_cheque_which_the_slip_lists_under_their_guardian(
     club: Club, is_single: bool, amounts: list[int]
 ) -> None:
@@ -566,7 +585,8 @@ def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Clu
 
     club.click(form.add_household_link)
     club.click(form.record)
-    assert (club.totals(), len(club.app.dues.payments())) == ((130, 0), 1)
+    assert club.totals() == (130, 0)
+    assert len(club.app.dues.payments()) == 1
 
 
 @pytest.mark.parametrize(("action", "count"), [("enrol", 1), ("enrol", 2), ("pay", 1), ("pay", 2), ("form", 1)])
@@ -601,7 +621,7 @@ def test_the_footer_gives_the_total_of_the_chosen_activity_alone(club: Club) -> 
 
     footer = flat(" ".join(part.text() for part in club.view.list.footer.findChildren(QLabel)))
     assert "total demandé pour Piano : 150,00 €" in footer
-    assert "190" not in footer
+    assert "190" not in footer, "Zoé's rate of 40 € is left out"
 
 
 def test_certificates_are_prepared_for_the_ticked_members(club: Club) -> None:
@@ -643,7 +663,8 @@ def test_removing_an_enrolment_with_a_cancelled_due_leaves_the_member_to_renew(c
 
 def test_a_due_is_marked_as_settled_before_the_import_and_back(club: Club) -> None:
     club.choose_action("Alice", "Noter comme réglé avant l’import")
-    assert (club.statuses()["Alice"], club.totals()) == ("Payé", (0, 90))
+    assert club.statuses()["Alice"] == "Payé"
+    assert club.totals() == (0, 90)
     assert "Réglé avant l’import : 40,00 €" in flat(club.view.card.apart.text())
 
     club.choose_action("Alice", "Remettre à payer")
