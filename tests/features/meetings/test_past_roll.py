@@ -55,6 +55,7 @@ def club(app: Application, clock: FixedClock) -> Club:
 
 
 def test_first_attendance_mark_freezes_the_roll_but_a_reply_in_advance_does_not(club: Club) -> None:
+    # Ahead of the day, a presence is only a reply; so is an excuse on the day.
     club.mark_attendance()
     club.go_to(6, 17)
     club.mark_attendance(AttendanceStatus.EXCUSED)
@@ -62,6 +63,8 @@ def test_first_attendance_mark_freezes_the_roll_but_a_reply_in_advance_does_not(
 
     club.mark_attendance()
     assert club.app.meetings.roll(club.meeting_id).frozen_at is not None
+
+    # Undoing the mark unfreezes the roll.
     club.app.undo()
     assert club.app.meetings.roll(club.meeting_id).frozen_at is None
 
@@ -76,7 +79,7 @@ def test_new_votes_of_a_rate_apply_to_a_past_assembly_only_as_a_correction(
         club.set_votes(3)
     assert club.list_votes() == [votes] * 3
 
-    # Nobody has renewed, which removes nobody.
+    # A later assembly has the new votes in both cases, and all three members although none has renewed.
     club.meeting_id = club.app.meetings.save_meeting(build_assembly(held_on=date(2027, 11, 5)))
     assert club.list_votes() == [3] * 3
 
@@ -120,7 +123,7 @@ def test_roll_update_shows_its_changes_and_can_be_declined(club: Club) -> None:
     assert not is_warned()
 
 
-@pytest.mark.parametrize("is_live", [True, False])
+@pytest.mark.parametrize("is_live", [True, False], ids=["at check-in", "months later"])
 def test_admitted_voter_gets_the_votes_of_the_rate_at_the_reference_date(club: Club, is_live: bool) -> None:
     club.set_votes(3)
     club.set_rule("requires_up_to_date", True)
@@ -134,6 +137,7 @@ def test_admitted_voter_gets_the_votes_of_the_rate_at_the_reference_date(club: C
         club.app.meetings.admit_voters(club.meeting_id, club.ids[:1])
     assert club.list_votes() == [3, 0, 0]
 
+    # Updating the roll keeps the admission.
     club.app.meetings.update_roll(club.meeting_id)
     assert club.list_votes() == [3, 0, 0]
 
@@ -153,7 +157,7 @@ def test_frozen_roll_follows_statutes_and_a_convocation_entered_afterwards(club:
     assert club.list_votes() == [1, 0, 0]
 
 
-def test_frozen_roll_is_updated_only_for_voting_rules_and_only_if_accepted(club: Club) -> None:
+def test_frozen_roll_is_unchanged_by_a_proxy_rule_or_a_declined_update(club: Club) -> None:
     club.go_to(6, 20)
     club.mark_attendance()
     add_person(club.app, "Zoé Vidal", joined_on=date(2027, 1, 5))
@@ -161,6 +165,7 @@ def test_frozen_roll_is_updated_only_for_voting_rules_and_only_if_accepted(club:
     club.set_rule("max_proxies", 3)
     assert club.list_votes() == [1] * 3
 
+    # A voting rule offers to update the roll; True chooses the alternative, which declines.
     with answering(lambda _question: True):
         club.set_rule("requires_up_to_date", True)
     assert club.list_votes() == [1] * 3
@@ -182,11 +187,13 @@ def test_marking_a_forgotten_member_present_offers_to_update_the_roll(club: Club
     assert club.app.meetings.quorum(club.meeting_id).room == 2
 
 
-@pytest.mark.parametrize("day", [1, 5])
+@pytest.mark.parametrize("day", [1, 5], ids=["corrected the same day", "corrected days later"])
 def test_correcting_the_last_change_of_votes_leaves_earlier_assemblies_alone(club: Club, day: int) -> None:
     club.go_to(10, 1)
     club.set_votes(30)
     club.go_to(10, day)
+
+    # True answers that the change is a correction.
     with answering(lambda _question: True):
         club.set_votes(3)
     assert club.list_votes() == [1] * 3

@@ -1,4 +1,4 @@
-"""Test the deadlines of a meeting: their dates, their explanation and their status."""
+"""Test the deadlines of a meeting (dates, explanation and status) and the usual agendas."""
 
 from __future__ import annotations
 
@@ -111,7 +111,8 @@ def test_late_convocation_warning_gives_the_actual_and_required_notice() -> None
 
 def test_convocation_sent_in_time_is_done_without_a_warning() -> None:
     sending = compute_plan(convened_on=date(2027, 5, 20), today=date(2027, 6, 10))[PlanningStep.SENDING]
-    assert (sending.status, format_late_warning(sending)) == (DeadlineStatus.DONE, "")
+    assert sending.status is DeadlineStatus.DONE
+    assert format_late_warning(sending) == ""
 
 
 def test_convocation_sent_late_is_done_with_a_warning() -> None:
@@ -123,6 +124,9 @@ def test_convocation_sent_late_is_done_with_a_warning() -> None:
 def test_documents_are_done_when_none_is_expected_any_more() -> None:
     assert compute_plan(expected=("Comptes",))[PlanningStep.DOCUMENTS].status is DeadlineStatus.COMING
     assert compute_plan(attached=("Comptes",))[PlanningStep.DOCUMENTS].status is DeadlineStatus.DONE
+
+
+def test_document_still_expected_after_the_deadline_is_late() -> None:
     late = compute_plan(attached=("Comptes",), expected=("Budget",), today=date(2027, 6, 2))[PlanningStep.DOCUMENTS]
     assert late.status is DeadlineStatus.LATE
 
@@ -134,8 +138,11 @@ def test_past_candidacy_deadline_is_closed_rather_than_late() -> None:
 
 def test_chosen_deadline_is_kept_and_checked_against_the_statutes() -> None:
     chosen = compute_plan(candidacies_due_on=date(2027, 6, 14))[PlanningStep.CANDIDACIES]
-    assert (chosen.on, chosen.is_chosen, chosen.breaks_rule) == (date(2027, 6, 14), True, True)
+    assert chosen.on == date(2027, 6, 14)
+    assert chosen.is_chosen
+    assert chosen.breaks_rule
     assert "10 juin 2027" in format_late_warning(chosen)
+
     assert not compute_plan(candidacies_due_on=date(2027, 6, 8))[PlanningStep.CANDIDACIES].breaks_rule
 
 
@@ -149,8 +156,11 @@ def test_explanation_says_when_a_deadline_moved_back_to_a_working_day() -> None:
     )
 
 
-def test_auditor_deadline_is_advisory_and_done_once_the_accounts_are_attached() -> None:
+def test_auditor_deadline_is_advisory() -> None:
     assert compute_plan(today=date(2027, 6, 1))[PlanningStep.AUDITORS].is_advisory
+
+
+def test_auditor_deadline_is_done_once_the_accounts_are_attached() -> None:
     assert compute_plan(attached=("Comptes 2026",))[PlanningStep.AUDITORS].status is DeadlineStatus.DONE
 
 
@@ -184,6 +194,9 @@ def test_the_agenda_of_a_mixed_assembly_has_two_parts_one_after_the_other() -> N
 
 def test_every_kind_of_meeting_has_a_usual_agenda() -> None:
     assert set(DEFAULT_AGENDAS) == set(MeetingKind)
+
+
+def test_usual_agenda_of_an_ordinary_assembly_has_an_election() -> None:
     assert any(item.subject is AgendaSubject.ELECTION for item in DEFAULT_AGENDAS[MeetingKind.ORDINARY])
 
 

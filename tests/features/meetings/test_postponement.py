@@ -10,7 +10,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import UserError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
@@ -105,6 +105,8 @@ def test_the_email_announces_the_new_date_to_those_already_convened(assembly: As
 
 def test_minutes_give_every_announced_date_and_no_other(assembly: Assembly) -> None:
     assembly.send(2)
+
+    # The 23rd is never announced.
     assembly.change(held_on=june(23))
     assembly.change(held_on=june(24))
     assembly.send(5)
@@ -159,17 +161,28 @@ def test_moving_a_meeting_convened_elsewhere_asks_whether_it_was_announced(assem
     assert (HISTORY in assembly.read_minutes()) is not is_typo
 
 
+def test_a_typed_up_postponement_with_inconsistent_dates_is_refused(assembly: Assembly) -> None:
+    assembly.change(held_on=june(24))
+    assembly.go_to(30)
+    former = (PostponementRow(planned_on=june(17), convened_on=june(2)),)
+
+    # The second convocation would precede the first.
+    with pytest.raises(UserError, match="Vérifiez les dates"):
+        assembly.record_external_convocation(june(1), postponements=former)
+
+    # The former date would be the date of the meeting.
+    with pytest.raises(UserError, match="identique"):
+        assembly.record_external_convocation(june(15), postponements=(PostponementRow(planned_on=june(24)),))
+
+
 def test_a_postponement_can_be_typed_up_and_removed(assembly: Assembly) -> None:
     assembly.change(held_on=june(24))
     assembly.go_to(30)
     former = (PostponementRow(planned_on=june(17), convened_on=june(2)),)
-    with pytest.raises(UserError, match="Vérifiez les dates"):
-        assembly.record_external_convocation(june(1), postponements=former)
-    with pytest.raises(UserError, match="identique"):
-        assembly.record_external_convocation(june(15), postponements=(PostponementRow(planned_on=june(24)),))
 
     assembly.record_external_convocation(june(15), postponements=former)
     assert HISTORY in assembly.read_minutes()
+
     assembly.record_external_convocation(june(15), postponements=())
     assert "reportée" not in assembly.read_minutes()
 
@@ -179,6 +192,8 @@ def test_minutes_ask_for_the_convocation_to_the_new_date(assembly: Assembly) -> 
     assembly.change(held_on=june(24))
     assembly.go_to(30)
     assert ("the date the convocation was sent", {}) in assembly.app.minutes.missing_content(assembly.id)
+
+    # The postponement that the letters announced cannot be dropped.
     with pytest.raises(UserError, match="Gardez ce jour"):
         assembly.record_external_convocation(june(15), postponements=())
 
@@ -205,8 +220,9 @@ def test_postponed_board_meeting_gives_both_dates_in_its_letters_and_minutes(ass
 
 
 def test_convocation_channel_can_be_recorded_without_a_date_once_the_meeting_is_past(assembly: Assembly) -> None:
-    with pytest.raises(UserError):
+    with pytest.raises(ValidationError):
         assembly.record_external_convocation(None)
+
     assembly.go_to(30)
     assembly.record_external_convocation(None)
     assert "envoyée par courrier." in assembly.read_minutes()
@@ -254,6 +270,7 @@ def test_those_who_came_on_the_former_day_are_not_present_on_the_new_one(assembl
     else:
         assembly.app.live_meeting.check_in(MeetingCheckIn(meeting_id=assembly.id, party_id=party_id))
 
+    # Choosing the alternative keeps the attendance, and so refuses the move.
     with answering(lambda _question: True), pytest.raises(UserError, match="conservées"):
         assembly.change(held_on=june(30))
     assert meetings.quorum(assembly.id).room == 1

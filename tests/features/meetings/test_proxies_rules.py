@@ -38,6 +38,7 @@ VOTERS = frozenset({PRESIDENT, A, B, C, *GIVERS})
 def build_proxy(
     id_: int, holder: int | None, giver: int | None = None, minutes: int | None = None, **more: object
 ) -> ReceivedProxy:
+    """Build a proxy; by default, proxy 1 is from the first of ``GIVERS`` and received at 12:01, and so on."""
     received = NOON + timedelta(minutes=id_ if minutes is None else minutes)
     values: dict[str, object] = {"dated_on": date(2027, 6, 10), **more}
     return ReceivedProxy(id=id_, giver_id=giver or 9 + id_, holder_id=holder, received_at=received, **values)  # type: ignore[arg-type]
@@ -121,10 +122,13 @@ def test_proxy_given_on_leaving_counts_although_its_giver_had_arrived() -> None:
     assert proxy_statuses([proxy], make_context(stays=stays), left)[1] is ProxyStatus.COUNTS
 
 
-def test_latest_proxy_of_a_giver_wins_and_two_of_the_same_day_are_void() -> None:
+def test_latest_proxy_of_a_giver_wins() -> None:
     older = build_proxy(1, A, giver=10)
     newer = build_proxy(2, B, giver=10, dated_on=date(2027, 6, 12))
     assert proxy_statuses([newer, older], make_context()) == {1: ProxyStatus.REPLACED, 2: ProxyStatus.COUNTS}
+
+
+def test_proxies_of_the_same_day_to_different_holders_are_both_void() -> None:
     twins = [build_proxy(1, A, giver=10), build_proxy(2, B, giver=10)]
     assert set(proxy_statuses(twins, make_context()).values()) == {ProxyStatus.CONTRADICTED}
 
@@ -145,6 +149,15 @@ def test_proxy_entered_twice_counts_once() -> None:
         (build_proxy(1, 20), usual_statutes(), ProxyStatus.EXPECTED),
         (build_proxy(1, None), usual_statutes(blank_proxies=BlankProxyPolicy.SHARED), ProxyStatus.IN_POT),
         (build_proxy(1, A, withdrawn_at=NOON + timedelta(minutes=2)), usual_statutes(), ProxyStatus.WITHDRAWN),
+    ],
+    ids=[
+        "giver is no voter",
+        "holder is no voter",
+        "outside holder allowed",
+        "proxies forbidden",
+        "holder not arrived",
+        "blank and shared",
+        "withdrawn",
     ],
 )
 def test_proxy_status_names_the_rule_that_applies(proxy: ReceivedProxy, rules: Statutes, expected: ProxyStatus) -> None:
@@ -200,9 +213,7 @@ def test_represented_holder_passes_a_proxy_on_only_if_the_form_allows_it() -> No
 
 
 @given(
-    st.lists(
-        st.tuples(st.sampled_from(GIVERS), st.sampled_from([None, PRESIDENT, A, B, C, 20, 21]), st.integers(0, 90))
-    ),
+    st.lists(st.tuples(st.sampled_from(GIVERS), st.sampled_from(HOLDERS), st.integers(0, 90))),
     st.sampled_from(list(BlankProxyPolicy)),
     st.one_of(st.none(), st.integers(0, 3)),
     st.dictionaries(st.sampled_from([A, B, *GIVERS]), st.tuples(st.integers(0, 60), st.integers(1, 60)), max_size=8),

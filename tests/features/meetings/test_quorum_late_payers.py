@@ -54,12 +54,14 @@ def open_with(app: Application, clock: FixedClock, sample: MeetingSample, *names
 
 
 def give_proxy(app: Application, sample: MeetingSample, giver: str = "Brume", holder: str = "Abeille") -> None:
+    """Record a proxy, which is blank if ``holder`` is empty."""
     app.proxies.record(
         RecordProxy(meeting_id=sample.meeting_id, giver_id=sample.members[giver], holder_id=sample.members.get(holder))
     )
 
 
 def read_quorum(app: Application, sample: MeetingSample) -> tuple[int, int, int | None]:
+    """Return the number counted, the base and the threshold."""
     quorum = app.live_meeting.snapshot(sample.meeting_id).quorum
     return quorum.counted, quorum.base, quorum.threshold
 
@@ -95,7 +97,9 @@ def test_a_late_payer_makes_the_quorum_without_voting(
     app.voting.open_vote(resolution)
     VotingSample(app=app, meeting=meeting_id, people={}, resolution=resolution).vote(2, 1)
     figures = app.voting.proclaim(resolution)
-    assert (figures.quorum.counted, figures.votes_present, figures.is_adopted) == (4, 3, True)
+    assert figures.quorum.counted == 4
+    assert figures.votes_present == 3
+    assert figures.is_adopted
     app.live_meeting.close_meeting(meeting_id)
 
     minutes = read_minutes(app, sample)
@@ -103,6 +107,7 @@ def test_a_late_payer_makes_the_quorum_without_voting(
     assert f"{3 if is_represented else 4} membres présents" in minutes
     assert "Un des membres présents ou représentés n’a pas le droit de vote." in minutes
 
+    # The attendance sheet shows Brume without a vote.
     sheet = app.minutes.attendance_sheet(meeting_id)
     assert [total for _label, total in sheet.totals] == (
         ["3", "0", "1", "3"] if is_represented else ["4", "0", "0", "3"]
@@ -158,6 +163,8 @@ def test_a_late_payers_proxy_counts_towards_the_holders_limit(
     set_rule(app, "blank_proxies", "shared", MeetingKind.ORDINARY)
     give_proxy(app, sample)
     give_proxy(app, sample, "Perdue", holder="")
+
+    # Abeille already holds Brume's proxy, so cannot take the blank one.
     open_with(app, clock, sample, "Abeille")
     with pytest.raises(NoProxyToDistributeError):
         app.proxies.distribute(sample.meeting_id)

@@ -10,8 +10,8 @@ from secretariat.features.meetings.dashboard import format_counted_quorum, forma
 @pytest.mark.parametrize(
     ("count", "needed", "before", "during"),
     [
-        (1, 5, "1 voix annoncée, 5 voix requises", "1 compté, 5 requis"),
-        (2, 1, "2 voix annoncées, 1 voix requise", "2 comptés, 1 requis"),
+        pytest.param(1, 5, "1 voix annoncée, 5 voix requises", "1 compté, 5 requis", id="one counted"),
+        pytest.param(2, 1, "2 voix annoncées, 1 voix requise", "2 comptés, 1 requis", id="one needed"),
     ],
 )
 def test_one_vote_is_singular(count: int, needed: int, before: str, during: str) -> None:

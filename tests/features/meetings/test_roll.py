@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence
@@ -40,7 +39,7 @@ def test_after_paying_a_member_votes(app: Application) -> None:
     assert lines(app, sample.meeting_id)["Atelier Brume"] == "votes"
 
 
-def test_a_frozen_roll_does_not_change_after_a_payment(app: Application) -> None:
+def test_frozen_roll_does_not_change_after_a_payment_or_a_resignation(app: Application) -> None:
     sample = prepare(app)
     app.meetings.freeze_roll(sample.meeting_id)
     before = app.meetings.roll(sample.meeting_id)
@@ -56,9 +55,14 @@ def test_a_frozen_roll_does_not_change_after_a_payment(app: Application) -> None
     assert before.frozen_at == app.clock.now()
 
 
-def test_freezing_is_undoable_and_done_once(app: Application) -> None:
+def test_freezing_the_roll_is_undoable(app: Application) -> None:
     sample = prepare(app)
     assert_undoable(app, lambda: app.meetings.freeze_roll(sample.meeting_id))
+
+
+def test_roll_cannot_be_frozen_twice(app: Application) -> None:
+    sample = prepare(app)
+    app.meetings.freeze_roll(sample.meeting_id)
     with pytest.raises(RollFrozenError):
         app.meetings.freeze_roll(sample.meeting_id)
 
@@ -75,7 +79,7 @@ def test_the_quorum_is_counted_on_the_roll(app: Application) -> None:
     assert (quorum.member_count, quorum.voter_count, quorum.threshold) == (6, 4, 2)
 
 
-def test_member_who_resigns_after_the_convocation_leaves_the_roll(app: Application, clock: FixedClock) -> None:
+def test_member_who_resigns_after_the_convocation_leaves_the_roll(app: Application) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
     app.members.change_state(
@@ -107,7 +111,7 @@ def test_attendance_is_recorded_changed_and_removed(app: Application) -> None:
 
     assert_undoable(app, lambda: app.meetings.remove_presence(line))
     app.meetings.remove_presence(holder_line)
-    assert all(row.presence is None for row in app.meetings.attendance(meeting))
+    assert {row.presence for row in app.meetings.attendance(meeting)} == {None}
 
 
 def test_several_persons_are_recorded_in_one_action(app: Application) -> None:
@@ -127,8 +131,11 @@ def test_a_guest_is_known_by_name_and_has_no_vote(app: Application) -> None:
     assert (row.name, row.votes) == ("Le maire", 0)
 
 
-def test_attendance_needs_a_person_and_representation_needs_a_holder() -> None:
+def test_attendance_needs_a_person() -> None:
     with pytest.raises(ValidationError):
         RecordPresence(meeting_id=1, presence=AttendanceStatus.PRESENT)
+
+
+def test_representation_needs_a_holder() -> None:
     with pytest.raises(ValidationError):
         RecordPresence(meeting_id=1, presence=AttendanceStatus.REPRESENTED, party_id=1)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 import random
 import string
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from datetime import date
 
 import pytest
@@ -68,7 +68,9 @@ def test_code_writers_are_all_discovered() -> None:
 def test_every_code_that_is_printed_is_read_back(writer: Callable[..., str], number: str) -> None:
     parsed = READER.read_valid(build_code(writer, number=number))
     assert parsed is not None
-    assert (parsed.status, parsed.number, parsed.error) == (CodeStatus.GENUINE, number, None)
+    assert parsed.status is CodeStatus.GENUINE
+    assert parsed.number == number
+    assert parsed.error is None
 
 
 @pytest.mark.parametrize("writer", WRITERS.values(), ids=WRITERS)
@@ -95,22 +97,38 @@ def test_a_scanner_is_understood_whatever_the_keyboard_of_the_computer(
     assert all(is_code_or_prefix(code.strip()[:length]) for length in range(1, len(code.strip())))
 
 
-def test_expired_forged_and_other_meeting_codes_are_refused_with_their_reason() -> None:
-    before = get_language()
+@pytest.fixture
+def in_french() -> Iterator[None]:
+    former = get_language()
     set_language("fr")
-    try:
-        expired = build_card_code(KEY, "0042", date(2026, 12, 31))
-        with pytest.raises(
-            CodeRejectedError, match=r"^Cette carte a expiré le 31 décembre 2026\. Cherchez la personne par son nom\.$"
-        ):
-            READER.read_valid(expired)
-        with pytest.raises(CodeRejectedError, match=r"une autre réunion \(2026-AGO-01\)"):
-            READER.read_valid(build_proxy_code(KEY, "2026-AGO-01", "0042"))
-        for forged in ("ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA", "POUV1|2027-AGO-01|0042|", "ASSO1|M0042", "POUV2|x|y"):
-            with pytest.raises(CodeRejectedError, match="n’est pas reconnu"):
-                READER.read_valid(forged)
-    finally:
-        set_language(before)
+    yield
+    set_language(former)
+
+
+@pytest.mark.usefixtures("in_french")
+def test_expired_card_is_refused_with_its_last_day() -> None:
+    expired = build_card_code(KEY, "0042", date(2026, 12, 31))
+    with pytest.raises(
+        CodeRejectedError, match=r"^Cette carte a expiré le 31 décembre 2026\. Cherchez la personne par son nom\.$"
+    ):
+        READER.read_valid(expired)
+
+
+@pytest.mark.usefixtures("in_french")
+def test_proxy_code_of_another_meeting_is_refused_with_its_reference() -> None:
+    with pytest.raises(CodeRejectedError, match=r"une autre réunion \(2026-AGO-01\)"):
+        READER.read_valid(build_proxy_code(KEY, "2026-AGO-01", "0042"))
+
+
+@pytest.mark.usefixtures("in_french")
+@pytest.mark.parametrize(
+    "forged",
+    ["ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA", "POUV1|2027-AGO-01|0042|", "ASSO1|M0042", "POUV2|x|y"],
+    ids=["wrong signature", "no signature", "truncated", "unknown version"],
+)
+def test_forged_code_is_refused_as_unknown(forged: str) -> None:
+    with pytest.raises(CodeRejectedError, match="n’est pas reconnu"):
+        READER.read_valid(forged)
 
 
 def test_card_is_valid_until_its_last_day() -> None:
@@ -121,16 +139,23 @@ def test_card_is_valid_until_its_last_day() -> None:
     assert tomorrow.status is CodeStatus.EXPIRED
 
 
-def test_last_years_card_is_accepted_for_an_active_member_only() -> None:
+@pytest.mark.parametrize(
+    ("number", "year", "is_accepted", "has_note"),
+    [
+        pytest.param("0042", 2027, True, False, id="this year"),
+        pytest.param("0042-02", 2026, True, True, id="last year, active member"),
+        pytest.param("0042", 2025, False, False, id="two years ago"),
+        pytest.param("0043", 2026, False, False, id="last year, not active"),
+    ],
+)
+def test_last_years_card_is_accepted_for_an_active_member_only(
+    number: str, year: int, is_accepted: bool, has_note: bool
+) -> None:
     reader = ScannedCodeVerifier(key=KEY, on=date(2027, 1, 20), active_numbers=frozenset({"0042"}))
-    cards = (("0042", 2027), ("0042-02", 2026), ("0042", 2025), ("0043", 2026))
-    codes = [reader.read(build_card_code(KEY, number, date(year, 12, 31))) for number, year in cards]
-    assert [(code.error is None, bool(code.note)) for code in codes] == [
-        (True, False),
-        (True, True),
-        (False, False),
-        (False, False),
-    ]
+    code = reader.read(build_card_code(KEY, number, date(year, 12, 31)))
+    assert code is not None
+    assert (code.error is None) is is_accepted
+    assert bool(code.note) is has_note
 
 
 @pytest.mark.parametrize("text", ["", "Martin", "0042", "Asso des parents", "ASSO", "Anne|Paul", "33", "Pouvreau"])
@@ -155,6 +180,7 @@ def test_altered_or_invented_code_is_never_accepted_with_other_content() -> None
     }
 
     for _turn in range(20_000):
+        # Insert, delete or replace a few characters of a genuine code.
         code = list(generator.choice(genuine_codes))
         for _change in range(generator.randint(1, 3)):
             position = generator.randrange(len(code))
@@ -167,6 +193,7 @@ def test_altered_or_invented_code_is_never_accepted_with_other_content() -> None
         if parsed is not None and parsed.status is not CodeStatus.UNKNOWN:
             assert (parsed.number, parsed.valid_until, parsed.meeting) in genuine_contents
 
+        # A random signature is never accepted.
         invented = f"ASSO1|M0042|20271231|{''.join(generator.choices(string.ascii_uppercase + '234567', k=16))}"
         refused = READER.read(invented)
         assert refused is not None

@@ -49,7 +49,7 @@ def test_the_roll_keeps_those_to_renew_and_waits_for_those_who_join_next_season(
         assert list_roll(app, autumn)["Anne Petit"] == ""
 
 
-def test_before_the_call_everybody_votes_and_no_departure_is_suggested(app: Application) -> None:
+def test_before_the_dues_request_an_unpaid_member_votes_and_is_not_listed_as_unrenewed(app: Application) -> None:
     InitialSetup(CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH), CHOIR_RATES).perform(app)
     record_usual_statutes(app)
     add_person(app, "Anne Petit")

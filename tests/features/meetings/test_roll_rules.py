@@ -1,9 +1,10 @@
-"""Test who may vote and why not, the quorum of a roll, and the deadline for sending convocations."""
+"""Test who may vote and why not, the quorum of a roll, the convocation's deadline and gaps, and meeting references."""
 
 from __future__ import annotations
 
 from datetime import date
 from fractions import Fraction
+from typing import Any
 
 import pytest
 from hypothesis import given
@@ -77,6 +78,7 @@ def test_a_suspended_member_is_listed_with_every_reason() -> None:
         (VotingRightsCutoff.FIXED, None, date(2027, 6, 1), date(2027, 6, 1)),
         (VotingRightsCutoff.FIXED, None, None, DAY),
     ],
+    ids=["meeting day", "convocation not sent yet", "convocation sent", "fixed day", "fixed day not chosen"],
 )
 def test_reference_date_of_the_roll_follows_the_statutes(
     day: VotingRightsCutoff, convened_on: date | None, fixed_on: date | None, expected: date
@@ -151,10 +153,11 @@ def test_without_a_quorum_in_the_statutes_none_is_invented() -> None:
         build_electoral_roll([voter()], reference_on=DAY, requires_up_to_date=True), usual_statutes()
     )
     assert figures.threshold is None
-    assert "quorum" in format_quorum_summary(figures)
+    assert format_quorum_summary(figures).endswith("Les règles enregistrées ne fixent pas de quorum.")
 
 
 def compute_deadline(today: date, days: int = 15, mode: NoticeMode = NoticeMode.CLEAR):  # type: ignore[no-untyped-def]
+    """Compute the sending deadline of a meeting held on ``DAY``."""
     return compute_convocation_deadline(
         DAY, usual_statutes(notice_days=days, notice_mode=mode), Territory.METROPOLE, today
     )
@@ -183,28 +186,28 @@ def test_missed_deadline_gives_a_warning_with_the_actual_notice() -> None:
     assert format_sending_title(deadline) == "Délai de convocation dépassé"
 
 
+COMPLETE_CONVOCATION: dict[str, Any] = {
+    "association": "Arvenne",
+    "seat_city": "Clermont",
+    "place": "Salle",
+    "video_link": "",
+    "agenda_count": 1,
+    "signatory_count": 1,
+}
+
+
+def test_complete_convocation_has_no_gap() -> None:
+    assert find_convocation_gaps(**COMPLETE_CONVOCATION) == ()
+
+
 def test_convocation_gaps_list_each_missing_detail() -> None:
-    complete = {
-        "association": "Arvenne",
-        "seat_city": "Clermont",
-        "place": "Salle",
-        "video_link": "",
-        "agenda_count": 1,
-        "signatory_count": 1,
-    }
-    assert find_convocation_gaps(**complete) == ()  # type: ignore[arg-type]
+    missing = {"association": "", "seat_city": "", "place": "", "agenda_count": 0, "signatory_count": 0}
+    assert len(find_convocation_gaps(**COMPLETE_CONVOCATION | missing)) == 5
 
-    lacking = {
-        **complete,
-        "association": "",
-        "seat_city": "",
-        "place": "",
-        "agenda_count": 0,
-        "signatory_count": 0,
-    }
-    assert len(find_convocation_gaps(**lacking)) == 5  # type: ignore[arg-type]
 
-    assert find_convocation_gaps(**{**complete, "place": "", "video_link": "https://v.example"}) == ()  # type: ignore[arg-type]
+def test_video_link_stands_for_the_place_in_a_convocation() -> None:
+    online = {"place": "", "video_link": "https://v.example"}
+    assert find_convocation_gaps(**COMPLETE_CONVOCATION | online) == ()
 
 
 def test_meeting_reference_is_year_series_and_number() -> None:
@@ -218,6 +221,8 @@ def test_member_votes_from_the_day_the_required_seniority_is_reached() -> None:
     assert format_no_vote(entries[1].reasons) == (
         "ne vote pas\u00a0: moins de 6 mois d’ancienneté (minimum des statuts)"
     )
+
+    # The recent member is outside the quorum's base too.
     assert compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2))).base == 2
 
 

@@ -40,12 +40,13 @@ def test_a_bureau_gets_the_short_text_and_an_assembly_the_customised_one(app: Ap
     assert all(words in text for words in ("Bonjour Anne,", "Nous vous attendons", "Salle des fêtes", "À bientôt"))
     assert "Oyez" not in text
 
+    # The short text convenes the meeting like any other.
     convoke(app, bureau)
     assert mark_convocations_sent(app, bureau) == 1
     assert app.meetings.detail(bureau).state is MeetingState.CONVENED
 
 
-def test_the_short_text_can_be_edited_before_any_meeting(app: Application) -> None:
+def test_template_sample_of_the_short_text_exists_before_any_meeting(app: Application) -> None:
     create_club(app)
     sample = build_template_sample(app, "short_convocation")
     assert sample.kind == "short_convocation"
