@@ -1,4 +1,4 @@
-"""Test the backups that are made when idle and on closing, and their mirror on another disk."""
+"""Test backups: when they are made, how long they are kept, their mirror, and how a moved file finds them."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def test_backup_times_are_in_the_time_zone_of_the_association(
     assert {backup.path.stem for backup in backups} == {f"{local_time:%Y-%m-%d_%H-%M-%S}"}
 
 
-def test_mirror_is_skipped_while_unplugged_and_updated_once_it_is_back(
+def test_mirror_is_skipped_while_unplugged_updated_once_back_and_ignored_once_unset(
     app: Application, tmp_path: Path, clock: FixedClock
 ) -> None:
     stick = tmp_path / "CLE USB"
@@ -77,7 +77,8 @@ def test_mirror_is_skipped_while_unplugged_and_updated_once_it_is_back(
     clock.instant += timedelta(days=1)
     app.association.set_template(SetTemplate(name="convocation", body="Bonjour"))
     app.backup_now()
-    assert (len(app.backups()), app.backup_manager.list_mirrored()) == (2, [])
+    assert len(app.backups()) == 2
+    assert app.backup_manager.list_mirrored() == []
     assert not stick.exists()
 
     unplugged.rename(stick)
@@ -94,7 +95,7 @@ def _restore(_app: Application, backup: Path) -> None:
     restore_backup(backup, backup.with_name("restored.secretariat"), now=datetime(2027, 6, 1))
 
 
-def _repair(app: Application, _backup: Path) -> None:
+def _look_for_intact_backup(app: Application, _backup: Path) -> None:
     assert app.store.file is not None
     assert find_intact_backup(app.store.file) is None
 
@@ -105,7 +106,7 @@ def _copy_to_mirror(app: Application, backup: Path) -> None:
     app.backup_manager.set_mirror(stick)
 
 
-@pytest.mark.parametrize("use", [_restore, _repair, _copy_to_mirror])
+@pytest.mark.parametrize("use", [_restore, _look_for_intact_backup, _copy_to_mirror])
 @pytest.mark.parametrize("damaged_range", [slice(0, 100), slice(8192, 20_000)], ids=["its beginning", "its contents"])
 def test_backup_found_damaged_is_marked_and_a_new_one_becomes_due(
     app: Application, clock: FixedClock, use: Callable[[Application, Path], None], damaged_range: slice
@@ -120,14 +121,16 @@ def test_backup_found_damaged_is_marked_and_a_new_one_becomes_due(
         use(app, backup.path)
     status = app.backup_manager.status()
     assert status is not None
-    assert (status.created_at, status.is_damaged) == (None, True)
+    assert status.created_at is None
+    assert status.is_damaged
 
     clock.instant += timedelta(minutes=1)
     app.store.has_written = False  # opened again since
     app.backup_manager.back_up_if_due()
     status = app.backup_manager.status()
     assert status is not None
-    assert (status.created_at, status.is_damaged) == (clock.now(), False)
+    assert status.created_at == clock.now()
+    assert not status.is_damaged
     assert [backup.is_damaged for backup in app.backup_manager.list_local()] == [False, True]
 
 
@@ -170,7 +173,7 @@ def test_unwritable_mirror_is_named_in_the_error_and_the_local_backup_is_kept(ap
     with pytest.raises(InfrastructureError, match="CLE USB"):
         app.backup_now()
     assert len(app.backups()) == 1
-    folder.unlink()
+    folder.unlink()  # so that the fixture can close the file
 
 
 def _save_template(app: Application, text: str) -> None:
@@ -196,6 +199,7 @@ def test_change_soon_after_a_backup_is_backed_up_in_the_next_long_pause(
     became_idle = threading.Event()
     app.store.run_when_idle(0.04, became_idle.set)
 
+    # The first change is backed up at once; the second comes within the minimum interval between two backups.
     for work in (
         lambda: app.association.create_association(CreateAssociation(name="Amis")),
         lambda: _save_template(app, "a"),
@@ -300,7 +304,7 @@ def test_a_damaged_file_that_was_moved_finds_its_own_backups_and_never_those_of_
         moved = file.replace(tmp_path / "moved.secretariat")
         damage(moved)
         moved.replace(destination)  # where the other one was
-        assert [backup.path for backup in list_backups(destination)] == [backup.path]
+        assert [found.path for found in list_backups(destination)] == [backup.path]
 
 
 def test_backups_in_a_folder_of_the_old_layout_are_found_and_moved(app: Application, tmp_path: Path) -> None:
@@ -365,18 +369,17 @@ def test_manual_backup_is_not_removed_by_later_automatic_backups(
     by_hand = app.backup_now()
     assert by_hand is not None
 
-    for _day in range(20):
-        for _time in range(2):
-            clock.instant += timedelta(hours=12)
-            _save_template(app, f"{clock.instant}")
-            app.backup_manager.create_backup()
+    for _half_day in range(40):
+        clock.instant += timedelta(hours=12)
+        _save_template(app, f"{clock.instant}")
+        app.backup_manager.create_backup()
 
     for backups in (app.backup_manager.list_local(), app.backup_manager.list_mirrored()):
         assert [backup.path.name for backup in backups if backup.is_manual] == [by_hand.path.name]
-        assert len(backups) < 14
+        assert len(backups) < 14  # most of the 40 automatic backups were removed
 
 
-def test_file_opened_by_a_relative_path_is_known_by_its_absolute_path(
+def test_file_opened_or_created_by_a_relative_path_is_known_by_its_absolute_path(
     app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Test the path that identifies a file in « Récents » and for its drafts."""
@@ -393,7 +396,9 @@ def test_file_opened_by_a_relative_path_is_known_by_its_absolute_path(
     store.close()
 
 
-def test_hourly_backups_are_kept_until_the_next_day(app: Application, clock: FixedClock) -> None:
+def test_first_backup_of_each_hour_and_the_latest_are_kept_until_the_next_day(
+    app: Application, clock: FixedClock
+) -> None:
     noon = clock.instant
     for minutes in (0, 10, 70, 80, 90):
         clock.instant = noon + timedelta(minutes=minutes)

@@ -38,11 +38,13 @@ def test_only_the_author_is_asked_to_reenter_and_her_acknowledgement_clears_ever
     run("--db", file, "dues", "pay", "0001", 111, "--credit")
     replace_keeping_conflicted_copy(file, colleague_version)
 
+    # The colleague is only informed.
     with on_other_computer():
         warning = run("--db", file, "check").err
     assert "a 1 action à ressaisir" in warning
     assert "Saisissez de nouveau" not in warning
 
+    # The author reads the details and acknowledges them.
     warning = run("--db", file, "check", "--acknowledge").err
     assert warning.index("Même numéro") < warning.index("Paiement de 111")
     assert "Le numéro Reçu" not in warning
@@ -80,10 +82,16 @@ def test_warning_lists_the_typed_values_of_the_lost_actions(file: Path, run: Run
     replace_keeping_conflicted_copy(file, colleague_version)
 
     warning = " ".join(run("--db", file, "check").err.split())
-    for typed in ("Compte : Livret", "Catégorie : Partitions", "06 12 34 56 78", "Pupitre : Alto", "Rappeler lundi"):
+    for typed in (
+        "Compte : Livret",
+        "Catégorie : Partitions",
+        "Compte : Caisse",
+        "Catégorie : Subventions",
+        "06 12 34 56 78",
+        "Pupitre : Alto",
+        "Rappeler lundi",
+    ):
         assert typed in warning
-    assert "Compte : Caisse" in warning
-    assert "Catégorie : Subventions" in warning
 
 
 @needs_sqlcipher

@@ -118,6 +118,8 @@ def test_a_conflicted_copy_leaves_the_folder_once_its_actions_are_entered_again(
     marie: Volunteer, paul: Volunteer, shared_file: Path
 ) -> None:
     conflicted = _collide(marie, paul, shared_file)
+
+    # Marie's acknowledgement is not enough: the lost actions are Paul's.
     acknowledge_reports(marie.file, marie.open().store.list_missing_actions())
     marie.close()
     store = paul.open().store
@@ -137,13 +139,17 @@ def test_a_kept_version_is_encrypted_as_soon_as_the_protection_arrives(
     marie: Volunteer, paul: Volunteer, shared_file: Path
 ) -> None:
     _collide(marie, paul, shared_file)
+
+    # Both open the file, so that each computer keeps the version that lost.
     paul.open()
     paul.close()
     marie.open()
     marie.close()
+
     key = EncryptionKey.generate()
     register_key(key)
     change_file_key(marie.file, key, now=read_system_time(), actor="Marie", workstation="Marie")
+
     for volunteer in (marie, paul):
         assert [read_file_key(version) for version in list_version_files(volunteer.open().store.file)] == [key]
 
@@ -173,13 +179,17 @@ def test_an_erasure_names_every_place_that_keeps_a_copy(
     assert [place for place in places if place not in output] == [], output
 
 
-def test_the_copy_that_an_earlier_upgrade_left_beside_the_file_moves_to_the_backups(tmp_path: Path) -> None:
+def test_old_upgrade_copy_beside_the_file_moves_to_the_backups_unless_it_is_of_another_association(
+    tmp_path: Path,
+) -> None:
     file = create_club(tmp_path / "Club.secretariat", Settings())
     copy = shutil.copy(file, file.with_stem("Club-avant-0048"))
     foreign = create_club(tmp_path / "Autre.secretariat", Settings()).rename(file.with_stem("Club-avant-0047"))
     app = bootstrap.open_association(file, Settings())
     app.close()
-    assert (copy.exists(), foreign.exists()) == (False, True)
+
+    assert not copy.exists()
+    assert foreign.exists()
     assert sum(backup.is_before_upgrade for backup in list_backups(file)) == 1
 
 
@@ -195,7 +205,9 @@ def test_a_conflicted_copy_of_an_unshared_file_is_recognised_as_a_copy(tmp_path:
     (tmp_path / "OneDrive").mkdir()
     file = create_club(tmp_path / "OneDrive" / "Club.secretariat", Settings())
     conflicted = shutil.copy(file, file.with_stem("Club-PC-PAUL"))
-    assert (find_original_database(conflicted, []), find_original_database(file, [])) == (file, None)
+
+    assert find_original_database(conflicted, []) == file
+    assert find_original_database(file, []) is None
 
 
 def test_an_old_upgrade_copy_is_kept_for_a_year_after_it_was_moved(tmp_path: Path) -> None:

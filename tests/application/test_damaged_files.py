@@ -204,12 +204,12 @@ def covers_readers(*readers: Callable[..., object]) -> Callable[[Callable[..., N
 def _check_declared_readers_are_reached(request: pytest.FixtureRequest) -> Iterator[None]:
     with patch.object(SandboxProcess, "run", autospec=True, side_effect=SandboxProcess.run) as sandbox_run:
         yield
-    assert {resolve_name(call.args[1]) for call in sandbox_run.mock_calls} >= READERS_BY_TEST.get(
-        request.function, set()
-    )
+    reached = {resolve_name(call.args[1]) for call in sandbox_run.mock_calls}
+    assert reached >= READERS_BY_TEST.get(request.function, set())
 
 
 def test_every_reader_is_given_damaged_files() -> None:
+    # A reader is named to the sandbox by a string, "module:function", in a module that imports the sandbox.
     readers = {
         resolve_name(f"{named_module or module.__name__}:{function}")
         for module in find_modules(re.escape(f"{SandboxProcess.__module__} import"))
@@ -341,7 +341,7 @@ def test_a_damaged_statement_is_imported_whole_or_refused(app: Application, kind
     call_numbers = itertools.count()
 
     def read(data: bytes) -> None:
-        if next(call_numbers) % 5:
+        if next(call_numbers) % 5:  # only one call in five writes
             app.service(BankService).import_file(data, adds_account=True, dry_run=True)
         elif added := app.service(BankService).import_file(data, adds_account=True).added_count:
             assert len(app.service(BankService).lines()) == added
@@ -376,7 +376,8 @@ def test_a_damaged_vote_file_is_imported_whole_or_refused(app: Application, cloc
 
     def read(data: bytes) -> None:
         files = (*others, read_votes(data))
-        if preview_vote_import(context, files, VoteImportOptions()).blocker is None and not next(call_numbers) % 40:
+        is_importable = preview_vote_import(context, files, VoteImportOptions()).blocker is None
+        if is_importable and next(call_numbers) % 40 == 0:  # only one importable file in forty is written
             evoting.import_votes(*files)
             app.undo()
 
@@ -435,7 +436,7 @@ def test_a_damaged_pdf_is_rendered_and_enclosed_with_letters_or_refused(tmp_path
         insert_enclosures(letters, [(0, 1)], [[("Comptes", data)]])
         draw(letters.read_bytes())
 
-    assert len(set(draw(valid))) > 2
+    assert len(set(draw(valid))) > 2  # the undamaged page is not blank
     check_damaged_variants("pdf", valid, read)
 
 
@@ -463,7 +464,7 @@ def test_a_damaged_message_is_processed_as_neither_bounce_nor_unsubscription(app
 def test_a_damaged_web_page_gives_valid_text_or_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     def read(data: bytes) -> None:
         monkeypatch.setattr(link_preview, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
-        "".join(link_preview.fetch_page_text("marches.example")).encode()
+        "".join(link_preview.fetch_page_text("marches.example")).encode()  # raises on a lone surrogate
 
     check_damaged_variants("page", HTML.encode(), read)
 
@@ -543,6 +544,6 @@ def test_a_damaged_document_gives_valid_text_or_is_refused(kind: str) -> None:
 
     def read(data: bytes) -> None:
         waiting.append(data)
-        "".join((*next(pages), extract_all_text(data).text)).encode()
+        "".join((*next(pages), extract_all_text(data).text)).encode()  # raises on a lone surrogate
 
     check_damaged_variants(f"document {kind}", DOCUMENTS[kind](), read)

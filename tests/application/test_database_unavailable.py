@@ -1,4 +1,4 @@
-"""Test that a busy, read-only, unknown or unreachable database is not reported as damaged."""
+"""Test access to a database that is busy, read-only, moved, unknown or unreachable, and the errors reported."""
 
 from __future__ import annotations
 
@@ -47,15 +47,15 @@ def test_a_file_locked_by_another_program_is_busy_and_not_damaged(
     assert passes_integrity_check(file)
 
 
-@pytest.mark.parametrize("is_read_only", [True, False])
-@pytest.mark.parametrize("is_damaged", [True, False])
+@pytest.mark.parametrize("is_read_only", [True, False], ids=["read-only", "writable"])
+@pytest.mark.parametrize("is_damaged", [True, False], ids=["damaged", "locked"])
 def test_new_connection_to_a_locked_or_damaged_file_raises_an_error_that_names_it(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_read_only: bool, is_damaged: bool
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "met.secretariat"))
     monkeypatch.setattr(engines, "BUSY_MS", 10)
     store = Store.open(file, read_only=is_read_only)
-    store.engine.dispose()
+    store.engine.dispose()  # the next read has to connect again
 
     holder = sqlite3.connect(file, isolation_level=None)
     if is_damaged:
@@ -130,7 +130,7 @@ def test_unreadable_copy_does_not_mark_the_source_file_as_altered(
     reopened.close()
 
 
-@pytest.mark.parametrize("number", [errno.ENOTCONN, errno.EIO, errno.EACCES])
+@pytest.mark.parametrize("number", [errno.ENOTCONN, errno.EIO, errno.EACCES], ids=["ENOTCONN", "EIO", "EACCES"])
 def test_unreachable_network_share_is_skipped_at_startup_and_refused_on_opening(
     empty_file: Path, monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:
@@ -170,7 +170,7 @@ def test_invalid_sql_on_a_file_is_not_reported_as_a_server_error(empty_file: Pat
     store.close()
 
 
-def test_a_file_is_not_copied_over_itself(empty_file: Path, tmp_path: Path) -> None:
+def test_a_file_is_neither_copied_nor_restored_over_itself(empty_file: Path, tmp_path: Path) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "one.secretariat"))
     before = file.read_bytes()
 
@@ -183,29 +183,29 @@ def test_a_file_is_not_copied_over_itself(empty_file: Path, tmp_path: Path) -> N
     assert file.read_bytes() == before
 
 
-def test_windows_that_close_in_the_same_second_all_make_their_backup(
+def test_simultaneous_backups_all_succeed_and_are_thinned_by_the_next_one(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
     file = Path(shutil.copy(empty_file, tmp_path / "one.secretariat"))
     failures: list[Exception] = []
 
-    def close(second: int) -> None:
+    def back_up_at(second: int) -> None:
         try:
             make_backup(file, now=datetime(2027, 6, 1, 12, 0, second), member_count=1)
         except Exception as error:
             failures.append(error)
 
-    windows = [threading.Thread(target=close, args=(second,)) for second in (1, 1, 1, 2, 2, 3)]
-    for window in windows:
-        window.start()
-    for window in windows:
-        window.join()
+    threads = [threading.Thread(target=back_up_at, args=(second,)) for second in (1, 1, 1, 2, 2, 3)]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join()
 
     assert not failures
 
     # Each of them keeps its own backup; the next backup removes those that are not the first of their hour.
-    close(3)
+    back_up_at(3)
     assert [backup.created_at.second for backup in list_backups(file)] == [3, 1]
 
 

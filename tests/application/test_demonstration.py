@@ -22,6 +22,7 @@ from secretariat.db.store import Store
 from secretariat.demo.association_profiles import PROFILES, DemoProfile
 from secretariat.demo.schedule import is_year_end_break, schedule_events
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rows import CommitteeRow, MandateRow
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
 from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.rules.repetition import NthWeekday
@@ -61,7 +62,9 @@ def _open_demo(folders: pytest.TempPathFactory, now: datetime, profile: str = "m
 
 
 @pytest.mark.parametrize("profile", ["june_demo", "caledonian_demo"])
-def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.FixtureRequest, profile: str) -> None:
+def test_proxy_holders_stay_within_the_limit_and_are_present_like_the_chair(
+    request: pytest.FixtureRequest, profile: str
+) -> None:
     app = request.getfixturevalue(profile)
     meetings_with_proxies = [
         row for row in app.meetings.meetings() if app.meetings.detail(row.id).presences[AttendanceStatus.REPRESENTED]
@@ -91,17 +94,26 @@ def caledonian_demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Applic
     yield from _open_demo(tmp_path_factory, NOON, "caledonie")
 
 
-def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian_demo: Application) -> None:
+def test_the_caledonian_report_counts_members_jobs_events_domains_and_provinces(caledonian_demo: Application) -> None:
     report = caledonian_demo.reports.report(2027)
     assert (report.value("members"), report.value("jobs")) == (108, 1874)
     assert len(report.get_card_figures(ReportCard.DOMAINS)) == 32
-    assert {figure.name for figure in report.get_card_figures(ReportCard.PLACES)} <= {"Sud", "Nord", "Îles Loyauté"}
+    places = {figure.name for figure in report.get_card_figures(ReportCard.PLACES)}
+    assert places
+    assert places <= {"Sud", "Nord", "Îles Loyauté"}
     assert caledonian_demo.reports.report(2026).value("events") == 57
 
+
+def test_the_caledonian_report_pdf_has_provinces_and_neither_euros_nor_departments(
+    caledonian_demo: Application,
+) -> None:
     pdf = io.BytesIO()
-    caledonian_demo.reports.write_pdf(report, pdf)
+    caledonian_demo.reports.write_pdf(caledonian_demo.reports.report(2027), pdf)
+
     text = extract_pdf_text(pdf.getvalue())
-    assert ("€" in text, "département" in text.lower(), "par province" in text) == (False, False, True)
+    assert "€" not in text
+    assert "département" not in text.lower()
+    assert "par province" in text
 
 
 def test_caledonian_demo_contains_no_mainland_word(caledonian_demo: Application) -> None:
@@ -134,13 +146,16 @@ def test_current_report_covers_a_full_year_and_the_previous_one_is_approved(date
     assert (report.value("events"), report.value("areas")) == (110, 4)
     if app.today.month in (1, 12):  # later, members have come and gone since its last day
         assert (report.value("members"), report.value("jobs")) == (184, 9891)
-    assert (approved.report.approved_on is not None, approved.changed) == (True, ())
+    assert approved.report.approved_on is not None
+    assert approved.changed == ()
 
+    # Both years have a full year's meetings, volunteer hours, funders and press coverage.
     for year_report in (report, approved.report):
         meeting_counts = Counter(
             row.kind for row in app.meetings.meetings() if row.is_past and row.held_on.year == year_report.year
         )
-        assert (meeting_counts[MeetingKind.ORDINARY], meeting_counts[MeetingKind.BOARD] >= 4) == (1, True)
+        assert meeting_counts[MeetingKind.ORDINARY] == 1
+        assert meeting_counts[MeetingKind.BOARD] >= 4
         assert 1000 < year_report.value("hours") / 60 < 1400
         assert sum(funder.value > 0 for funder in year_report.get_card_figures(ReportCard.FUNDERS)) == 3
         assert year_report.value("press") >= 5
@@ -148,7 +163,9 @@ def test_current_report_covers_a_full_year_and_the_previous_one_is_approved(date
 
 def test_demo_has_paid_and_unpaid_invoices_and_a_credit_note(dated_demo: Application) -> None:
     rows = dated_demo.service(InvoicesService).listed_invoices()
-    assert Counter(row.debt.balance > 0 for row in rows if row.invoice.is_active) == {False: 5, True: 3}
+    is_unpaid = [row.debt.balance > 0 for row in rows if row.invoice.is_active]
+    assert is_unpaid.count(False) == 5
+    assert is_unpaid.count(True) == 3
     assert sum(bool(row.invoice.cancels) for row in rows) == 1
 
 
@@ -173,18 +190,26 @@ def test_small_demo_ends_the_year_in_credit(small_demonstration: Path, tmp_path:
     app.close_without_backup()
 
 
-def test_club_events_recur_on_the_first_tuesday(dated_demo: Application) -> None:
+def test_most_club_events_are_on_the_first_tuesday(dated_demo: Application) -> None:
     clubs = [row for row in dated_demo.events.year_rows(2027) if row.title.startswith("Club")]
-    assert Counter(NthWeekday.from_date(row.starts_on) for row in clubs).most_common(1)[0][0] == NthWeekday(1, 1)
+    ((usual_day, _count),) = Counter(NthWeekday.from_date(row.starts_on) for row in clubs).most_common(1)
+    assert usual_day == NthWeekday(1, 1)
 
 
-def test_demo_of_any_day_has_upcoming_events_and_a_sitting_board(dated_demo: Application) -> None:
+def _find_board(app: Application) -> CommitteeRow:
+    return next(body for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
+
+
+def test_demo_of_any_day_has_a_full_year_of_events_and_an_open_one_to_come(dated_demo: Application) -> None:
     app = dated_demo
     assert len(app.events.rows(date(2027, 1, 1), date(2027, 12, 31))) == 110
     coming = app.events.rows(app.today, date(2028, 6, 1))
     assert any(row.status is EventStatus.OPEN and row.counts.registered for row in coming)
 
-    board = next(body for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
+
+def test_demo_of_any_day_has_a_full_board_today_and_in_ten_days(dated_demo: Application) -> None:
+    app = dated_demo
+    board = _find_board(app)
     assert board.sitting_count == 16
     assert sum(row.is_sitting for row in app.committees.mandates(board.id, on=app.today + timedelta(days=10))) == 16
 
@@ -195,54 +220,78 @@ def june_demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]
     yield from _open_demo(tmp_path_factory, NOON)
 
 
-def test_board_has_officers_three_renewal_lots_and_past_mandates(june_demo: Application) -> None:
-    board = next(body for body in june_demo.committees.committees() if body.kind is CommitteeKind.BOARD)
-    rows = june_demo.committees.mandates(board.id)
-    sitting = [row for row in rows if row.is_sitting]
+def _list_sitting_directors(app: Application, on: date | None = None) -> list[MandateRow]:
+    return [row for row in app.committees.mandates(_find_board(app).id, on=on) if row.is_sitting]
+
+
+def test_board_has_two_co_presidents_and_three_ranked_vice_presidents(june_demo: Application) -> None:
+    sitting = _list_sitting_directors(june_demo)
     functions = Counter(row.function for row in sitting)
     assert functions[MandateFunction.CO_PRESIDENT] == 2
     assert functions[MandateFunction.VICE_PRESIDENT] == 3
     assert any(row.title.startswith("3e vice-président") for row in sitting)
-    assert sorted(Counter(row.lot for row in sitting).values()) == [5, 5, 6]
 
-    (co_opted,) = (row for row in sitting if row.origin is MandateOrigin.CO_OPTED)
+
+def test_board_is_renewed_in_three_lots(june_demo: Application) -> None:
+    assert sorted(Counter(row.lot for row in _list_sitting_directors(june_demo)).values()) == [5, 5, 6]
+
+
+def test_board_has_one_co_opted_replacement_awaiting_ratification(june_demo: Application) -> None:
+    (co_opted,) = (row for row in _list_sitting_directors(june_demo) if row.origin is MandateOrigin.CO_OPTED)
     assert co_opted.ratified_on is None
     assert co_opted.replaces
 
-    sitting_in_2018 = [row for row in june_demo.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]
-    assert len(sitting_in_2018) == 16
-    assert [row.function for row in sitting_in_2018].count(MandateFunction.PRESIDENT) == 1
+
+def test_board_of_2018_is_full_and_has_one_president(june_demo: Application) -> None:
+    sitting = _list_sitting_directors(june_demo, on=date(2018, 12, 31))
+    assert len(sitting) == 16
+    assert [row.function for row in sitting].count(MandateFunction.PRESIDENT) == 1
 
 
 def test_demo_has_volunteer_hours(june_demo: Application) -> None:
     assert june_demo.service(VolunteeringService).hours_year(2027).sums
 
 
-def test_last_years_assembly_has_its_attendance_votes_election_and_minutes(june_demo: Application) -> None:
-    meeting = june_demo.meetings.find("2026-AGO-01")
-    detail = june_demo.live_meeting.detail(meeting)
+def test_last_years_assembly_has_its_attendance_and_reached_its_quorum(june_demo: Application) -> None:
+    detail = june_demo.live_meeting.detail(june_demo.meetings.find("2026-AGO-01"))
     arrivals = [row for row in detail.movements if row.kind is MovementKind.ARRIVED]
     assert len(arrivals) == 60
     assert len(detail.movements) - len(arrivals) == 3
     assert detail.snapshot(detail.opened_at).quorum.is_reached
 
-    resolutions = june_demo.voting.resolutions(meeting)
+
+def test_last_years_assembly_has_resolutions_whose_votes_add_up(june_demo: Application) -> None:
+    resolutions = june_demo.voting.resolutions(june_demo.meetings.find("2026-AGO-01"))
     assert len(resolutions) >= 8
     assert all(row.figures is not None and row.figures.difference == 0 for row in resolutions)
 
-    (election,) = june_demo.voting.elections(meeting)
-    assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
-    body = june_demo.meetings.minutes(meeting).body
-    first_round = body[body.index("**Premier tour**") : body.index("**Deuxième tour**")]
-    # This includes the candidate who withdrew after a round.
-    assert all(candidate.name in first_round for candidate in election.candidates)
+
+def test_last_years_election_filled_its_seats_in_two_rounds_with_people_who_now_sit(june_demo: Application) -> None:
+    (election,) = june_demo.voting.elections(june_demo.meetings.find("2026-AGO-01"))
+    assert election.is_closed
+    assert len(election.round_rows) == 2
+    assert election.vacant == 0
 
     elected = {candidate.person_id for candidate in election.candidates if candidate.elected_in}
     seated = {row.person_id for row in june_demo.committees.mandates(election.body_id) if row.is_sitting}
+    assert elected
     assert elected <= seated
-    assert {message for message, _values in june_demo.minutes.missing_content(meeting)} <= {
-        "how the convocation was sent"
-    }
+
+
+def test_last_years_minutes_name_every_candidate_in_the_first_round(june_demo: Application) -> None:
+    meeting = june_demo.meetings.find("2026-AGO-01")
+    (election,) = june_demo.voting.elections(meeting)
+    body = june_demo.meetings.minutes(meeting).body
+
+    first_round = body[body.index("**Premier tour**") : body.index("**Deuxième tour**")]
+    assert election.candidates
+    # This includes the candidate who withdrew after a round.
+    assert all(candidate.name in first_round for candidate in election.candidates)
+
+
+def test_last_years_minutes_lack_at_most_how_the_convocation_was_sent(june_demo: Application) -> None:
+    missing = june_demo.minutes.missing_content(june_demo.meetings.find("2026-AGO-01"))
+    assert {message for message, _values in missing} <= {"how the convocation was sent"}
 
 
 def test_all_past_minutes_but_the_last_are_sealed_in_the_minute_book(june_demo: Application) -> None:
@@ -255,7 +304,7 @@ def test_all_past_minutes_but_the_last_are_sealed_in_the_minute_book(june_demo: 
     assert june_demo.minute_book.verify() is None
 
 
-def test_decisions_are_followed_up_and_some_are_late(june_demo: Application) -> None:
+def test_decisions_are_followed_up_by_tasks_of_which_one_is_done_and_some_are_late(june_demo: Application) -> None:
     rows = june_demo.decisions.decisions()
     assert len({row.reference for row in rows}) == len(rows) == 8
     assert any(task.meeting_id and task.due_on and task.due_on < june_demo.today for task in june_demo.notes.tasks())
@@ -268,7 +317,8 @@ def test_this_years_assembly_is_prepared(june_demo: Application) -> None:
     titles = [row.title for row in june_demo.voting.resolutions(coming.id)]
     assert any("cooptation" in title for title in titles)
     (election,) = june_demo.voting.elections(coming.id)
-    assert (election.seats, len(election.candidates)) == (5, 7)
+    assert election.seats == 5
+    assert len(election.candidates) == 7
     assert len(june_demo.proxies.detail(coming.id).rows) == 3
 
 
@@ -292,23 +342,34 @@ def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, june_dem
     app.store.close()
 
 
-def test_last_weeks_newsletter_was_sent_and_this_weeks_fits_on_one_page(june_demo: Application) -> None:
+def test_last_weeks_newsletter_was_sent(june_demo: Application) -> None:
+    newsletter = june_demo.service(NewsletterService)
+    last_week = newsletter.letters().issue.week - timedelta(weeks=1)
+    assert newsletter.issue(last_week).state is IssueState.SENT
+
+
+def test_this_weeks_newsletter_has_readers_by_email_by_post_and_for_each_tender(june_demo: Application) -> None:
     letters = june_demo.service(NewsletterService).letters()
     issue = letters.issue
     assert (issue.reader_count, issue.refusing_count) == (171, 13)
     assert Counter(addressee.channel for addressee in letters.addressees) == {Channel.EMAIL: 146, Channel.PAPER: 25}
+    assert issue.tenders
     assert all(tender.reader_count > 20 for tender in issue.tenders)
-    assert june_demo.service(NewsletterService).issue(issue.week - timedelta(weeks=1)).state is IssueState.SENT
 
+
+def test_this_weeks_newsletter_fits_on_one_page_per_addressee(june_demo: Application) -> None:
+    letters = june_demo.service(NewsletterService).letters()
     pages = io.BytesIO()
     letters.write_pages(pages, letters.addressees[:12], ())
     assert len(pypdf.PdfReader(pages).pages) == 12
 
 
-def test_demo_is_built_with_the_minimum_member_count_and_refused_below_it(tmp_path: Path, clock: FixedClock) -> None:
+def test_demo_below_the_minimum_member_count_is_refused() -> None:
     with pytest.raises(UserError, match="38"):
         check_demo_member_count("caledonie", 37)
 
+
+def test_demo_is_built_with_the_minimum_member_count(tmp_path: Path, clock: FixedClock) -> None:
     app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", workstation="s"))
     build_demo(app, profile="caledonie", members=38)
     assert app.store.check_integrity() == "ok"

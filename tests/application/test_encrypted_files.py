@@ -98,6 +98,8 @@ def test_encrypted_then_decrypted_copy_has_the_same_rows(demo: Path, tmp_path: P
 
 
 def test_no_copy_holds_a_readable_name_after_reencryption(file: Path, tmp_path: Path) -> None:
+    # Leave five plain copies: a backup, its mirror, the file that a restoration replaces, an upgrade copy and a kept
+    # version.
     (tmp_path / "stick").mkdir()
     set_backup_mirror(file, tmp_path / "stick")
     backup = make_backup(file, now=NOW, member_count=0)
@@ -110,7 +112,8 @@ def test_no_copy_holds_a_readable_name_after_reencryption(file: Path, tmp_path: 
     assert sorted(list_outdated_copies(file)) == sorted(_find_readable(tmp_path, SECRET))
 
     assert len(reencrypt_copies(file)) == 5
-    assert (_find_readable(tmp_path, SECRET), list_outdated_copies(file)) == ([], [])
+    assert _find_readable(tmp_path, SECRET) == []
+    assert list_outdated_copies(file) == []
     assert find_intact_backup(file).path == backup.path
     assert read_file_key(backup.path) == key
     assert list(tmp_path.rglob("*partial*")) == []
@@ -128,7 +131,9 @@ def test_the_encrypt_command_leaves_no_plain_draft_or_conflicted_copy(run: Any, 
     assert read_drafts(drafts_file(str(file))) == drafts
 
 
-@pytest.mark.parametrize(("free", "expected"), [(0, "is full"), (1 << 30, "not responding")])
+@pytest.mark.parametrize(
+    ("free", "expected"), [(0, "is full"), (1 << 30, "not responding")], ids=["no free space", "a gigabyte free"]
+)
 def test_sqlciphers_vague_disk_error_is_explained_by_the_free_space(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, free: int, expected: str
 ) -> None:
@@ -147,6 +152,8 @@ def test_commands_encrypt_use_change_and_remove_the_key(
         monkeypatch.setenv(KEY_VARIABLE, text)
 
     make_backup(demo, now=NOW, member_count=184)
+
+    # The first command encrypts the file and the second changes its key. Each prints the key last.
     for _round in range(2):
         result = run("--db", demo, "encrypt")
         assert result.code == 0, result.err
@@ -154,22 +161,22 @@ def test_commands_encrypt_use_change_and_remove_the_key(
         assert list_outdated_copies(demo) == []
         assert find_intact_backup(demo) is not None
 
+    # Other commands work with the key, and leave nothing readable.
     copy = tmp_path / "copy.secretariat"
     for command in (("--db", demo, "backup", copy), ("restore", copy, demo), ("repair", demo), ("--db", demo, "check")):
         assert run(*command).code == 0, command
     assert _find_readable(tmp_path, "Arvenne") == _find_readable(tmp_path, "FR76") == []
 
+    # Decrypting also decrypts the backups. The history shows all three changes.
     assert run("--db", demo, "decrypt").code == 0
     forget_keys_but("")
     history = run("--db", demo, "history").out
-    assert all(
-        text in history
-        for text in ("Fichier protégé", "Clé de secours du fichier changée", "Protection par mot de passe")
-    )
+    for text in ("Fichier protégé", "Clé de secours du fichier changée", "Protection par mot de passe"):
+        assert text in history
     assert {read_file_key(backup.path) for backup in list_backups(demo)} == {None}
 
 
-@pytest.mark.parametrize("given", ["", EncryptionKey(bytes(16)).text])
+@pytest.mark.parametrize("given", ["", EncryptionKey(bytes(16)).text], ids=["missing", "wrong"])
 def test_commands_report_a_missing_or_wrong_key_and_change_nothing(
     run: Any, file: Path, monkeypatch: pytest.MonkeyPatch, given: str
 ) -> None:
@@ -187,9 +194,12 @@ def test_commands_report_a_missing_or_wrong_key_and_change_nothing(
         ("restore", file, plain),
     ):
         result = run(*command)
-        assert (result.code, result.out, KEY_VARIABLE in result.err) == (1, "", True), command
+        assert result.code == 1, command
+        assert result.out == "", command
+        assert KEY_VARIABLE in result.err, command
 
-    assert (file.read_bytes() == before, list(file.parent.glob("amis*"))) == (True, [file])
+    assert file.read_bytes() == before
+    assert list(file.parent.glob("amis*")) == [file]
 
 
 def test_backup_under_a_forgotten_key_is_skipped_and_not_marked_damaged(file: Path, tmp_path: Path) -> None:
@@ -200,7 +210,9 @@ def test_backup_under_a_forgotten_key_is_skipped_and_not_marked_damaged(file: Pa
     register_key(key)
 
     set_backup_mirror(file, tmp_path)
-    assert (find_intact_backup(file), sync_backup_mirror(file), list_outdated_copies(file)) == (None, None, [])
+    assert find_intact_backup(file) is None
+    assert sync_backup_mirror(file) is None
+    assert list_outdated_copies(file) == []
     assert [backup.is_damaged for backup in list_backups(file)] == [False]
 
 
@@ -232,13 +244,19 @@ def test_a_flipped_bit_is_found_is_never_copied_and_is_repaired(
 ) -> None:
     key = encrypt_file(file)
     _add_category(file, LONG_NAME)
-    with raw_connection(file, mode="rw") as connection:
+    with raw_connection(file, mode="rw") as connection:  # leave some free pages in the file
         connection.executescript("CREATE TABLE freed AS SELECT zeroblob(50000); DROP TABLE freed")
     make_backup(file, now=NOW, member_count=0)
 
     pages = read_clear_pages(file)
-    offsets = {"prefix": 2, "identifier": 12, "first page": 60, "free page": pages.rindex(bytes(PAGE_SIZE)) + 2_000}
-    _flip_bit(file, offsets.get(place) or pages.rindex(b"THE END"))
+    offsets = {
+        "prefix": 2,
+        "identifier": 12,
+        "first page": 60,
+        "free page": pages.rindex(bytes(PAGE_SIZE)) + 2_000,
+        "end of a long value": pages.rindex(b"THE END"),
+    }
+    _flip_bit(file, offsets[place])
 
     with pytest.raises(DamagedFileError):
         Store.open(file)
@@ -246,7 +264,8 @@ def test_a_flipped_bit_is_found_is_never_copied_and_is_repaired(
         copy_database(file, file.with_stem("copy"))
 
     assert repair_file(file, now=NOW).missing == 0
-    assert (_read_names(file), read_file_key(file)) == ({SECRET, LONG_NAME}, key)
+    assert _read_names(file) == {SECRET, LONG_NAME}
+    assert read_file_key(file) == key
     assert capfd.readouterr().err == ""
 
 
@@ -274,11 +293,14 @@ def test_an_open_encrypted_file_keeps_its_locks_and_is_neither_read_nor_overwrit
     key = encrypt_file(file)
     store = Store.open(file)
     assert store.key == read_file_key(file) == key
+
+    # The open file is refused as an input and as an output.
     with pytest.raises(UserError):
         read_user_file(file, 100)
     with pytest.raises(UserError), write_atomically(file):
         pass
 
+    # After these other uses of the file, another process must still find it locked.
     make_backup(file, now=NOW, member_count=0)
     copy_database_under_key(file, file.with_stem("plain"), key=None)
     assert wipe_file(file)
@@ -296,16 +318,23 @@ def test_an_encrypted_draft_is_not_taken_for_a_database(tmp_path: Path) -> None:
     assert not is_database(tmp_path / "draft")
 
 
-def test_a_file_that_is_open_or_damaged_is_not_encrypted(file: Path) -> None:
+def test_an_open_file_is_not_encrypted(file: Path) -> None:
     store = Store.open(file)
     with pytest.raises(InfrastructureError):
         encrypt_file(file)
     store.close()
 
+    assert read_file_key(file) is None
+    assert list(file.parent.glob("*partial*")) == []
+
+
+def test_a_damaged_file_is_not_encrypted(file: Path) -> None:
     _flip_bit(file, file.read_bytes().index(SECRET.encode()))
     with pytest.raises(DamagedSourceError):
         encrypt_file(file)
-    assert (read_file_key(file), list(file.parent.glob("*partial*"))) == (None, [])
+
+    assert read_file_key(file) is None
+    assert list(file.parent.glob("*partial*")) == []
 
 
 def _encrypt_and_die(file: Path, key: EncryptionKey, fatal_step: int) -> None:
@@ -336,7 +365,7 @@ def test_a_kill_at_any_step_of_encryption_leaves_one_usable_file(file: Path, tmp
         if process.exitcode == 0:
             break
 
-        assert process.exitcode != 1
+        assert process.exitcode != 1  # killed, not stopped by an exception
         outcomes.add(read_file_key(victim))
         assert _find_readable(folder, SECRET) == ([] if read_file_key(victim) else [victim]), step
         assert _read_names(victim) == {SECRET}, step
