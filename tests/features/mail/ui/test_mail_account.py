@@ -76,6 +76,13 @@ def open_account_dialog(window: MainWindow, user: SimulatedUser) -> MailAccountD
     )
 
 
+def type_address(dialog: MailAccountDialog, user: SimulatedUser, address: str) -> None:
+    dialog.form.focus("address")
+    user.press("Ctrl+A")
+    user.type(address)
+    user.press("Tab")
+
+
 def fill_in(dialog: MailAccountDialog, user: SimulatedUser, password: str = PASSWORD) -> None:
     """Enter the address and password with the keyboard."""
     dialog.form.focus("address")
@@ -154,21 +161,11 @@ def test_an_unknown_provider_reveals_the_server_settings(
 ) -> None:
     monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: None)
     dialog = open_account_dialog(demo_window, user)
-    dialog.form.focus("address")
-    user.press("Ctrl+A")
-    user.type(USER)
-    user.press("Tab")
+    type_address(dialog, user, USER)
     assert dialog.form.fields["server"].isVisible()
     assert "serveur sortant" in dialog.form.fields["server"].message
     assert "Le serveur d’asso.example n’a pas été trouvé" in checks_text(dialog)
     dialog.reject()
-
-
-def type_address(dialog: MailAccountDialog, user: SimulatedUser, address: str) -> None:
-    dialog.form.focus("address")
-    user.press("Ctrl+A")
-    user.type(address)
-    user.press("Tab")
 
 
 def find_button(dialog: MailAccountDialog, text: str) -> QPushButton:
@@ -202,22 +199,26 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
 
+        # Signing in needs a client id.
         user.click(dialog.test)
         assert dialog.form.invalid_keys() == ("client_id",)
         user.type(CLIENT_ID)
         assert dialog.test.text() == "Se connecter avec Microsoft"
 
+        # The user starts signing in, then cancels.
         start_signing_in(dialog)
         qtbot.waitUntil(lambda: "copiez le lien" in checks_text(dialog))
         find_button(dialog, "Annuler la connexion").click()
         user.wait()
         assert "dans Outlook" in checks_text(dialog)
 
+        # The second attempt succeeds and sends the test e-mail.
         microsoft.browse(start_signing_in(dialog))
         user.wait()
         user.click(dialog.use_button)
         assert microsoft.readers == [USER]
 
+        # Once access is revoked, e-mails wait and a notice asks to sign in again.
         microsoft.revoke()
         app = get_app(demo_window)
         notice = demo_window.overlay.notice
@@ -225,6 +226,7 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         until(demo_window, lambda: "Reconnectez-vous" in notice.text.text(), qtbot)
         assert set(states(app.outbox.messages(mailing)).values()) == {"waiting"}
 
+        # Signing in from that notice sends them.
         user.click(notice.action)
         dialog = MailPageDriver(demo_window, user).dialog(MailAccountDialog)
         microsoft.browse(start_signing_in(dialog))
@@ -234,7 +236,7 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(
+def test_the_steps_follow_the_provider_with_a_relay_for_hotmail_and_an_app_password_for_gmail(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     dialog = open_account_dialog(demo_window, user)
@@ -248,6 +250,7 @@ def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
 
+    # A Gmail address typed next is asked for its application password, of 16 letters.
     type_address(dialog, user, "chorale@gmail.com")
     assert list_visible_fields(dialog)[:3] == ["address", "method", "password"]
     assert "16" in checks_text(dialog)
@@ -269,6 +272,7 @@ def test_being_offline_blames_no_setting_and_keeps_the_steps(
     assert "Vérifiez votre connexion Internet" in checks_text(dialog)
     assert dialog.form.invalid_keys() == ()
 
+    # The steps for the relay stay beside the error.
     dialog.choose_method("brevo")
     user.type("login")
     user.click(dialog.test)
@@ -276,6 +280,7 @@ def test_being_offline_blames_no_setting_and_keeps_the_steps(
     assert "clé SMTP" in checks_text(dialog)
     assert_no_cut_text(dialog)
 
+    # The server can still be typed by hand; Microsoft's switches to its sign-in.
     dialog.choose_method("password")
     dialog.expand_server_settings()
     user.type("smtp.office365.com")
@@ -308,6 +313,7 @@ def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
         line.message.next_at for line in page.panel.waiting_emails.findChildren(FailedDeliveryRow) if line.isVisible()
     ] == [None] * count
 
+    # The provider lifts its limit.
     server.behaviour.rcpt_replies.clear()
     user.click(page.card.retry_button)
     user.wait(300)
@@ -333,7 +339,7 @@ def test_queued_emails_are_sent_once_an_account_is_set_up(
     user.wait()
 
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
-    assert len(server.readers) == 3
+    assert len(server.readers) == 3  # the test e-mail and the two that were queued
     assert page.card.isHidden()
 
 
@@ -402,6 +408,7 @@ def test_bounces_are_read_shortly_after_sending_when_the_option_is_ticked(
         user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
+        # A bounce report arrives. The check is scheduled; the test runs it instead of waiting.
         box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
         notice.dismiss()
         watcher = demo_window.context.shared(BackgroundMailSender).bounce_watcher
@@ -412,6 +419,7 @@ def test_bounces_are_read_shortly_after_sending_when_the_option_is_ticked(
         assert set(states(app.outbox.messages(mailing)).values()) == {"refused"}
         assert "n’a pas été distribué" in notice.text.text()
 
+        # If the mailbox can no longer be read, the account's tooltip says so.
         box.on_password = "NO IMAP is off"
         watcher.poll()
         user.wait()
@@ -496,7 +504,7 @@ def test_a_refused_sender_is_announced_on_any_page(demo_window: MainWindow, serv
 def test_the_dialog_uses_the_height_of_a_small_screen(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.resize(1366, 728)
     dialog = open_account_dialog(demo_window, user)
-    assert dialog.height() == 680
+    assert dialog.height() == 680  # nearly all of the window's 728 pixels
     dialog.reject()
 
 

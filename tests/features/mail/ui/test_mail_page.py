@@ -65,7 +65,7 @@ def driver(demo_window: MainWindow, user: SimulatedUser) -> MailPageDriver:
 def test_the_list_shows_the_outcome_of_each_mailing_and_counts_those_to_check_or_post(driver: MailPageDriver) -> None:
     app = driver.app
     calls = write_to(app, EMAIL, EMAIL, PAPER)
-    names = [row.name for row in app.outbox.messages(calls)]
+    messages = app.outbox.messages(calls)
     first, second = [name for _id, name, _email in members(app, 2)]
     record_reply(app, calls, first, "250 taken")
     record_reply(app, calls, second, "550 5.1.1 User unknown")
@@ -76,7 +76,7 @@ def test_the_list_shows_the_outcome_of_each_mailing_and_counts_those_to_check_or
     shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
     assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 à vérifier"]}
     assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["À vérifier 1", "À poster 2"]
-    assert len(names) == 3
+    assert len(messages) == 3
 
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
@@ -136,6 +136,7 @@ def test_a_refused_address_is_corrected_in_the_panel_and_only_its_email_is_resen
     assert page.chips.current() == "redo"
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
 
+    # An invalid address is refused in its field.
     driver.user.click(line.fix_button)
     assert line.form is not None
     assert line.form.value("email") == email
@@ -143,6 +144,7 @@ def test_a_refused_address_is_corrected_in_the_panel_and_only_its_email_is_resen
     driver.user.press("Return")
     assert line.form.fields["email"].state == "error"
 
+    # A mistyped address is saved, then corrected again.
     driver.user.press("Ctrl+A")
     driver.user.type("contact@mal-tape.example")
     driver.user.press("Return")
@@ -156,17 +158,20 @@ def test_a_refused_address_is_corrected_in_the_panel_and_only_its_email_is_resen
     driver.user.press("Return")
 
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
-    assert (line.resend_button.isVisible(), line.reply.isVisible()) == (True, False)
+    assert line.resend_button.isVisible()
+    assert not line.reply.isVisible()
     assert page.panel.failed_deliveries.resend_button.text() == "Renvoyer à 1\xa0personne"
     driver.user.click(page.panel.failed_deliveries.resend_button)
     assert driver.window.overlay.notice.text.text().startswith("1 e-mail sera envoyé dans ")
 
-    app.outbox.pause(calls)  # something else is done meanwhile
+    # The notice takes back the resending alone, although something else was done meanwhile.
+    app.outbox.pause(calls)
     driver.user.wait()
     driver.user.click(driver.window.overlay.notice.action)
     assert states(app.outbox.messages(calls)) == {first: "accepted", second: "refused"}
     assert app.outbox.mailing(calls).is_paused
 
+    # Resent for good, the e-mail goes to the new address with its original file.
     driver.user.click(page.panel.failed_deliveries.resend_button)
     assert states(app.outbox.messages(calls)) == {first: "accepted", second: "waiting"}
     (resent,) = [row for row in app.outbox.messages(calls) if row.party_id == party_id]
@@ -187,7 +192,8 @@ def test_escape_abandons_the_correction_of_an_address(driver: MailPageDriver) ->
 
     assert line.form is None
     assert page.split.is_panel_shown
-    assert members(driver.app, 1)[0][2] == email
+    ((_id, _name, current_email),) = members(driver.app, 1)
+    assert current_email == email
 
 
 def test_an_uncertain_email_can_be_marked_as_received(driver: MailPageDriver) -> None:
@@ -213,7 +219,7 @@ def test_letters_are_marked_as_posted_selectively_or_all_at_once(driver: MailPag
     assert isinstance(dialog, MarkSentDialog)
     assert dialog.record.text() == "Marquer 3 messages comme envoyés"
 
-    driver.user.press("Space")
+    driver.user.press("Space")  # unticks one letter
     driver.user.click(dialog.record)
     rows = driver.app.outbox.messages(letters)
     assert sorted(str(row.state) for row in rows) == ["posted", "posted", "printed"]
@@ -241,12 +247,14 @@ def test_letters_marked_as_posted_on_a_later_day_ask_for_the_day(driver: MailPag
 
 
 @pytest.mark.parametrize("uses_dialog", [False, True])
-@pytest.mark.parametrize(("name", "expected"), [("sent", {"accepted", "printed"}), ("posted", {"drafted", "posted"})])
+@pytest.mark.parametrize(
+    ("button_name", "expected"), [("sent", {"accepted", "printed"}), ("posted", {"drafted", "posted"})]
+)
 def test_drafts_and_letters_of_one_mailing_are_marked_separately(
-    driver: MailPageDriver, name: str, expected: set[str], uses_dialog: bool
+    driver: MailPageDriver, button_name: str, expected: set[str], uses_dialog: bool
 ) -> None:
-    mailing = write_to(driver.app, EMAIL, PAPER, sender="")
-    button = getattr(driver.open().card, name)
+    mailing = write_to(driver.app, EMAIL, PAPER, sender="")  # without a sender, the e-mail is a draft
+    button = getattr(driver.open().card, button_name)
     if uses_dialog:
         driver.user.click(button.more)
         driver.choose("Indiquer quels messages sont envoyés, et quand…")
@@ -492,7 +500,8 @@ def test_resending_an_accepted_email_queues_one_copy_and_keeps_the_original(driv
     driver.user.double_click(dialog.resend_button)
 
     copy, original = driver.app.outbox.party_messages(first.party_id)[:2]
-    assert (original, copy.title) == (first, "Copie : Appel de cotisations 2027")
+    assert original == first
+    assert copy.title == "Copie : Appel de cotisations 2027"
     assert driver.app.outbox.message_content(copy.id) == driver.app.outbox.message_content(first.id)
 
 
@@ -508,7 +517,8 @@ def test_mail_queued_on_another_computer_is_taken_over_once_the_risk_is_accepted
         card.release_button.click()
         driver.user.wait()
         assert "deux fois" in ask.call_args.args[2]
-        assert (driver.app.outbox.mailing(calls).hold, card.release_button.isHidden()) == (hold, accepts)
+        assert driver.app.outbox.mailing(calls).hold == hold
+        assert card.release_button.isHidden() == accepts
 
 
 def test_all_uncertain_emails_are_resent_with_one_choice(driver: MailPageDriver) -> None:
@@ -553,10 +563,13 @@ def test_a_deferred_email_is_listed_as_waiting_and_its_retries_can_be_stopped(dr
 
     driver.user.double_click(line.fix_button)
     (message,) = driver.app.outbox.messages(calls)
-    assert (message.state, driver.app.outbox.find_next_due_time([SENDER])) == (MessageState.REFUSED, None)
+    assert message.state == MessageState.REFUSED
+    assert driver.app.outbox.find_next_due_time([SENDER]) is None
     (line,) = [widget for widget in page.panel.failed_deliveries.findChildren(FailedDeliveryRow) if widget.isVisible()]
-    assert (line.fix_button.isVisible(), line.fix_button.text()) == (True, "Corriger")
+    assert line.fix_button.isVisible()
+    assert line.fix_button.text() == "Corriger"
 
+    # The retries cannot be stopped a second time.
     with pytest.raises(UserError):
         driver.app.outbox.stop_retrying(message.id)
 
@@ -576,7 +589,8 @@ def test_a_refusal_is_quoted_and_can_be_forgotten_or_resent(driver: MailPageDriv
     assert sorted(states(driver.app.outbox.messages(calls)).values()) == ["refused", "waiting"]
 
     driver.user.click(section.forget_button)
-    assert (driver.app.outbox.bounced_addresses(), section.forget_button.isVisible()) == ({}, False)
+    assert driver.app.outbox.bounced_addresses() == {}
+    assert not section.forget_button.isVisible()
 
 
 def test_the_panel_warns_when_an_address_changed_after_printing(driver: MailPageDriver, tmp_path: Path) -> None:
@@ -624,11 +638,13 @@ def test_a_withdrawn_letter_is_marked_as_such_in_the_export(driver: MailPageDriv
     withdrawn, posted = app.outbox.messages(mailing)
     page = driver.open(MailingRoute(mailing))
 
+    # The first letter is withdrawn from its dialog, which cannot be done twice.
     driver.window.context.ask = lambda *_args, **_more: True
     driver.user.click(open_sent_message(page, driver.window.context, withdrawn).withdraw_button)
     with pytest.raises(UserError, match="plus à poster"):
         app.outbox.withdraw_letters([withdrawn.id])
 
+    # The other is posted, and the list of recipients is exported.
     app.outbox.mark_sent(mailing)
     dialog = open_mailing_recipients(page, driver.window.context, app.outbox.mailing(mailing))
     driver.user.wait()
@@ -638,15 +654,13 @@ def test_a_withdrawn_letter_is_marked_as_such_in_the_export(driver: MailPageDriv
     table = read_table(tmp_path / "a.csv")
     assert list(table.headers) == ["Destinataire", "Envoi par", "Adresse", "État", "Date", "Détail"]
     statuses = {row.cells[0]: row.cells[-1] for row in table.rows}
-    assert (statuses[withdrawn.name], statuses[posted.name][:13]) == (
-        "Lettre non postée : retirée de l’envoi",
-        "Lettre postée",
-    )
+    assert statuses[withdrawn.name] == "Lettre non postée : retirée de l’envoi"
+    assert statuses[posted.name].startswith("Lettre postée")
 
 
 def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(driver: MailPageDriver) -> None:
     first = write_to(driver.app, EMAIL)
-    _second = write_to(driver.app, EMAIL, title="Vœux")
+    write_to(driver.app, EMAIL, title="Vœux")  # must never be paused
     page = driver.open()
     for text, paused in (("Suspendre", [first]), ("Reprendre", [])):
         menu = PlainMenu(page)

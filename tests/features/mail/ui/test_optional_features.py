@@ -51,7 +51,8 @@ def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(demo_
 
     page = demo_window.current_page()
     assert isinstance(page, MailPage)
-    assert (page.panel.title.text(), page.panel.family.text) == ("Des nouvelles", "Courrier")
+    assert page.panel.title.text() == "Des nouvelles"
+    assert page.panel.family.text == "Courrier"
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])

@@ -1,4 +1,4 @@
-"""The composer asks once for the association's address, e-mail and signer."""
+"""Test that the composer asks once for the association's address, e-mail and signatory."""
 
 from pathlib import Path
 

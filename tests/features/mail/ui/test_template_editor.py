@@ -128,6 +128,7 @@ def test_a_paragraph_is_split_by_return_joined_by_backspace_and_restored_by_undo
     user.press("Backspace")
     assert letter_editor.template() == original
 
+    # One undo for the join, one for the split.
     user.press("Ctrl+Z")
     user.press("Ctrl+Z")
     assert letter_editor.template() == original
@@ -166,16 +167,19 @@ def test_typed_text_is_undone_step_by_step_and_redone(letter_editor: LetterTempl
     assert letter_editor.template() != TEXTS["convocation"]
 
 
-def test_bold_is_written_to_the_template_and_copied_merge_fields_are_pasted_as_fields(
+def test_a_selection_made_bold_is_marked_in_the_template(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     text = _place_cursor(letter_editor, "Vous êtes")
     cursor = text.textCursor()
-    cursor.movePosition(QTextCursor.MoveOperation.NextCharacter, QTextCursor.MoveMode.KeepAnchor, 4)
+    cursor.movePosition(QTextCursor.MoveOperation.NextCharacter, QTextCursor.MoveMode.KeepAnchor, len("Vous"))
     text.setTextCursor(cursor)
     user.press("Ctrl+B")
     assert "**Vous** êtes convoqué{{ e }}" in letter_editor.template()
 
+
+def test_copied_merge_fields_are_pasted_as_fields(letter_editor: LetterTemplateEditor) -> None:
+    text = _place_cursor(letter_editor, "Vous êtes")
     text.selectAll()
     data = text.createMimeDataFromSelection()
     text = _place_cursor(letter_editor, "Nous vous prions")
@@ -198,7 +202,7 @@ def test_the_hidden_case_of_a_conditional_passage_is_edited_in_a_popup(
         "Aucun lieu n’est indiqué",
     ]
 
-    other = popup.fields[1][2]
+    _path, _text, other = popup.fields[1]
     user.click(other)
     user.press("End")
     user.type(" seulement")
@@ -248,12 +252,12 @@ def test_the_cursor_stays_visible_after_return_undo_and_redo(
     user.press("End")
     assert _is_cursor_visible(letter_editor, text)
 
-    for keys in (("Return",), ("Return",), ("Ctrl+Z",), ("Ctrl+Z",), ("Ctrl+Shift+Z",)):
-        user.press(*keys)
+    for key in ("Return", "Return", "Ctrl+Z", "Ctrl+Z", "Ctrl+Shift+Z"):
+        user.press(key)
         text = letter_editor._paragraph_rows[letter_editor._current_index].text
         assert text is not None
         assert text.hasFocus()
-        assert _is_cursor_visible(letter_editor, text), keys
+        assert _is_cursor_visible(letter_editor, text), key
         assert letter_editor.verticalScrollBar().value() > 0
 
     user.type("Un verre de l’amitié suivra la réunion, et chacun y est le bienvenu avec les siens. ")
@@ -280,11 +284,11 @@ def test_a_click_after_a_conditional_passage_places_the_cursor_and_a_click_on_it
 
     text.moveCursor(QTextCursor.MoveOperation.End)
     end = text.cursorRect().center()
-    user.click(text.viewport(), end + QPoint(30, 0))
+    user.click(text.viewport(), end + QPoint(30, 0))  # in the blank after the passage, which ends the paragraph
     assert letter_editor.window().findChild(ConditionalCasesPopup) is None
     assert text.textCursor().atEnd()
 
-    user.click(text.viewport(), end - QPoint(12, 0))
+    user.click(text.viewport(), end - QPoint(12, 0))  # on the passage's last letters
     popup = letter_editor.window().findChild(ConditionalCasesPopup)
     assert popup is not None
     layout = popup.layout()
@@ -308,7 +312,7 @@ def test_typing_in_the_hint_replaces_all_of_it(letter_editor: LetterTemplateEdit
     user.wait()
     text = _place_cursor(letter_editor, LETTER.hint)
 
-    user.click(text.viewport(), text.cursorRect().center() + QPoint(40, 0))
+    user.click(text.viewport(), text.cursorRect().center() + QPoint(40, 0))  # a few letters into the hint
     user.type("Nos bureaux déménagent.")
     assert letter_editor.template() == TEXTS["letter"].replace(f"{LETTER.hint}.", "Nos bureaux déménagent.")
     assert {char_format.foreground().color().name() for _character, char_format in text._iter_chars()} == {
@@ -393,6 +397,7 @@ def test_a_merge_field_opens_a_popup_with_its_value_without_taking_the_focus(
     user.click(popup.open)
     assert requested_fields == ["day"]
 
+    # The popup also opens from the keyboard, on the first field (U+FFFC in the document), and Escape closes it.
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)
     text.setTextCursor(text.document().find("\ufffc"))

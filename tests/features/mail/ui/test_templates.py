@@ -34,7 +34,9 @@ def open_template_list(window: MainWindow, user: SimulatedUser, name: str) -> Te
 def get_composer(window: MainWindow) -> MailComposerPage:
     composer = window.current_page()
     assert isinstance(composer, MailComposerPage)
-    assert (composer.editing.is_open, composer.message.isVisible(), composer.foot.isVisible()) == (True, True, False)
+    assert composer.editing.is_open
+    assert composer.message.isVisible()
+    assert not composer.foot.isVisible()
     return composer
 
 
@@ -51,6 +53,7 @@ def test_a_template_is_edited_beside_its_page_preview_and_nothing_is_sent(
     app = get_app(demo_window)
     before = app.outbox.mailings()
 
+    # The first edit is left with Escape and only kept as a draft; the second is saved.
     for last_key in ("Esc", "Ctrl+Return"):
         open_editor(demo_window, user, name)
         assert not app.association.customised_template_names()
@@ -95,7 +98,8 @@ def test_a_template_sent_by_email_shows_its_email_wording_in_the_editor_and_the_
     assert composer.message.mail.isVisible()
     typed = " ".join(widget.toPlainText() for widget in editor.body_editor.editors())
     shown = composer.message.mail.text.toPlainText()
-    assert ["répond" in content for content in (typed, shown)] == [True, True]
+    assert "répond" in typed
+    assert "répond" in shown
 
 
 def test_resetting_a_template_restores_the_default_text(demo_window: MainWindow, user: SimulatedUser) -> None:
@@ -105,7 +109,8 @@ def test_resetting_a_template_restores_the_default_text(demo_window: MainWindow,
     editor = open_editor(demo_window, user, "convocation")
     user.click(editor.original)
     user.click(editor.accept_button)
-    assert (association.template("convocation"), association.customised_template_names()) == (default_text, frozenset())
+    assert association.template("convocation") == default_text
+    assert association.customised_template_names() == frozenset()
 
 
 def test_a_new_template_starts_as_a_copy_is_named_after_its_subject_and_can_be_deleted(
@@ -126,6 +131,7 @@ def test_a_new_template_starts_as_a_copy_is_named_after_its_subject_and_can_be_d
     assert template_list.table.current_row().name == "letter:Retour"
     assert app.association.template("letter:Retour") == app.association.template("welcome")
 
+    # Pressing Delete twice removes only the selected template, which can be undone.
     app.association.set_template(SetTemplate(name="letter:Suite", subject="Suite", body="Bonjour"))
     open_template_list(demo_window, user, "letter:Retour")
     user.press("Del", "Del")
@@ -177,7 +183,8 @@ def test_an_empty_template_is_not_saved(demo_window: MainWindow, user: Simulated
     association.set_template(SetTemplate(name="letter:Mien", subject="Mien", body="Bonjour"))
     editor = open_editor(demo_window, user, "letter:Mien")
     user.press("Ctrl+A", "Backspace", "Ctrl+Return")
-    assert (editor.fault.isVisible(), association.template("letter:Mien")) == (True, "Bonjour")
+    assert editor.fault.isVisible()
+    assert association.template("letter:Mien") == "Bonjour"
 
 
 def test_tab_goes_from_the_subject_to_the_text_and_a_cancelled_edit_can_be_resumed(
@@ -190,6 +197,7 @@ def test_tab_goes_from_the_subject_to_the_text_and_a_cancelled_edit_can_be_resum
     user.type("Bonne annee")
     assert "Bonne annee" in editor.texts()[1]
 
+    # The cancelled edit is offered again by a notice.
     user.click(editor.cancel)
     assert isinstance(demo_window.current_page(), TemplateList)
 
@@ -209,6 +217,7 @@ def test_typing_in_a_passage_for_one_channel_gives_a_warning_that_opens_the_othe
     user.type("Oh ! ")
     assert not editor.channel_warning.isVisible()
 
+    # This word is in a passage that only one channel gets.
     text.setTextCursor(text.document().find("simplement"))
     user.type("vite")
 
@@ -222,21 +231,22 @@ def test_ctrl_home_and_end_move_through_the_letter_and_ctrl_i_opens_no_import(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     editors = open_editor(demo_window, user, "reminder").body_editor.editors()
-    user.press("Ctrl+I", "Ctrl+End")
+    user.press("Ctrl+I", "Ctrl+End")  # an import opened by Ctrl+I would take the focus
     assert editors[-1].hasFocus()
     user.press("Ctrl+Home")
     assert editors[0].hasFocus()
 
 
-def test_a_field_that_is_clicked_twice_is_inserted_once_and_bold_has_a_button(
-    demo_window: MainWindow, user: SimulatedUser
-) -> None:
+def test_a_field_that_is_clicked_twice_is_inserted_once(demo_window: MainWindow, user: SimulatedUser) -> None:
     editor = open_editor(demo_window, user, "welcome")
     before = editor.body_editor.template()
     fields = editor.fields
     user.double_click(fields.viewport(), fields.visualRect(fields.model().index(1, 0)).center())
     assert editor.body_editor.template().count("{{") == before.count("{{") + 1
 
+
+def test_text_typed_after_clicking_the_bold_button_is_bold(demo_window: MainWindow, user: SimulatedUser) -> None:
+    editor = open_editor(demo_window, user, "welcome")
     user.click(editor.bold)
     user.type("Oh")
     assert "**Oh**" in editor.body_editor.template()
