@@ -64,6 +64,7 @@ ALLOWED = {
         "members/queries/member_detail.py",
         "members/service/bulk_changes.py",
         "members/service/members.py",
+        "members_tab/queries/change_formatter.py",
         "members_tab/queries/member_change_history.py",
         "merge/field_comparison_queries.py",
     ),

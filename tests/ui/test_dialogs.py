@@ -64,7 +64,8 @@ from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialo
 from secretariat.features.member_import.ui.shared.import_wizard import MemberImportWizard
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
-from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
+from secretariat.features.members_tab.ui.admission_dialog import AdmissionDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members_tab.ui.merge_dialogs import (

@@ -45,12 +45,9 @@ from secretariat.features.members.rules.members import PartyKind, get_category_t
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members.text import format_discount
 from secretariat.features.members_tab.export_cells import format_export_cell, get_export_cell, use_plain_spaces
+from secretariat.features.members_tab.queries.list_columns import load_guardians, load_household_names
 from secretariat.features.members_tab.queries.listed_season import load_listed_day
-from secretariat.features.members_tab.queries.member_list import (
-    load_guardians,
-    load_household_names,
-    load_member_rows,
-)
+from secretariat.features.members_tab.queries.member_list import load_member_rows
 from secretariat.features.members_tab.queries.membership_cells import load_membership_cells
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.vcard_export import iter_exported_vcards

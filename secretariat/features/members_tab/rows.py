@@ -261,6 +261,11 @@ class MemberTimelineEntry:
     task: TaskRow | None = None
     message: MessageRow | None = None
 
+    @property
+    def main_file(self) -> PartyFileRow | None:
+        """Return the file that the line stands for, if any. For an e-mail, it is the message."""
+        return self.files[0] if self.files else None
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PhoneSuggestion:

@@ -16,7 +16,7 @@ from secretariat.features.dues.debt_todos import iter_debt_todos
 from secretariat.features.dues.dues_figure import load_dues_figure
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange
-from secretariat.features.members_tab.cli import _echo_persons
+from secretariat.features.members_tab.cli.members import _echo_persons
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from secretariat.startup.ui.association_summary_loader import load_association_summary
 from tests.helpers.club import create_club

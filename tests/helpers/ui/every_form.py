@@ -86,7 +86,8 @@ from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialo
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.members.ui.shared.consent_dialog import open_consent_dialog
 from secretariat.features.members_tab.rows import MemberRow
-from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
+from secretariat.features.members_tab.ui.admission_dialog import AdmissionDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog
 from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
 from secretariat.features.members_tab.ui.editor_form import MemberForm

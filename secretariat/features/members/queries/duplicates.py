@@ -16,6 +16,8 @@ from secretariat.features.members.queries.members import select_current_membersh
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.members.rules.members import ENDED, PartyKind
 
+_MemberRow = Row[*tuple[Any, ...]]
+
 _MATCH_COLUMNS = (Party.siret, Party.ridet, Party.folded_name)
 _MAX_GROUP_SIZE = 5  # larger groups are branches of a network, or share a common name
 
@@ -57,7 +59,7 @@ def find_duplicate_members(session: Session) -> tuple[DuplicatePairRow, ...]:
     return tuple(duplicates.values())
 
 
-def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Row[Any]]]:
+def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[_MemberRow]]:
     """Load the members who share a SIRET, a RIDET or a name with others, by (column name, value)."""
     members = select_current_memberships(Party.id).join_from(Membership, Party).where(~Party.is_archived)
     stripped_names = _load_shared_stripped_names(session, members)
@@ -74,7 +76,7 @@ def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Row[A
     query = members.add_columns(Party.kind, Party.name, Party.postcode, Party.email, Party.born_on, Membership.state)
     query = query.add_columns(Membership.number, *_MATCH_COLUMNS).where(or_(*conditions))
 
-    groups: dict[tuple[str, str], list[Row[Any]]] = defaultdict(list)
+    groups: dict[tuple[str, str], list[_MemberRow]] = defaultdict(list)
     for row in session.execute(query.order_by(Party.sort_key, Party.id)):
         if row.siret:
             groups["siret", row.siret].append(row)
@@ -98,7 +100,7 @@ def _load_shared_stripped_names(session: Session, members: Select[Any]) -> dict[
     return {id_: name for id_, name in names.items() if name and 2 <= counts[name] <= _MAX_GROUP_SIZE}
 
 
-def _is_same_party(first: Row[Any], second: Row[Any]) -> bool:
+def _is_same_party(first: _MemberRow, second: _MemberRow) -> bool:
     """Return whether two namesakes match: organisations unless details differ, persons if a detail agrees."""
     if first.kind is PartyKind.PERSON:
         if _differ(first.born_on, second.born_on):

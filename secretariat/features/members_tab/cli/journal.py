@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from argparse import Namespace
-from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo_json_rows, echo_table
@@ -11,9 +10,6 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
-
-if TYPE_CHECKING:
-    pass
 
 
 def add_journal_command(commands: Subparsers) -> None:

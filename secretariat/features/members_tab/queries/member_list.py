@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date
 from functools import cache, lru_cache
-from typing import Any, NamedTuple
+from typing import Any
 
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
@@ -19,15 +19,9 @@ from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_periods import load_period
-from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import (
     College,
-    Contact,
-    ContactRole,
-    Guardianship,
-    Headcount,
-    HouseholdMember,
     Membership,
     Party,
 )
@@ -47,23 +41,21 @@ from secretariat.features.members.queries.search_details import (
     load_party_domains,
 )
 from secretariat.features.members.queries.season_members import load_members_on
-from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
-from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.rules.members import ENDED, PartyKind, Purpose, State
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, compute_member_status
-from secretariat.features.members_tab.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts, SharedDue
+from secretariat.features.members_tab.queries.list_columns import (
+    FETCH_SIZE,
+    ListedGuardian,
+    load_guardians,
+    load_household_names,
+    load_latest_headcounts,
+    load_representative_names,
+)
+from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow, SharedDue
 
-_FETCH_SIZE = 1_000
 _MAX_SHARED_VALUES = 8_000
-
-
-class ListedGuardian(NamedTuple):
-    """Hold what the member list shows of a child's legal guardian."""
-
-    party_id: int | None
-    name: str
-    email: str
 
 
 _NO_GUARDIAN = ListedGuardian(party_id=None, name="", email="")
@@ -141,7 +133,10 @@ def _select_listed_columns() -> Select[Any]:
 
 
 def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool, today: date) -> list[MemberRow]:
-    """Load each kind of data once for all members, then join it to each party in one pass."""
+    """Load each kind of data once for all members, then join it to each party in one pass.
+
+    The loop runs for every member of the list, so it reads plain locals and is kept in one piece.
+    """
     is_over = is_past and on == load_period(session, on).ends_on
     members = _load_listed_members(session, on, archived, is_past, is_over)
 
@@ -177,7 +172,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
 
     rows: list[MemberRow] = []
     # Fetching all rows at once would fragment memory.
-    records = session.execute(_select_listed_columns()).yield_per(_FETCH_SIZE)
+    records = session.execute(_select_listed_columns()).yield_per(FETCH_SIZE)
     for (
         id_,
         version,
@@ -226,7 +221,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
             contact_email = mailboxes.get_organisation_email(id_, email)
         family_contact = family_contacts.get(id_, NO_FAMILY_CONTACT)
         is_reached = contact_email or (postcode and city) or id_ in reached_ids
-        mails = email if contact_email == email else f"{email}\n{contact_email}"
+        emails = email if contact_email == email else f"{email}\n{contact_email}"
 
         representative, folded_representative = representative_names.pop(id_, no_representative)
         domains, folded_domains = tags.get(id_, no_tags)
@@ -241,7 +236,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n"
             f"{fold_town(city)}\n{postcode}\n{folded(departement)}\n"
             f"{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n{siret}\n{ridet}\n"
-            f"{mails.lower()}\n{format_searchable_phone(phone)}\n{format_searchable_phone(mobile)}\n{folded_domains}\n"
+            f"{emails.lower()}\n{format_searchable_phone(phone)}\n{format_searchable_phone(mobile)}\n{folded_domains}\n"
             f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
             f"{folded(guardian)}\n{folded(' '.join(activities.values()))}"
         )
@@ -333,91 +328,3 @@ def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, 
         for party_id in (holder_id, covered_id):
             dues[party_id].add(shared_due)
     return {party_id: tuple(party_dues) for party_id, party_dues in dues.items()}
-
-
-def load_household_names(session: Session) -> dict[int, str]:
-    """Return, by party id, the names of all persons of the household, joined by commas."""
-    query = select(HouseholdMember.household_id, Party.id, Party.name).join(Party, Party.id == HouseholdMember.party_id)
-    households: dict[int, dict[int, str]] = defaultdict(dict)
-    for household_id, party_id, name in session.execute(query.order_by(Party.sort_key)):
-        households[household_id][party_id] = name
-    return {party_id: ", ".join(names.values()) for names in households.values() for party_id in names}
-
-
-def load_guardians(session: Session, on: date) -> dict[int, ListedGuardian]:
-    """Return the guardian of each child who is under 18 on a date, by the child's party id."""
-    child = Party.__table__.alias("child")
-    query = (
-        select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name, Party.email)
-        .join(Party, Party.id == Guardianship.guardian_id)
-        .join(child, child.c.id == Guardianship.minor_id)
-    )
-    return {
-        minor_id: ListedGuardian(guardian_id, name, email)
-        for minor_id, born_on, guardian_id, name, email in session.execute(query)
-        if not is_adult(born_on, on)
-    }
-
-
-def load_latest_headcounts(session: Session, on: date) -> dict[int, int]:
-    """Return the latest headcount on or before a date, by party id."""
-    table = Headcount.__table__.c
-    query = (
-        select(table.party_id, table["count"]).where(table.counted_on <= on).order_by(table.party_id, table.counted_on)
-    )
-    return dict(session.execute(query).all())
-
-
-def load_representative_names(session: Session, on: date) -> dict[int, tuple[str, str]]:
-    """Return the (name, normalized name) of each organisation's representative on a date."""
-    contact = Contact.__table__.c
-    role = ContactRole.__table__.c
-    person = Party.__table__.c
-    query = (
-        select(contact.organisation_id, person.name, person.folded_name)
-        .join(ContactRole.__table__, role.contact_id == contact.id)
-        .join(Party.__table__, person.id == contact.person_id)
-        .where(
-            role.role == ContactRoleKind.REPRESENTATIVE,
-            role.since.is_(None) | (role.since <= on),
-            role.until.is_(None) | (role.until >= on),
-        )
-        .order_by(role.id)
-    )
-    return {id_: (name, folded) for id_, name, folded in session.execute(query).yield_per(_FETCH_SIZE)}
-
-
-def load_member_counts(session: Session, on: date) -> MembershipCounts:
-    """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
-    departements = dict(session.execute(select(Party.id, Party.departement)).all())
-    states = {
-        party_id: member.state
-        for party_id, member in load_members_on(session, on).items()
-        if not member.is_archived and (member.joined_on or date.min) <= on
-    }
-    active_ids = [party_id for party_id, state in states.items() if state is State.ACTIVE]
-
-    headcounts = load_latest_headcounts(session, on)
-    dues_statuses = load_dues_statuses(session, on)
-    status_counts = Counter(dues_statuses[party_id].standing for party_id in active_ids)
-    return MembershipCounts(
-        members=len(active_ids),
-        jobs_represented=sum(headcounts.get(party_id, 0) for party_id in active_ids),
-        counted=sum(party_id in headcounts for party_id in active_ids),
-        up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
-        late=status_counts[DuesStatus.LATE],
-        candidates=sum(state is State.CANDIDATE for state in states.values()),
-        departements=_count_by_departement(active_ids, departements, headcounts),
-    )
-
-
-def _count_by_departement(
-    party_ids: Iterable[int], departements: dict[int, str], headcounts: dict[int, int]
-) -> tuple[DepartementCount, ...]:
-    members: Counter[str] = Counter()
-    jobs: Counter[str] = Counter()
-    for party_id in party_ids:
-        if departement := departements[party_id]:
-            members[departement] += 1
-            jobs[departement] += headcounts.get(party_id, 0)
-    return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))

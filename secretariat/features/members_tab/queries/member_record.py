@@ -9,33 +9,25 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_time_zone
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
-from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.mail.queries.messages import load_party_messages
-from secretariat.features.meetings.models.meetings import Attendance, Meeting
-from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
 from secretariat.features.members.queries.family_directory import load_family_contact
 from secretariat.features.members.queries.member_detail import load_member_detail
-from secretariat.features.members.queries.merges import load_ids_with_absorbed
 from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.queries.required_papers import load_missing_papers
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import PartyKind
-from secretariat.features.members_tab.member_display_status import REGISTRATION_LABELS, compute_member_status
+from secretariat.features.members_tab.member_display_status import compute_member_status
 from secretariat.features.members_tab.queries.listed_season import load_listed_day
+from secretariat.features.members_tab.queries.member_attendance import load_party_attendance
 from secretariat.features.members_tab.queries.member_change_history import load_member_history
 from secretariat.features.members_tab.queries.member_timeline import load_member_journal
 from secretariat.features.members_tab.rows import (
-    AttendedRow,
     FullMemberRecord,
-    GatheringKind,
     MemberOverview,
     MemberTimelineEntry,
     PhoneSuggestion,
@@ -78,67 +70,6 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     )
 
 
-def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
-    """Load the events and meetings of a member or a person, newest first."""
-    rows = [*_load_event_attendance(session, party_id), *_load_meeting_attendance(session, party_id)]
-    return tuple(sorted(rows, key=lambda row: row.held_on, reverse=True))
-
-
-def _load_event_attendance(session: Session, party_id: int) -> list[AttendedRow]:
-    zone = ZoneInfo(load_time_zone(session))
-    registrations = (
-        select(
-            Event.id,
-            Event.title,
-            Event.starts_at,
-            Registration.name,
-            Registration.state,
-            Registration.registered_at,
-            Registration.arrived_at,
-        )
-        .join(Event, Event.id == Registration.event_id)
-        .where((Registration.organisation_id == party_id) | (Registration.person_id == party_id))
-        .where(~Registration.is_walk_in | (Registration.state != RegistrationState.CANCELLED))  # ticked by mistake
-        .order_by(Event.starts_at.desc(), Registration.id)
-    )
-
-    return [
-        AttendedRow(
-            occasion=GatheringKind.EVENT,
-            id=id_,
-            title=title,
-            held_on=starts_at.astimezone(zone).date(),
-            person=name,
-            presence=_(REGISTRATION_LABELS[state]),
-            registered_at=registered_at,
-            arrived_at=arrived_at,
-        )
-        for id_, title, starts_at, name, state, registered_at, arrived_at in session.execute(registrations)
-    ]
-
-
-def _load_meeting_attendance(session: Session, party_id: int) -> list[AttendedRow]:
-    attendances = (
-        select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.minutes_state, Attendance.name, Attendance.presence)
-        .join(Meeting, Meeting.id == Attendance.meeting_id)
-        .where(Attendance.party_id.in_(load_ids_with_absorbed(session, party_id)))
-        .order_by(Meeting.held_on.desc(), Attendance.id)
-    )
-
-    return [
-        AttendedRow(
-            occasion=GatheringKind.MEETING,
-            id=id_,
-            title=title,
-            held_on=held_on,
-            person=name,
-            presence=_(presence.label),
-            has_minutes=minutes is not MinutesState.NONE,
-        )
-        for id_, title, held_on, minutes, name, presence in session.execute(attendances)
-    ]
-
-
 def load_member_record(session: Session, party_id: int, on: date, year: int | None = None) -> FullMemberRecord:
     """Load a member's overview, open tasks and journal as of a date.
 
@@ -148,7 +79,7 @@ def load_member_record(session: Session, party_id: int, on: date, year: int | No
     association = session.scalars(select(Association)).one()
     zone = ZoneInfo(association.time_zone)
     journal = load_member_journal(session, overview, on, zone, association.currency)
-    added_today = [line for line in journal if line.files and line.files[0].added_at.astimezone(zone).date() == on]
+    added_today = [line for line in journal if _has_file_added_on(line, on, zone)]
     return FullMemberRecord(
         overview=overview,
         tasks=load_tasks(session, party_id),
@@ -156,6 +87,10 @@ def load_member_record(session: Session, party_id: int, on: date, year: int | No
         photo=load_photos(session, [party_id]).get(party_id),
         new_phone=_find_new_phone(added_today, overview.detail, association, on),
     )
+
+
+def _has_file_added_on(line: MemberTimelineEntry, day: date, zone: ZoneInfo) -> bool:
+    return line.main_file is not None and line.main_file.added_at.astimezone(zone).date() == day
 
 
 def _find_new_phone(

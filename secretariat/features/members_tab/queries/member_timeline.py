@@ -124,7 +124,8 @@ def _iter_note_lines(
             note=note,
             files=tuple(note_files),
         )
-        for file in note_files[1:]:
+        attachments = note_files[1:]
+        for file in attachments:
             yield _build_file_line(file, note.at, _("Attached to “{subject}”", subject=title), zone)
 
     # The files that remain belong to none of these notes.

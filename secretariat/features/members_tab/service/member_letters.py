@@ -57,8 +57,11 @@ from secretariat.pdf.letter_content import LetterPart, LetterTable
 DATA_PDF_KEY = "data"
 DATA_JSON_KEY = "portable"
 
+# Choices of signer other than an officer's name.
+_WRITER = ""
 _USUAL_SIGNERS = "*"
 _NO_SIGNER = "-"
+
 _ROLES = (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES)
 
 
@@ -83,7 +86,10 @@ def _load_extra_recipients(
         if member_id is None:
             if with_guests:
                 recipients[key] = build_guest_recipient(key, name, name)
-        elif contact_ids := find_contact_ids_by_name(session, on, {member_id: name}):
+            continue
+
+        contact_ids = find_contact_ids_by_name(session, on, {member_id: name})
+        if contact_ids:
             for reader in load_addressees(session, on, _ROLES, [member_id], contact_ids=contact_ids).values():
                 recipients[key] = replace(reader, party_id=key)
     return recipients
@@ -167,7 +173,7 @@ class MemberLetters(LetterCorrespondence):
 
         writer = self.stationery.actor
         choices = [
-            ("", _("Me ({name})", name=writer) if writer else _("Nobody")),
+            (_WRITER, _("Me ({name})", name=writer) if writer else _("Nobody")),
             *((officer.name, f"{officer.title} ({officer.name})") for officer in self.officers),
         ]
         usual_names = [officer.name for officer in self.officers if officer.is_default]
@@ -287,7 +293,8 @@ class MemberLettersService(LetterServiceBase):
 
             # A saved text that opens with « Bonjour Prénom » was written as a quick message.
             if kind == LETTER.name or (is_custom_template(kind) and "{{ greeting }}" in letters.body):
-                letters = replace(letters, officers=_load_officers(session, letters.stationery)).with_sole_signer("")
+                letters = replace(letters, officers=_load_officers(session, letters.stationery))
+                letters = letters.with_sole_signer(_WRITER)
             return letters.with_body(letters.body)
 
     def _prepare_data_answer(

@@ -13,10 +13,11 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_list import load_totals_calculator
 from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
-from secretariat.features.members_tab.queries import member_record as member_inspector_data
 from secretariat.features.members_tab.queries.listed_season import load_listed_day, load_season_labels
 from secretariat.features.members_tab.queries.member_change_history import describe_party_changes
-from secretariat.features.members_tab.queries.member_list import load_member_counts, load_member_rows
+from secretariat.features.members_tab.queries.member_counts import load_member_counts
+from secretariat.features.members_tab.queries.member_list import load_member_rows
+from secretariat.features.members_tab.queries.member_record import load_member_overview, load_member_record
 from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 
 if TYPE_CHECKING:
@@ -48,15 +49,13 @@ class MemberOverviewService(BaseService):
     def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
         """Return a member with its dues, attendance, mail and history. Raises ``NotFoundError`` if unknown."""
         with self._store.read() as unit:
-            return member_inspector_data.load_member_overview(unit.session, party_id, on or self._today(unit))
+            return load_member_overview(unit.session, party_id, on or self._today(unit))
 
     def load_record(self, party_id: int, year: int | None = None) -> FullMemberRecord:
         """Load a member's overview, open tasks and journal as of today, for the season that starts in ``year``.
 
         Raises ``NotFoundError`` for an unknown party.
         """
-        from secretariat.features.members_tab.queries.member_record import load_member_record
-
         with self._store.read() as unit:
             return load_member_record(unit.session, party_id, self._today(unit), year)
 

@@ -97,15 +97,15 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
     for member_family in families.values():
         by_home[member_family.home_key].append(member_family)
 
-    labels: dict[tuple[str, int | HomeKey], AddressLabel] = {}
+    labels: dict[int | HomeKey, AddressLabel] = {}  # by party id, or by home for a label that a family shares
     missing = []
     for done, party_id in enumerate(party_ids, start=1):
-        key: tuple[str, int | HomeKey] = ("party", party_id)
+        key: int | HomeKey = party_id
         lines = addressees[party_id].address_lines
         if party_id in families:
             family = join_family_mail(by_home[families[party_id].home_key])
             if not (lines and family.is_for_one_adult):
-                key = ("home", family.home_key)
+                key = family.home_key
                 lines = family.address_lines
         if lines:
             labels[key] = AddressLabel(lines=lines)

@@ -94,9 +94,13 @@ def format_status_cell(status: MemberStatus) -> str:
     return _(STATE_LABELS[State.ACTIVE]) if status is MemberStatus.NOT_CALLED else format_member_status(status)
 
 
+def _shows_coming_year(row: MemberRow) -> bool:
+    return bool(row.coming_year) and row.status in _COMING_DUES
+
+
 def get_dues_cell_style(row: MemberRow) -> DuesCellStyle:
     """Return the style of a member's cell in the dues column."""
-    if row.coming_year and row.status in _COMING_DUES:
+    if _shows_coming_year(row):
         return _COMING_DUES[row.status]
     if row.status in _DUES:
         return _DUES[row.status]
@@ -112,7 +116,7 @@ def format_dues_cell(row: MemberRow, currency: str) -> str:
 
     The column is titled with one year, so an amount that includes other years is marked as a total.
     """
-    if row.coming_year and row.status in _COMING_DUES:
+    if _shows_coming_year(row):
         return _(_COMING_DUES[row.status].template, year=row.coming_year)
     if row.status is MemberStatus.TO_RENEW:
         return _(_DUES[row.status].template, amount=locale_formatting.format_money(row.renewal, currency))

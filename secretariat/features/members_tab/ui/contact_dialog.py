@@ -66,7 +66,7 @@ def open_contact_dialog(
     organisation: str,
     contact: ContactRow | None,
     *,
-    then: Callable[[], Any] | None = None,
+    then: Callable[[], object] | None = None,
 ) -> FormDialog:
     """Open the dialog that edits ``contact``, or adds a contact to the organisation if it is None."""
     app = page.app
@@ -126,7 +126,7 @@ def open_contact_dialog(
 
 
 def _add_contact_buttons(
-    page: BaseMembersPage, dialog: FormDialog, contact: ContactRow, then: Callable[[], Any] | None
+    page: BaseMembersPage, dialog: FormDialog, contact: ContactRow, then: Callable[[], object] | None
 ) -> None:
     """Add the actions on an existing contact to the dialog's footer."""
     app = page.app
@@ -141,7 +141,8 @@ def _add_contact_buttons(
         )
 
     def change_employer() -> None:
-        _switch_to_employer_change(page, dialog, contact.id, {}, then)
+        dialog.reject()
+        _open_employer_change(page, contact.id, {}, then)
 
     def record_death() -> None:
         from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog
@@ -160,45 +161,37 @@ def _add_contact_buttons(
         dialog.footer.insertWidget(2, button(_("Death…"), "quiet", on=record_death))
 
 
-def _switch_to_employer_change(
-    page: BaseMembersPage,
-    dialog: FormDialog,
-    contact_id: int,
-    initial_values: dict[str, Any],
-    then: Callable[[], Any] | None,
+def _open_employer_change(
+    page: BaseMembersPage, contact_id: int, initial_values: dict[str, Any], then: Callable[[], object] | None
 ) -> None:
-    """Close the contact dialog and open the change-of-employer dialog, prefilled with ``initial_values``.
-
-    The draft of a new contact is discarded.
-    """
     from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
 
-    if initial_values:
-        dialog.accept()
-    else:
-        dialog.reject()
     open_employer_change_dialog(page, contact_id, initial_values, then)
 
 
-def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], Any] | None) -> None:
+def _watch_namesakes(
+    page: BaseMembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], object] | None
+) -> None:
     """Warn when a new contact's name exists at another organisation, and offer a change of employer."""
     form = dialog.form
-    namesakes: list[Namesake] = []
+    namesake: Namesake | None = None
 
     def change_employer() -> None:
+        assert namesake is not None  # the link is hidden otherwise
+        contact_id = namesake.contact_id
         initial_values = {"organisation_id": firm_id, "function": form.value("function"), "email": form.value("email")}
-        _switch_to_employer_change(page, dialog, namesakes[0].contact_id, initial_values, then)
+        dialog.accept()  # discards the draft of the new contact
+        _open_employer_change(page, contact_id, initial_values, then)
 
     def check_namesake(_value: object = None) -> tuple[str, str] | None:
-        if not namesakes:
+        if namesake is None:
             return None
-        return "warning", _(
-            "{name} is already a contact at {firm}.", name=namesakes[0].name, firm=namesakes[0].organisation
-        )
+        return "warning", _("{name} is already a contact at {firm}.", name=namesake.name, firm=namesake.organisation)
 
     def show_namesakes(matches: Sequence[Namesake]) -> None:
-        namesakes[:] = matches
-        link.setVisible(bool(matches))
+        nonlocal namesake
+        namesake = matches[0] if matches else None
+        link.setVisible(namesake is not None)
         if field.state != "error":
             state, text = check_namesake() or ("", "")
             field.set_state(state, text)

@@ -38,7 +38,7 @@ HANDOVER_KEY = "settled"
 
 _STAYS = "stays"
 _FOLLOWS = "follows"
-_NO_SUCCESSOR = 0
+_NO_SUCCESSOR = 0  # the value of « Seat to fill » among the ids of the colleagues
 _MAX_NAME_LENGTH = 18
 _LINE_HEIGHT = 52  # pixels per handover line
 
@@ -69,7 +69,9 @@ class ContactHandoverCard(CardPanel):
         def following_ids(choices: dict[int, SegmentedControl]) -> frozenset[int]:
             return frozenset(id_ for id_, segment in choices.items() if segment.current() == _FOLLOWS)
 
-        successor_id = (self.successor.value() or None) if self.successor else None
+        successor_id = None
+        if self.successor is not None and self.successor.value() != _NO_SUCCESSOR:
+            successor_id = self.successor.value()
         registrations = following_ids(self.registrations)
         clubs = following_ids(self.clubs)
         return {"successor_id": successor_id, "registrations": registrations, "clubs": clubs}
@@ -139,7 +141,7 @@ class ContactHandoverCard(CardPanel):
 
         def update_hint() -> None:
             name = field.currentText()
-            if not field.value():
+            if field.value() == _NO_SUCCESSOR:
                 hint.setText(_("No replacement is named. A task will remind you"))
             elif departure.is_convened:
                 hint.setText(_("{name} will vote instead. A task will remind you to send the convocation", name=name))
@@ -208,14 +210,17 @@ def start_handover_dialog(
     dialog.footer.insertWidget(1, label(_("Can be undone"), "small"))
     live = LiveQuery(dialog, page.context)
 
-    def reload_handover(key: str) -> None:
-        if key in keys:
-            typed = [dialog.form.value(field_key) for field_key in keys]
-            live.set_query(lambda _app: load_departure(*typed), handover.set_departure, on_refused=_ignore_error)
+    def reload_handover() -> None:
+        typed = [dialog.form.value(key) for key in keys]
+        live.set_query(lambda _app: load_departure(*typed), handover.set_departure, on_refused=_ignore_error)
 
-    dialog.form.changed.connect(reload_handover)
+    def on_field_changed(key: str) -> None:
+        if key in keys:
+            reload_handover()
+
+    dialog.form.changed.connect(on_field_changed)
     dialog.begin(values)
-    reload_handover(keys[0])
+    reload_handover()
 
 
 def _ignore_error(_error: UserError) -> None:

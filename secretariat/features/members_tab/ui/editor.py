@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from datetime import date
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -32,13 +31,8 @@ from secretariat.features.members_tab.ui.form_value_conversion import (
     build_new_member_values,
     build_quoted_member,
 )
+from secretariat.features.members_tab.ui.note_task_preview import NoteTaskPreview
 from secretariat.features.members_tab.ui.page_data import MemberEditorData, format_dues_hint
-from secretariat.features.tasks.rules.task_extraction_from_notes import (
-    MAX_TASKS_PER_NOTE,
-    TASK_SCAN_LENGTH,
-    extract_tasks,
-)
-from secretariat.features.tasks.rules.tasks import ParsedTask, format_task_preview
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -46,9 +40,8 @@ from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
-from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_NOTES_KEY = "notes"
+_MAIN_ADDRESS_PREFIX = ""
 _DUPLICATE_DEBOUNCE_MS = 350
 _MIN_DUPLICATE_NAME_LENGTH = 3
 
@@ -57,54 +50,6 @@ def _show_hint(field: FieldRow, hint: tuple[str, str] | None) -> None:
     """Show a (state, text) hint under a field, or clear its message."""
     state, text = hint or ("", "")
     field.set_state(state, text)
-
-
-class NoteTaskPreview:
-    """Preview the tasks that the notes field will create.
-
-    Sentences already in ``saved_notes`` create no task again. ``member_name`` returns the name to use in the tasks.
-    """
-
-    def __init__(
-        self, form: FormWidget, saved_notes: Callable[[], str], member_name: Callable[[], str], today: date
-    ) -> None:
-        self._form = form
-        self._saved_notes = saved_notes
-        self._member_name = member_name
-        self._today = today
-        self._is_wanted = True
-
-        self.dismiss_button = button(_("Do not create a task"), "link", compact=True, on=self._dismiss_tasks)
-        self.dismiss_button.hide()
-        form.fields[_NOTES_KEY].add_action(self.dismiss_button)
-        form.set_check(_NOTES_KEY, lambda _text: self._compute_hint())
-        self.refresh()
-
-    def tasks(self) -> tuple[ParsedTask, ...]:
-        """Return the new tasks detected in the notes, or none if the user dismissed them."""
-        if not self._is_wanted:
-            return ()
-
-        typed_tasks = self._extract_tasks(str(self._form.value(_NOTES_KEY)))
-        saved_tasks = self._extract_tasks(self._saved_notes())
-        return tuple(task for task in typed_tasks if task not in saved_tasks)[:MAX_TASKS_PER_NOTE]
-
-    def _extract_tasks(self, text: str) -> Sequence[ParsedTask]:
-        return extract_tasks(text[:TASK_SCAN_LENGTH], self._today, self._member_name())
-
-    def refresh(self) -> None:
-        """Update the task preview and the dismiss button from the typed notes."""
-        self._form.validate(_NOTES_KEY)
-        self.dismiss_button.setVisible(bool(self.tasks()))
-
-    def _compute_hint(self) -> tuple[str, str] | None:
-        hint = "\n".join(format_task_preview(task, self._today) for task in self.tasks())
-        return ("ok", hint) if hint else None
-
-    def _dismiss_tasks(self) -> None:
-        self._is_wanted = False
-        self._form.focus(_NOTES_KEY)
-        self.refresh()
 
 
 class MemberEditor(FormPanel):
@@ -142,7 +87,7 @@ class MemberEditor(FormPanel):
         self._duplicate: SimilarRow | None = None
         self._duplicate_timer = make_debounce_timer(self, _DUPLICATE_DEBOUNCE_MS, self._find_duplicates)
 
-        self._set_up_departement_hint("")
+        self._set_up_departement_hint(_MAIN_ADDRESS_PREFIX)
         self._set_up_departement_hint("postal_")
         self._set_up_departement_hint("billing_")
         if data.kind is PartyKind.ORGANISATION:
@@ -175,7 +120,7 @@ class MemberEditor(FormPanel):
             self.form.restore_draft(typed)
 
         self.member_form.show_relevant_fields()
-        self._update_departement_hint("")
+        self._update_departement_hint(_MAIN_ADDRESS_PREFIX)
         self._update_dues_hint()
         self._update_titles()
         self.note_tasks.refresh()
@@ -315,7 +260,7 @@ class MemberEditor(FormPanel):
         if self._name_field.state != "error":
             _show_hint(self._name_field, self._compute_duplicate_warning(""))
 
-    def _compute_duplicate_warning(self, _value: Any) -> tuple[str, str] | None:
+    def _compute_duplicate_warning(self, _value: object) -> tuple[str, str] | None:
         if self._duplicate is None:
             return None
         return "warning", _(
@@ -336,6 +281,7 @@ class MemberEditor(FormPanel):
     def _app(self) -> Application:
         return self._context.opened
 
-    def _build_member_command(self, values: dict[str, Any]) -> Any:
-        make: Callable[..., Any] = build_add_member_command if self.data.is_new else build_edit_member_command
-        return make(self.data, values)
+    def _build_member_command(self, values: dict[str, Any]) -> object:
+        if self.data.is_new:
+            return build_add_member_command(self.data, values)
+        return build_edit_member_command(self.data, values)

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial
-from typing import Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
@@ -54,6 +53,7 @@ from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget, make_field_validator
 
 CIVILITIES = ("Mme", "M.")
+_MAIN_ADDRESS_PREFIX = ""
 
 
 class MemberForm(FormWidget):
@@ -194,7 +194,7 @@ class MemberForm(FormWidget):
         self.add("phone", _("Phone"), self._build_phone_edit(), 3)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
         self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
-        self._add_street_and_town("")
+        self._add_street_and_town(_MAIN_ADDRESS_PREFIX)
 
         if self.enrolment is not None:
             self.enrolment.add_season()
@@ -221,7 +221,7 @@ class MemberForm(FormWidget):
         if self.enrolment is not None and "discount" not in self.fields:
             self.enrolment.add_discount()
         self.add_section(_("Other details"))
-        self._add_address_details("")
+        self._add_address_details(_MAIN_ADDRESS_PREFIX)
         self._add_departement_field()
         self._add_declared_fields(IDENTITY)
         self._add_channel_and_iban()
@@ -259,8 +259,8 @@ class MemberForm(FormWidget):
 
     def _add_main_address_section(self) -> None:
         self.add_section(_("Registered office address"))
-        self._add_street_and_town("")
-        self._add_address_details("")
+        self._add_street_and_town(_MAIN_ADDRESS_PREFIX)
+        self._add_address_details(_MAIN_ADDRESS_PREFIX)
         self._add_departement_field()
 
     def _add_departement_field(self) -> None:
@@ -279,12 +279,12 @@ class MemberForm(FormWidget):
         self.add_section(_("Alternate"))
         self._add_contact_fields("alt_")
 
-    def _add_contact_fields(self, prefix: str, phone: str = "") -> None:
+    def _add_contact_fields(self, prefix: str, phone_title: str = "") -> None:
         self.add(f"{prefix}civility", _("Mr/Ms"), OpenChoiceField(CIVILITIES), 2)
         self.add(f"{prefix}first_name", _("First name"), QLineEdit(), 3)
         self.add(f"{prefix}last_name", _("Family name"), QLineEdit(), 3)
         self.add(f"{prefix}email", _("E-mail"), FormattedCodeEdit(check_email), 4)
-        self.add(f"{prefix}phone", phone or _("Phone"), self._build_phone_edit(), 4)
+        self.add(f"{prefix}phone", phone_title or _("Phone"), self._build_phone_edit(), 4)
         self.add(f"{prefix}function", _("Position"), QLineEdit(), 8)
 
     def _add_membership_section(self) -> None:
@@ -342,7 +342,7 @@ class MemberForm(FormWidget):
             help_text = _("Add a rate in the Dues tab first.")
         self.enrolment.add_rate(get_category_title(setting.member_kind), span, help_text)
 
-    def _add_extra_fields(self, fields: Sequence[ExtraField], span: int = 0) -> None:
+    def _add_extra_fields(self, fields: Sequence[ExtraField], span: int | None = None) -> None:
         """Add inputs for extra fields, which have no database column. Without a ``span``, texts get a long one."""
         for field in fields:
             control = build_extra_field_widget(field, self._names, lambda: self.data.setting.today)
@@ -408,10 +408,10 @@ class MemberForm(FormWidget):
         self.add(f"{prefix}locality", _("P.O. box or locality"), QLineEdit(), 4)
         self.add(f"{prefix}country", _("Country"), QLineEdit(), 4)
 
-    def _build_postcode_check(self, prefix: str) -> Any:
+    def _build_postcode_check(self, prefix: str) -> Callable[[str], tuple[str, str] | None]:
         validate = make_field_validator(partial(check_postcode, territory=self._territory))
 
-        def check(text: str) -> Any:
+        def check(text: str) -> tuple[str, str] | None:
             is_abroad = str(self.value(f"{prefix}country") or "FR").upper() not in ("FR", "NC")
             return None if is_abroad else validate(text)
 

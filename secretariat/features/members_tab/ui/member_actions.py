@@ -266,7 +266,7 @@ class MemberActions(QObject):
     @needs(Permission.COMMON)
     def open_bulk_change(self, field: str) -> None:
         """Open the dialog that changes all selected members, with the focus on ``field``."""
-        from secretariat.features.members_tab.ui.bulk_edit_dialogs import BulkEditDialog
+        from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 
         BulkEditDialog(self.page, self._selected_rows(), field).begin()
 
@@ -362,7 +362,7 @@ class MemberActions(QObject):
     @needs(Permission.COMMON)
     def admit(self, rows: Sequence[MemberRow]) -> None:
         """Open the dialog that records the decision to admit the members."""
-        from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog
+        from secretariat.features.members_tab.ui.admission_dialog import AdmissionDialog
 
         AdmissionDialog(self.page, rows).begin()
 

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.features.members_tab.member_display_status import MemberStatus
 from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
-from secretariat.features.members_tab.ui.bulk_edit_dialogs import BulkEditDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members_tab.ui.page import MembersPage

@@ -34,7 +34,7 @@ from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import AddressKind, PartyKind
 from secretariat.features.members_tab.rows import MemberRow
-from secretariat.features.members_tab.ui.bulk_edit_dialogs import BulkEditDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
 from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.members_tab.ui.page import MembersPage

@@ -31,7 +31,8 @@ from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import ENDED, Channel, State
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
 from secretariat.features.members_tab.member_filter_fields import FORMER, LATE, UP_TO_DATE
-from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
+from secretariat.features.members_tab.ui.admission_dialog import AdmissionDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.filter_definitions import count_states, format_state_chip
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.features.members_tab.ui.removal_dialog import Removal, RemovalDialog

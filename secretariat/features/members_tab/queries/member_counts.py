@@ -1,0 +1,58 @@
+"""Count the members and the jobs that they represent, for the published figures."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.members.models import (
+    Party,
+)
+from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.features.members.rules.members import State
+from secretariat.features.members_tab.queries.list_columns import (
+    load_latest_headcounts,
+)
+from secretariat.features.members_tab.rows import DepartementCount, MembershipCounts
+
+
+def load_member_counts(session: Session, on: date) -> MembershipCounts:
+    """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
+    departements = dict(session.execute(select(Party.id, Party.departement)).all())
+    states = {
+        party_id: member.state
+        for party_id, member in load_members_on(session, on).items()
+        if not member.is_archived and (member.joined_on or date.min) <= on
+    }
+    active_ids = [party_id for party_id, state in states.items() if state is State.ACTIVE]
+
+    headcounts = load_latest_headcounts(session, on)
+    dues_statuses = load_dues_statuses(session, on)
+    status_counts = Counter(dues_statuses[party_id].standing for party_id in active_ids)
+    return MembershipCounts(
+        members=len(active_ids),
+        jobs_represented=sum(headcounts.get(party_id, 0) for party_id in active_ids),
+        counted=sum(party_id in headcounts for party_id in active_ids),
+        up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
+        late=status_counts[DuesStatus.LATE],
+        candidates=sum(state is State.CANDIDATE for state in states.values()),
+        departements=_count_by_departement(active_ids, departements, headcounts),
+    )
+
+
+def _count_by_departement(
+    party_ids: Iterable[int], departements: dict[int, str], headcounts: dict[int, int]
+) -> tuple[DepartementCount, ...]:
+    members: Counter[str] = Counter()
+    jobs: Counter[str] = Counter()
+    for party_id in party_ids:
+        if departement := departements[party_id]:
+            members[departement] += 1
+            jobs[departement] += headcounts.get(party_id, 0)
+    return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))
