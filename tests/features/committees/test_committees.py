@@ -56,6 +56,8 @@ def test_every_action_on_committees_and_mandates_is_undoable(app: Application) -
 
     mandate = assert_undoable(app, lambda: add_mandate(app, board, person, function=MandateFunction.PRESIDENT))
     assert_undoable(app, lambda: add_mandate(app, board, person, mandate_id=mandate, title="Présidente"))
+
+    # Make the start date unknown, so that there is one to set.
     add_mandate(app, board, person, mandate_id=mandate, starts_on=SINCE_ALWAYS)
     assert_undoable(app, lambda: app.committees.set_missing_start_dates(board, date(2025, 1, 1)))
     assert_undoable(app, lambda: app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2026, 1, 1))))
@@ -111,7 +113,7 @@ def test_a_person_may_sit_on_two_committees(app: Application) -> None:
     assert {row.body for row in app.committees.mandates()} == {"Conseil d’administration", "Bureau"}
 
 
-def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(app: Application) -> None:
+def test_several_persons_hold_the_same_function_under_their_own_titles(app: Application) -> None:
     board = add_board(app)
     add_mandate(app, board, add_person(app, "Ali Zeller"), function=MandateFunction.CO_PRESIDENT, title="Co-président")
     add_mandate(app, board, add_person(app, "Zoé Abel"), function=MandateFunction.CO_PRESIDENT, title="Co-présidente")
@@ -122,6 +124,8 @@ def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(
         ("Ali Zeller", MandateFunction.CO_PRESIDENT, "Co-président"),
         ("Zoé Abel", MandateFunction.CO_PRESIDENT, "Co-présidente"),
     }
+
+    # The plain member comes after the officers, with a default title.
     assert rows[2].function is MandateFunction.MEMBER
     assert rows[2].title
 

@@ -1,4 +1,4 @@
-"""Test renewal lots, ends of mandates, successive mandates, titles and the deadline to declare officers."""
+"""Test renewal lots, ends of mandates, successive mandates, titles, the deadline to declare officers and durations."""
 
 from __future__ import annotations
 
@@ -35,7 +35,8 @@ def test_seats_are_split_into_three_lots_the_largest_first(seats: int, expected:
 @given(st.integers(0, 500), st.integers(1, 12))
 def test_lots_share_all_seats_evenly(seats: int, count: int) -> None:
     sizes = compute_renewal_lots(seats, count)
-    assert (len(sizes), sum(sizes)) == (count, seats)
+    assert len(sizes) == count
+    assert sum(sizes) == seats
     assert max(sizes) - min(sizes) <= 1
     assert list(sizes) == sorted(sizes, reverse=True)
 
@@ -43,9 +44,9 @@ def test_lots_share_all_seats_evenly(seats: int, count: int) -> None:
 @pytest.mark.parametrize(
     ("changed_on", "target", "rolled"),
     [
-        (date(2027, 6, 17), date(2027, 9, 17), date(2027, 9, 17)),
-        (date(2027, 11, 30), date(2028, 2, 29), date(2028, 2, 29)),
-        (date(2026, 11, 30), date(2027, 2, 28), date(2027, 3, 1)),
+        pytest.param(date(2027, 6, 17), date(2027, 9, 17), date(2027, 9, 17), id="working day"),
+        pytest.param(date(2027, 11, 30), date(2028, 2, 29), date(2028, 2, 29), id="end of a shorter month"),
+        pytest.param(date(2026, 11, 30), date(2027, 2, 28), date(2027, 3, 1), id="Sunday"),
     ],
 )
 def test_a_change_of_officers_is_declared_within_three_months(changed_on: date, target: date, rolled: date) -> None:
@@ -71,9 +72,13 @@ def term(starts: int, years: int | None, *, counts: bool = True) -> MandateTerm:
 
 def test_mandates_that_follow_one_another_are_counted() -> None:
     on = date(2027, 1, 1)
-    assert count_successive_terms([term(2020, 2), term(2022, 2), term(2024, 3)], on) == 3
-    assert count_successive_terms([term(2016, 2), term(2022, 2), term(2024, 3)], on) == 2
-    assert count_successive_terms([term(2020, 2), term(2022, 2)], on) == 0
+    unbroken = [term(2020, 2), term(2022, 2), term(2024, 3)]
+    with_a_gap = [term(2016, 2), term(2022, 2), term(2024, 3)]
+    long_over = [term(2020, 2), term(2022, 2)]
+
+    assert count_successive_terms(unbroken, on) == 3
+    assert count_successive_terms(with_a_gap, on) == 2
+    assert count_successive_terms(long_over, on) == 0
     assert count_successive_terms([], on) == 0
 
 

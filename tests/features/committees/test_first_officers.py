@@ -22,7 +22,7 @@ def french() -> Iterator[None]:
     set_language(before)
 
 
-def test_first_officers_are_in_office_on_any_past_day_and_need_no_declaration(app: Application) -> None:
+def test_first_officers_are_in_office_on_any_past_day_without_a_declaration_or_a_warning(app: Application) -> None:
     create_club(app)
     francoise = add_person(app, "Françoise Allain", civility="Madame")
     yves = add_person(app, "Yves Briand")
@@ -35,6 +35,14 @@ def test_first_officers_are_in_office_on_any_past_day_and_need_no_declaration(ap
     assert app.committees.declarations() == ()
     assert [detail.warnings for detail in app.committees.overview() if detail.warnings] == []
     assert [(row.name, row.title) for row in app.association.signatories()] == [("Françoise Allain", "Présidente")]
+
+
+def test_first_officers_cannot_be_named_twice(app: Application) -> None:
+    create_club(app)
+    francoise = add_person(app, "Françoise Allain", civility="Madame")
+    yves = add_person(app, "Yves Briand")
+    command = NameOfficers(officers=((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
+    app.committees.name_officers(command)
 
     with pytest.raises(UserError, match="déjà enregistré"):
         app.committees.name_officers(command)

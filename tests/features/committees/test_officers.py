@@ -104,14 +104,14 @@ def test_the_minutes_name_the_chair_of_each_vote_and_are_signed_by_the_last_offi
     text = generate_minutes(app, board.meeting).replace("\u00a0", " ").replace("\u202f", " ")
     assert "La séance est présidée par Mme Alix Renard. Mme Inès Carlier assure le secrétariat de séance." in text
 
-    first, second = text.partition("Comptes")[2].split("Travaux")
-    assert "La voix prépondérante de la présidente de séance l’emporte" in first
+    first_vote, second_vote = text.partition("Comptes")[2].split("Travaux")
+    assert "La voix prépondérante de la présidente de séance l’emporte" in first_vote
     assert (
-        first.index("La voix prépondérante")
-        < first.index("Mme Alix Renard quitte la séance à 15 h 20")
-        < first.index("À 15 h 20, M. Basile Cordier prend la présidence de la séance.")
+        first_vote.index("La voix prépondérante")
+        < first_vote.index("Mme Alix Renard quitte la séance à 15 h 20")
+        < first_vote.index("À 15 h 20, M. Basile Cordier prend la présidence de la séance.")
     )
-    assert "La voix prépondérante du président de séance l’emporte" in second
+    assert "La voix prépondérante du président de séance l’emporte" in second_vote
 
     closing = text.rpartition("La voix prépondérante")[2]
     assert "À 15 h 40, M. Hugo Delmas prend le secrétariat de la séance." in closing
@@ -125,22 +125,25 @@ def test_the_minutes_name_the_chair_of_each_vote_and_are_signed_by_the_last_offi
 
 def test_the_casting_vote_belongs_to_the_chair_at_the_time_of_the_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
+
+    # Seven others vote each way, so that the chair's vote decides: Alix is for, Basile against.
     others = [person for name, person in board.people.items() if name not in ("Alix", "Basile", "Quentin")]
     choices = dict.fromkeys(others[:7], BallotChoice.FOR) | dict.fromkeys(others[7:], BallotChoice.AGAINST)
     choices |= {board.people["Alix"]: BallotChoice.FOR, board.people["Basile"]: BallotChoice.AGAINST}
     choices[board.people["Quentin"]] = BallotChoice.ABSTENTION
 
-    verdicts = []
-    for hour, title in ((at(15, 10), "Comptes"), (at(15, 30), "Travaux")):
+    def hold_roll_call(hour: datetime, title: str) -> Verdict:
         resolution = add_resolution(app, board.meeting, title)
         app.voting.set_method(resolution, VoteProcedure.ROLL_CALL)
         clock.instant = hour
         app.voting.open_vote(resolution)
         app.voting.record_named_votes(RecordNamedVotes(resolution_id=resolution, choices=choices))
-        verdicts.append(app.voting.proclaim(resolution).verdict)
-        clock.instant = at(15, 20)
-        if title == "Comptes":
-            change_officers(board, "Basile", "Basile Cordier")
+        return app.voting.proclaim(resolution).verdict
+
+    verdicts = [hold_roll_call(at(15, 10), "Comptes")]
+    clock.instant = at(15, 20)
+    change_officers(board, "Basile", "Basile Cordier")
+    verdicts.append(hold_roll_call(at(15, 30), "Travaux"))
     assert verdicts == [Verdict.CASTING_FOR, Verdict.CASTING_AGAINST]
 
     # The first result is still decided by the former chair's vote.
@@ -195,7 +198,7 @@ def test_respelling_a_name_or_naming_the_secretary_late_is_no_change_of_officers
     clock.instant = at(15, 40)
     change_officers(board, "Alix", "Mme Renard", "Ines Carlier")
     change_officers(board, "Alix", "Mme Renard", "Inès Carlier")
-    change_officers(board, "", "", "")
+    change_officers(board, "", "", "")  # empty names erase nothing
 
     detail = app.live_meeting.detail(board.meeting)
     assert [(officer.chaired_by, officer.secretary) for officer in detail.officers] == [("Mme Renard", "Inès Carlier")]
@@ -205,6 +208,7 @@ def test_respelling_a_name_or_naming_the_secretary_late_is_no_change_of_officers
 def test_a_change_of_chair_can_be_undone_only_until_the_next_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
 
+    # Before the first vote, a change corrects who chairs.
     clock.instant = at(15, 5)
     change_officers(board, "Clémence", "Clémence Vasseur")
     correction_entry = app.history(limit=1)[0].id
@@ -212,6 +216,7 @@ def test_a_change_of_chair_can_be_undone_only_until_the_next_vote(app: Applicati
     with pytest.raises(LaterVoteConflictError):
         app.undo(correction_entry)
 
+    # After it, a change is a takeover.
     clock.instant = at(15, 20)
     assert_undoable(app, lambda: change_officers(board, "Basile", "Basile Cordier"))
     app.undo()

@@ -50,14 +50,22 @@ def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application,
     for fact in ("La clé du local est chez Paul.", "Saison 2026-2027 1 adhérent", "40,00 € de cotisations"):
         assert fact in text
     assert ("Aucun fichier" in text) == app.store.is_server
-    assert not any(absent in text for absent in ("Procès-verbaux", "Prochaines réunions", "fiche de secours"))
+    for section_without_data in ("Procès-verbaux", "Prochaines réunions", "fiche de secours"):
+        assert section_without_data not in text
 
+    # A database server has no file to copy.
     if app.store.is_server:
         assert list(note.parent.iterdir()) == [note]
     else:
         (file,) = note.parent.glob("*.secretariat")
         with closing(Application(Store.open(file))) as copy:
             assert copy.history() == app.history()
+
+
+@pytest.mark.both_databases
+def test_a_second_handover_gets_its_own_folder(app: Application, usb_drive: Path) -> None:
+    create_club(app)
+    note = prepare_handover(app, usb_drive, "La clé du local est chez Paul.")
 
     assert prepare_handover(app, usb_drive, "").parent != note.parent
 
@@ -88,7 +96,9 @@ def test_message_too_long_for_the_page_writes_nothing(app: Application, usb_driv
     assert list(usb_drive.iterdir()) == []
 
 
-def test_failed_copy_leaves_no_folder(app: Application, usb_drive: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_copy_leaves_no_folder_and_no_account_for_the_successor(
+    app: Application, usb_drive: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def fail(_target: Path) -> None:
         raise InfrastructureError("full")
 
@@ -102,7 +112,7 @@ def test_failed_copy_leaves_no_folder(app: Application, usb_drive: Path, monkeyp
     assert list(usb_drive.iterdir()) == []
 
 
-@pytest.mark.parametrize("successor", ["Jeanne Roux", "Paul"])
+@pytest.mark.parametrize("successor", ["Jeanne Roux", "Paul"], ids=["new user", "existing user"])
 def test_successor_has_the_full_role_in_the_copy(app: Application, usb_drive: Path, successor: str) -> None:
     create_club(app)
     app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY, own_name="Marie"))

@@ -173,8 +173,10 @@ def test_a_campaign_has_a_todo_until_its_dues_requests_are_queued() -> None:
     (line,) = iter_call_todos(detail, PERIOD, (), TODAY)
     assert line.route == SendDuesCallRoute(2027)
 
-    written = SimpleNamespace(kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0)
-    assert list(iter_call_todos(detail, PERIOD, cast(Any, (written,)), TODAY)) == []
+    queued_mailing = SimpleNamespace(
+        kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0
+    )
+    assert list(iter_call_todos(detail, PERIOD, cast(Any, (queued_mailing,)), TODAY)) == []
 
 
 def test_convocations_far_ahead_are_not_listed() -> None:
@@ -215,16 +217,18 @@ def test_late_dues_of_all_years_share_one_urgent_todo() -> None:
     assert line.when == "depuis le 27\u00a0avr.\u00a026", "the date of the oldest debt"
 
 
-def test_late_dues_that_were_all_reminded_are_not_urgent() -> None:
+def test_late_dues_are_urgent_only_while_somebody_is_still_to_remind() -> None:
     reminded = build_debt(
         2027, 600, 30, held=ReminderHold(ReminderHoldReason.REMINDED, TODAY), next_on=date(2027, 7, 1)
     )
     (line,) = list_debt_todos(*[reminded] * 8)
-    assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard de paiement, pas de relance aujourd’hui")
+    assert line.urgency is Urgency.WEEK
+    assert line.title == "8 adhérents en retard de paiement, pas de relance aujourd’hui"
     assert "Prochaine relance à partir du 1er" in line.detail
 
     (line,) = list_debt_todos(*[reminded] * 7, build_debt(2027, 600, 30))
-    assert (line.urgency, line.title[:20]) == (Urgency.URGENT, "1 adhérent en retard")
+    assert line.urgency is Urgency.URGENT
+    assert line.title.startswith("1 adhérent en retard")
     assert line.detail.startswith("600,00")
 
 
@@ -285,14 +289,21 @@ def test_a_cancelled_event_is_not_listed() -> None:
     assert list(iter_event_todos([build_event(TODAY, status=EventStatus.CANCELLED)], TODAY)) == []
 
 
-def test_fourteen_days_without_an_external_backup_give_a_todo() -> None:
-    old = TODAY - timedelta(days=21)
-    recent = TODAY - timedelta(days=13)
-    (line,) = iter_backup_todos(old, None, TODAY)
+def test_an_old_external_backup_gives_a_todo_with_its_age() -> None:
+    (line,) = iter_backup_todos(copied_on=TODAY - timedelta(days=21), first_used_on=None, today=TODAY)
     assert "21 jours" in line.detail
 
-    assert list(iter_backup_todos(recent, old, TODAY)) == []
-    assert [line.key for line in iter_backup_todos(None, old, TODAY)] == ["copy"]
+
+def test_an_external_backup_under_two_weeks_old_gives_no_todo() -> None:
+    lines = iter_backup_todos(
+        copied_on=TODAY - timedelta(days=13), first_used_on=TODAY - timedelta(days=21), today=TODAY
+    )
+    assert list(lines) == []
+
+
+def test_weeks_of_use_without_any_external_backup_give_a_todo() -> None:
+    lines = iter_backup_todos(copied_on=None, first_used_on=TODAY - timedelta(days=21), today=TODAY)
+    assert [line.key for line in lines] == ["copy"]
 
 
 def test_a_season_counts_arrivals_from_its_first_month() -> None:
@@ -321,7 +332,7 @@ def test_urgent_lines_come_first() -> None:
     ]
 
 
-def test_the_trend_ends_with_the_members_of_today() -> None:
+def test_member_figures_count_arrivals_departures_and_the_trend_of_twelve_months() -> None:
     def row(joined: date | None, left: date | None = None, state: State = State.ACTIVE, **more: Any) -> Any:
         values = {
             "joined_on": joined,
@@ -360,11 +371,12 @@ def test_events_count_by_month_without_the_cancelled_ones() -> None:
     held = build_event(date(2027, 1, 5), status=EventStatus.HELD, counts=RegistrationCounts(present=12))
     coming = build_event(date(2027, 9, 5))
     cancelled = build_event(date(2027, 9, 6), status=EventStatus.CANCELLED)
-    other = build_event(date(2026, 9, 6), status=EventStatus.HELD)
+    last_year = build_event(date(2026, 9, 6), status=EventStatus.HELD)
     card = build_events_figure(
-        [held, coming, cancelled, other], TODAY, compute_membership_period(MembershipYearKind.FIXED, 1, TODAY)
+        [held, coming, cancelled, last_year], TODAY, compute_membership_period(MembershipYearKind.FIXED, 1, TODAY)
     )
-    assert (card.figure, card.sentence.split()[0]) == ("1 sur 2", "12")
+    assert card.figure == "1 sur 2"
+    assert card.sentence.split()[0] == "12"
     assert isinstance(card.chart, MonthChart)
     assert card.chart.values == (1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0)
 

@@ -66,6 +66,7 @@ def pay(app: Application, party_id: int, amount: int, day: date = SEPTEMBER) -> 
 
 
 def read_season(app: Application, year: int) -> dict[str, Any]:
+    """Return the rate, the amount asked and the amount paid of each enrolled member, by name."""
     rows = app.dues.season_list(year).rows
     return {row.name: (row.rate, row.asked, row.paid) for row in rows if row.is_enrolled}
 
@@ -73,21 +74,23 @@ def read_season(app: Application, year: int) -> dict[str, Any]:
 @pytest.mark.parametrize("way", ["on time", "past season first", "members first"])
 def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: Application, way: str) -> None:
     if way == "on time":
-        create_file(app, SEPTEMBER, 120, 200)
+        create_file(app, SEPTEMBER, adult=120, jazz=200)
     else:
         create_file(app)
         price_past_season(app)
 
+    anne, bea, *_others, fred = NAMES
     if way == "members first":
-        ids = [add_person(app, name, joined_on=OCTOBER) for name in (*NAMES, "Gil Nouveau")]
+        ids = {name: add_person(app, name, joined_on=OCTOBER) for name in (*NAMES, "Gil Nouveau")}
         assert read_season(app, 2026) == {}
-        app.dues.enrol([ids[5]], 2026, on=SEPTEMBER)
+        app.dues.enrol([ids[fred]], 2026, on=SEPTEMBER)
     else:
         assert 2026 in app.dues.enrolment_draft().seasons
-        ids = [add_person(app, NAMES[index], joined_on=SEPTEMBER, season_year=2026) for index in (0, 1, 5)]
+        ids = {name: add_person(app, name, joined_on=SEPTEMBER, season_year=2026) for name in (anne, bea, fred)}
     following = read_season(app, 2027)
 
-    pay(app, ids[0], 100)
+    # Anne's payment is typed, Bea's is on a statement, Cyril orders online, and Dora and Eva come from a list.
+    pay(app, ids[anne], 100)
     accept_first_proposals(app, *import_bank_lines(app, "14/09/2026;VIR SEPA BEA NOEL COTISATION;;120,00"))
     order = SampleOrder(1, SEPTEMBER, "Cyril Ozan", [OrderedMember("Cyril Ozan", "Enfant", 80)])
     import_members_list(app, build_members_list(order))
@@ -105,7 +108,8 @@ def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: 
     }
     report = app.ledger.report(2026)
     assert {row.name: row.amount for row in report.categories if row.amount} == {"Cotisations": 580}
-    assert (report.owed, report.credits, sum(row.closing for row in report.accounts)) == (260, 0, 580)
+    assert (report.owed, report.credits) == (260, 0)
+    assert sum(row.closing for row in report.accounts) == 580
     assert read_season(app, 2027) == following
 
 
@@ -117,7 +121,8 @@ def test_adding_a_past_season_changes_nothing_else_and_is_undone(app: Applicatio
     assert_undoable(app, lambda: price_past_season(app))
 
     assert list(app.dues.season_list().labels) == [2027, 2026]
-    assert (app.dues.current_season(), read_season(app, 2026)) == (running, {})
+    assert app.dues.current_season() == running
+    assert read_season(app, 2026) == {}
 
 
 def test_importing_a_past_list_asks_for_its_season_and_keeps_the_choices_for_the_next_season(app: Application) -> None:
@@ -140,7 +145,8 @@ def test_a_summer_payment_of_a_newcomer_is_for_the_running_season(app: Applicati
 
     pay(app, anne, 130, date(2027, 7, 5))
 
-    assert (read_season(app, 2026), read_season(app, 2027)) == ({}, {"Anne Petit": ("Adulte", 130, 130)})
+    assert read_season(app, 2026) == {}
+    assert read_season(app, 2027) == {"Anne Petit": ("Adulte", 130, 130)}
 
 
 def test_a_households_past_payment_does_not_enrol_a_member_known_to_have_joined_later(app: Application) -> None:
@@ -157,12 +163,16 @@ def test_a_households_past_payment_does_not_enrol_a_member_known_to_have_joined_
 
 @pytest.mark.parametrize(
     ("is_locked", "applies", "asked", "owed"),
-    [(False, False, 245, 125), (False, True, 250, 130), (True, True, 250, 120)],
+    [
+        pytest.param(False, False, 245, 125, id="paid due is kept"),
+        pytest.param(False, True, 250, 130, id="paid due is repriced"),
+        pytest.param(True, True, 250, 120, id="locked report does not move"),
+    ],
 )
 def test_changing_a_past_price_reprices_its_dues_but_not_the_following_season(
     app: Application, is_locked: bool, applies: bool, asked: int, owed: int
 ) -> None:
-    create_file(app, SEPTEMBER, 120, 200)
+    create_file(app, SEPTEMBER, adult=120, jazz=200)
     pay(app, add_person(app, "Anne Petit"), 120)
     add_person(app, "Bea Noel")
     set_today(app, OCTOBER)
@@ -172,13 +182,15 @@ def test_changing_a_past_price_reprices_its_dues_but_not_the_following_season(
     running = app.dues.current_season()
 
     with answering(lambda _question: applies):
-        price_past_season(app, 125, 205)
+        price_past_season(app, adult=125, jazz=205)
 
-    assert (app.dues.season_totals(2026).asked, app.ledger.report(2026).owed) == (asked, owed)
-    assert (app.dues.current_season(), app.dues.season_totals(2027).asked) == (running, 240)
+    assert app.dues.season_totals(2026).asked == asked
+    assert app.ledger.report(2026).owed == owed
+    assert app.dues.current_season() == running
+    assert app.dues.season_totals(2027).asked == 240
 
 
-def test_rates_and_activities_are_added_and_removed_for_a_past_season_alone(app: Application) -> None:
+def test_a_past_seasons_rates_are_replaced_for_that_season_alone_unless_they_are_in_use(app: Application) -> None:
     create_file(app)
     add_person(app, "Anne Petit", joined_on=OCTOBER)
     price_past_season(app)
@@ -193,6 +205,7 @@ def test_rates_and_activities_are_added_and_removed_for_a_past_season_alone(app:
     assert [price.name for price in (*past.rates, *past.activities)] == ["Unique", "Tango"]
     assert app.dues.current_season() == running
 
+    # A rate that somebody has cannot be removed.
     add_person(app, "Bea Noel", joined_on=SEPTEMBER, season_year=2026, category_id=past.rates[0].category_id)
     with pytest.raises(UserError, match="Unique"):
         app.dues.start_season(StartSeason(year=2026, rates=running.rates))

@@ -63,6 +63,7 @@ def test_a_familys_certificates_add_up_to_no_more_than_it_paid(app: Application)
     assert "Il reste 500,00 € à payer" in text
     assert "à jour" not in text
 
+    # With the due lowered to what was paid, the sisters' certificates share that amount.
     club.set_amount(lou, 120)
     assert "Total 50,00 €" in read_certificate(app, lou)
     assert "Total 70,00 €" in read_certificate(app, mia)
@@ -80,9 +81,8 @@ def test_a_former_member_gets_a_certificate_only_when_chosen_and_in_the_past_ten
 
     assert "15 décembre 2026" in read_exclusion(app.dues_letters.prepare_certificates(2026), bea)
     assert read_exclusion(app.dues_letters.prepare_certificates(2026, [bea]), bea) == ""
-    assert "a été membre de l’association Chorale La Clé des Champs jusqu’au 15 décembre 2026" in read_certificate(
-        app, bea
-    )
+    text = read_certificate(app, bea)
+    assert "a été membre de l’association Chorale La Clé des Champs jusqu’au 15 décembre 2026" in text
 
 
 def test_a_certificate_dates_an_imported_payment_only_if_the_list_did(app: Application, tmp_path: Path) -> None:

@@ -109,7 +109,8 @@ def test_a_transfer_from_either_spouse_proposes_the_due_once(
 
     with app.store.read() as unit:
         context = load_matching_context(unit.session, app.today, app.today)
-    proposals = propose_matches([BankMovement(1, app.today, Decimal(65), f"VIR SEPA RECU {payer}")], context)[1]
+    movement = BankMovement(1, app.today, Decimal(65), f"VIR SEPA RECU {payer}")
+    proposals = propose_matches([movement], context)[1]  # by the id of the movement
 
     assert [share.receivable_id for proposal in proposals for share in proposal.shares] == [due.id]
     assert proposals[0].score > 50
@@ -118,7 +119,13 @@ def test_a_transfer_from_either_spouse_proposes_the_due_once(
 
 def test_a_clubs_texts_say_season_and_do_not_mention_headcounts(app: Application, rates: dict[str, int]) -> None:
     body = app.association.template("dues_call")
-    assert (flat(load_association_summary(app).year), "effectif" in body) == ("Saison 2026-2027", False)
+    assert flat(load_association_summary(app).year) == "Saison 2026-2027"
+    assert "effectif" not in body
 
+
+def test_a_clubs_default_template_saved_unchanged_is_not_marked_as_customised(
+    app: Application, rates: dict[str, int]
+) -> None:
+    body = app.association.template("dues_call")
     app.association.set_template(SetTemplate(name="dues_call", body=body))
     assert not app.association.customised_template_names()

@@ -107,7 +107,9 @@ def test_the_delete_key_ends_a_mandate_instead_of_removing_it(
     assert mandate.ended_on == date(2027, 6, 1)
 
 
-def test_an_overlapping_mandate_is_refused_in_the_form(page: CommitteesPage, app: Application, settle: Settle) -> None:
+def test_the_form_refuses_a_mandate_without_a_start_date_then_one_that_overlaps(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     choice = next(person for person in app.committees.person_choices() if person.organisation == "Abeille Data")
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=choice.person_id, starts_on=date(2025, 1, 1)))
@@ -147,6 +149,7 @@ def test_the_board_page_shows_warnings_and_records_a_ratification_and_a_declarat
     )
     settle()
 
+    # The warnings are folded at first.
     click_button(page.board, "2 points à vérifier")
     settle()
     board_text = join_label_texts(page.board)
@@ -156,6 +159,7 @@ def test_the_board_page_shows_warnings_and_records_a_ratification_and_a_declarat
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
 
+    # Each banner's button asks for a date.
     for action, proposed, day in (
         ("Confirmer la nomination", None, date(2027, 5, 20)),
         ("Marquer comme déclaré", app.today, date(2027, 5, 28)),
@@ -192,6 +196,7 @@ def test_the_mandates_table_shows_who_sat_on_a_chosen_day_and_filters_by_person(
     assert sitting == [first.name]
     assert_no_cut_text(page, allow_elided=True)
 
+    # Filter the table on one person.
     page._show_person(second.name)
     assert [line.person for line in page.model.shown_rows()] == [second.name]
 
@@ -215,6 +220,7 @@ def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page
     assert "Claire Aubert — Abeille Data signe avec une autre personne" in shown  # a first mandate has no start date
     assert "personne d’autre n’a le droit de signer" in shown
 
+    # Remove the power to sign.
     page._open_mandate_by_id(mandate.id)
     editor.form.set_values({"signature": None})
     editor.submit()
@@ -273,7 +279,9 @@ def test_commissions_and_clubs_are_neither_shown_nor_offered(
     page.mandate_editor.discard_and_close()
 
 
-def test_the_banner_gives_the_earlier_of_two_deadlines(page: CommitteesPage, app: Application, settle: Settle) -> None:
+def test_the_banner_gives_the_earlier_of_two_deadlines_until_they_are_declared(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     person_ids = sorted({person.person_id for person in app.committees.person_choices()})
     for person_id, day in zip(person_ids, (date(2027, 4, 1), date(2027, 4, 8)), strict=False):
@@ -282,6 +290,7 @@ def test_the_banner_gives_the_earlier_of_two_deadlines(page: CommitteesPage, app
     assert len(app.committees.declarations()) == 2
     assert "du 01/04/2027 est à déclarer avant le 01/07/2027." in join_label_texts(page.board)
 
+    # One declaration covers both changes.
     click_button(page.board, "Marquer comme déclaré")
     (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
     dialog.submit()
@@ -289,7 +298,7 @@ def test_the_banner_gives_the_earlier_of_two_deadlines(page: CommitteesPage, app
     assert "est à déclarer" not in join_label_texts(page.board)
 
 
-def test_vice_presidents_come_in_order_and_share_one_folded_warning(
+def test_vice_presidents_are_sorted_by_rank_and_share_one_folded_warning(
     page: CommitteesPage, app: Application, settle: Settle
 ) -> None:
     board = SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD)
@@ -304,6 +313,8 @@ def test_vice_presidents_come_in_order_and_share_one_folded_warning(
                 title=title,
             )
         )
+
+    # The term is set afterwards, so that no mandate has a planned end.
     app.committees.save_committee(replace(board, body_id=body, term_months=36))
     settle()
 

@@ -100,6 +100,7 @@ def test_the_assembly_card_counts_proxies_and_check_ins_as_the_meeting_does(
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     without_proxy = [voter_id for voter_id in voters if voter_id not in givers | {row.holder_id for row in before.rows}]
 
+    # A proxy counts among the announced votes.
     app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=without_proxy[0], holder_id=without_proxy[1]))
     count = app.proxies.detail(meeting_id).counting
     assert count == before.counting + 1
@@ -107,6 +108,7 @@ def test_the_assembly_card_counts_proxies_and_check_ins_as_the_meeting_does(
     until(demo_window, lambda: f"{count} pouvoirs" in card.legend.accessibleName(), qtbot)
     assert card.sentence.text().startswith(f"Quorum : {count} voix annoncées")
 
+    # Its holder's arrival counts one present and one represented.
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=without_proxy[1]))
     quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)
@@ -145,6 +147,7 @@ def test_tasks_and_reminders_make_one_list(demo_window: MainWindow) -> None:
     assert card.list.lines()
     assert card.count_pill.text == str(len(card.list.lines()) + len(reminders))
 
+    # The list of tasks that are done has no reminders.
     card.scope.set_value("done")
     settle(demo_window)
     assert not page.today.isVisible()
@@ -180,21 +183,30 @@ def test_the_about_dialog_names_the_bundled_libraries_and_licences(window: MainW
     dialog.close()
 
 
-@pytest.mark.parametrize("route", [LateDuesRoute(), ApplicantsRoute(), UnreachableMembersRoute()])
-def test_a_todo_leads_to_the_filtered_list(demo_window: MainWindow, route: Route) -> None:
+def choose_todo(window: MainWindow, route: Route) -> Any:
+    """Choose a to-do that leads to the route, check that its page opens, and return that page."""
     line = TodoItem(key="x", urgency=Urgency.URGENT, icon="alert", tone="bad", title="x", verb="Voir", route=route)
-    page = get_home_page(demo_window)
-    page.today.chosen.emit(line)
-    settle(demo_window)
+    get_home_page(window).today.chosen.emit(line)
+    settle(window)
 
-    target_page: Any = demo_window.page(get_page_key(route))
-    assert demo_window.current_page() is target_page
-    if route == LateDuesRoute():
-        assert target_page.debts.list.table.isVisible()
-    elif route == ApplicantsRoute():
-        assert target_page.toolbar.chips.current() == "candidates"
-    else:
-        assert target_page.toolbar.values == {"missing": "address_and_email"}
+    target_page = window.page(get_page_key(route))
+    assert window.current_page() is target_page
+    return target_page
+
+
+def test_the_todo_of_late_dues_leads_to_the_debts(demo_window: MainWindow) -> None:
+    page = choose_todo(demo_window, LateDuesRoute())
+    assert page.debts.list.table.isVisible()
+
+
+def test_the_todo_of_applicants_leads_to_the_list_of_candidates(demo_window: MainWindow) -> None:
+    page = choose_todo(demo_window, ApplicantsRoute())
+    assert page.toolbar.chips.current() == "candidates"
+
+
+def test_the_todo_of_unreachable_members_leads_to_those_without_any_address(demo_window: MainWindow) -> None:
+    page = choose_todo(demo_window, UnreachableMembersRoute())
+    assert page.toolbar.values == {"missing": "address_and_email"}
 
 
 def test_minutes_to_write_lead_to_their_editor(demo_window: MainWindow) -> None:
@@ -232,6 +244,7 @@ def test_a_file_and_a_server_both_get_a_reminder_to_keep_a_copy_elsewhere(window
     assert "backup" in steps
     assert "copy" not in keys, "the first steps already ask for it"
 
+    # Once the first steps are dismissed, the reminder takes over.
     get_home_page(window).first_steps.dismissed.emit()
     settle(window)
     assert "copy" in {item.key for item in get_home_page(window).today.visible_items()}

@@ -60,7 +60,8 @@ def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[s
     calls.clear()
     demo_window.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
     settle(demo_window)
-    assert [calls[name] for name in ("tasks", "year_rows", "plans", "debts_detail")] == [1, 0, 0, 0]
+    assert calls["tasks"] == 1
+    assert [calls[name] for name in ("year_rows", "plans", "debts_detail")] == [0, 0, 0]
 
 
 def test_leaving_the_page_drops_the_readings_that_have_not_begun(
