@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import csv
-import io
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from random import SystemRandom
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.core.atomic_write import write_atomically
@@ -18,9 +15,9 @@ from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.queries import load_vote_import_context
-from secretariat.features.evoting.rules.ballot_boxes import BallotBox
-from secretariat.features.evoting.rules.import_analysis import may_store_original_file, preview_vote_import
-from secretariat.features.evoting.rules.import_checks import TIE_KEY_PREFIX, build_tie_key
+from secretariat.features.evoting.recording import remove_earlier_import, save_ballot_box, save_import_record
+from secretariat.features.evoting.rules.import_analysis import preview_vote_import
+from secretariat.features.evoting.rules.import_checks import build_tie_key
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportPreview
 from secretariat.features.evoting.rules.polls import Poll
@@ -33,49 +30,30 @@ from secretariat.features.evoting.rules.voter_list_export import (
 )
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import (
-    BallotMark,
     Candidate,
     Election,
     ElectionRound,
-    NamedVote,
-    OnlineBox,
     OnlineVote,
     Resolution,
-    VoteCount,
 )
 from secretariat.features.meetings.proxies.mutations import switch_to_names
-from secretariat.features.meetings.queries.advance_voters import load_imported_boxes
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, VoteChannel, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.service.frozen_roll import ensure_frozen_roll
 from secretariat.features.meetings.voting.advance_vote_text import format_late_count_note
-from secretariat.features.meetings.voting.mutations import set_tally
-from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
-from secretariat.features.meetings.voting.queries.advance_vote_issues import build_ruling_key, compute_text_digest
-from secretariat.features.meetings.voting.queries.resolutions import (
-    build_tally,
-    load_ballot_marks,
-    load_count_records,
-    load_named_votes,
-)
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import CHOICES_BY_COUNT_KEY
 from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.election_rounds import RoundActions
 from secretariat.features.meetings.voting.service.imported_election_ballots import (
     add_advance_ballots,
-    add_box_to_round,
-    delete_imported_boxes,
-    remove_box_from_round,
 )
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     ResolutionVotingActions,
     check_resolution_votable,
 )
 from secretariat.features.meetings.voting.service.service_base import VotingNotAllowedError, check_quorum_reached
-from secretariat.formats.table_writer import escape_csv_cell, write_table
+from secretariat.formats.table_writer import write_table
 
 
 @document_language()
@@ -91,38 +69,6 @@ def write_voters(target: Path, tool: VotingTool, rows: Sequence[InvitedVoter]) -
         with write_atomically(target) as partial:
             partial.write_bytes(format_voter_list(tool, rows).encode())
     return len(lines)
-
-
-def build_archived_vote_file(preview: VoteImportPreview, context: VoteImportContext) -> tuple[str, bytes]:
-    """Return the (name, content) to archive for a vote import: the file, or a list that protects secrecy.
-
-    The list is in roll order, without times, and shows choices only for non-secret for-or-against votes.
-    """
-    file = preview.table or preview.result
-    assert file is not None
-    if may_store_original_file(preview, context):
-        return file.name, file.content
-
-    boxes = preview.boxes_to_record
-    text = io.StringIO()
-    writer = csv.writer(text, delimiter=";")
-    names = [escape_csv_cell(box.poll.name) for box in boxes]
-    writer.writerow([_("Number"), _("Name"), _("Votes"), _("Votes cast by"), *names])
-
-    for party_id, elector in context.electors.items():
-        caster_id = next((box.voters[party_id] for box in boxes if party_id in box.voters), None)
-        if caster_id:
-            cells = [elector.number, elector.name, str(elector.votes), context.electors[caster_id].name]
-            cells += [_format_archived_vote(box, party_id) for box in boxes]
-            writer.writerow([escape_csv_cell(cell) for cell in cells])
-
-    return _("voters of {name}.csv", name=Path(file.name).stem), text.getvalue().encode("utf-8-sig")
-
-
-def _format_archived_vote(box: BallotBox, party_id: int) -> str:
-    if party_id in box.choices:
-        return _(box.choices[party_id].label)
-    return _("Took part") if party_id in box.voters else ""
 
 
 class VoteFileRejectedError(UserError):
@@ -178,10 +124,10 @@ class EvotingService(ResolutionVotingActions, RoundActions):
 
             ensure_frozen_roll(unit, meeting, self._today(unit))
             for box in preview.replacing_boxes:
-                _remove_earlier_import(unit, preview, box, channel)
-            file = _save_import_record(unit, preview, context, channel)
+                remove_earlier_import(unit, preview, box, channel)
+            file = save_import_record(unit, preview, context, channel)
             for box in preview.boxes_to_record:
-                _save_ballot_box(unit, file, box, context)
+                save_ballot_box(unit, file, box, context)
 
             if context.is_meeting_closed:
                 for box in preview.boxes_to_record:
@@ -191,10 +137,10 @@ class EvotingService(ResolutionVotingActions, RoundActions):
 
     def _decide_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll, tie_break: str) -> None:
         """Decide a poll of a closed meeting from imported votes only. ``tie_break`` is the user's answer to a tie."""
-        if poll.seats is None:
-            self._decide_resolution_after_meeting(unit, meeting, poll, CHOICES_BY_COUNT_KEY.get(tie_break))
-        else:
+        if poll.is_election:
             self._decide_round_after_meeting(unit, meeting, poll)
+        else:
+            self._decide_resolution_after_meeting(unit, meeting, poll, CHOICES_BY_COUNT_KEY.get(tie_break))
 
     def _decide_resolution_after_meeting(
         self, unit: WriteUnit, meeting: Meeting, poll: Poll, casting_choice: BallotChoice | None
@@ -202,11 +148,11 @@ class EvotingService(ResolutionVotingActions, RoundActions):
         resolution = unit.get(Resolution, poll.id)
         check_resolution_votable(unit, meeting, resolution)
         attendance = self._load_attendance(unit, meeting, resolution.part, unit.now, resolution)
-        moment = _check_quorum_and_clear_attendance(attendance)
+        check_quorum_reached(attendance)
 
         resolution.opened_at = resolution.opened_at or unit.now
         explanation = format_late_count_note(unit.now, ZoneInfo(meeting.time_zone))
-        self._proclaim(unit, meeting, resolution, moment, unit.now, casting_choice, explanation)
+        self._proclaim(unit, meeting, resolution, _without_attendees(attendance), unit.now, casting_choice, explanation)
 
     def _decide_round_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll) -> None:
         """Hold a round of an election with the imported ballots, drawing lots if there is a tie."""
@@ -221,8 +167,8 @@ class EvotingService(ResolutionVotingActions, RoundActions):
                 unit.get(Candidate, candidate_id).drawn_rank = rank
 
         attendance = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, unit.now)
-        moment = _check_quorum_and_clear_attendance(attendance)
-        if not self._close_round(unit, meeting, election, round_, moment, unit.now).needs_next:
+        check_quorum_reached(attendance)
+        if not self._close_round(unit, meeting, election, round_, _without_attendees(attendance), unit.now).needs_next:
             end_election(unit, meeting, election)
 
 
@@ -236,126 +182,6 @@ def _check_not_blocked(preview: VoteImportPreview) -> None:
     raise VoteFileRejectedError(message, **values)
 
 
-def _check_quorum_and_clear_attendance(moment: PresenceSnapshot) -> PresenceSnapshot:
-    check_quorum_reached(moment)
-    return replace(moment, present={}, represented={})
-
-
-def _save_import_record(
-    unit: WriteUnit, preview: VoteImportPreview, context: VoteImportContext, channel: VoteChannel
-) -> OnlineVote:
-    name, content = build_archived_vote_file(preview, context)
-    digest = attachments.store_attachment(unit.session, content, file_name=name, media_type="application/octet-stream")
-
-    meanings = {key: meaning for key, meaning in preview.meanings.items() if not key.startswith(TIE_KEY_PREFIX)}
-    for box in preview.boxes_to_record:
-        if box.poll.seats is None:
-            meanings[build_ruling_key(box.poll.key)] = compute_text_digest(unit.get(Resolution, box.poll.id).text)
-
-    summary = preview.build_summary(channel, unit.now)
-    return unit.add(
-        OnlineVote(
-            taken_at=summary.taken_at,
-            counted_as=summary.counted_as,
-            file_name=name,
-            first_at=summary.first_at,
-            last_at=summary.last_at,
-            voter_count=summary.voter_count,
-            votes=summary.votes,
-            aside_count=summary.aside_count,
-            meeting_id=context.live_meeting.meeting.id,
-            digest=digest,
-            layout=preview.layout,
-            meanings=meanings,
-        )
-    )
-
-
-def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context: VoteImportContext) -> None:
-    """Save a poll's imported votes. Voters are sorted by id, as file order would reveal their choices."""
-    poll = box.poll
-    votes_by_voter = {party_id: context.electors[party_id].votes for party_id in sorted(box.voters)}
-    voters = [[party_id, votes, box.voters[party_id]] for party_id, votes in votes_by_voter.items()]
-    counts = {college: dict(college_counts) for college, college_counts in box.counts.items() if college_counts}
-    owner = {"resolution_id": poll.id} if poll.seats is None else {"election_id": poll.id}
-    stored_box = unit.add(OnlineBox(online_vote_id=file.id, number=poll.round, counts=counts, voters=voters, **owner))
-
-    if poll.seats is None:
-        _save_resolution_voters(unit, box, votes_by_voter, file.counted_as)
-        _add_resolution_counts(unit, box, counts, file.counted_as)
-    elif poll.is_running:
-        add_box_to_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box, file.counted_as)
-    else:
-        unit.touch(unit.get(Election, poll.id))
-
-
-def _save_resolution_voters(
-    unit: WriteUnit, box: BallotBox, votes_by_voter: Mapping[int, int], channel: VoteChannel
-) -> None:
-    """Save each voter's choice on a resolution or, if the box has no choices, only who voted."""
-    rows = []
-    for party_id, votes in votes_by_voter.items():
-        row: dict[str, Any] = {
-            "resolution_id": box.poll.id,
-            "party_id": party_id,
-            "votes": votes,
-            "counted_as": channel,
-        }
-        if box.choices:
-            row["choice"] = box.choices[party_id]
-        rows.append(row)
-    unit.insert_rows(NamedVote if box.choices else BallotMark, rows)
-
-
-def _add_resolution_counts(
-    unit: WriteUnit, box: BallotBox, counts: Mapping[str, Mapping[str, int]], channel: VoteChannel
-) -> None:
-    """Add the counts of each college to those of a resolution."""
-    poll = box.poll
-    existing = load_count_records(unit.session, poll.id)
-    if not box.voters:  # Totals without voters are the attendees' count and replace any earlier one.
-        for row in existing:
-            if row.counted_as not in ADVANCE_CHANNELS:
-                unit.delete(row)
-        existing = []
-        channel = VoteChannel.ALL
-
-    for college, college_counts in counts.items():
-        before = next((row for row in existing if row.college == college and row.counted_as == channel), None)
-        tally = VoteTally.from_json(college_counts) + (build_tally(before) if before else VoteTally())
-        row = before or VoteCount(resolution_id=poll.id, college=college, counted_as=channel)
-        set_tally(row, tally)
-        unit.add(row)
-
-    resolution = unit.get(Resolution, poll.id)
-    if box.is_final and box.voters and not (poll.is_secret or box.before):  # Nobody votes by show of hands.
-        resolution.method = VoteProcedure.ELECTRONIC if channel is VoteChannel.ELECTRONIC else VoteProcedure.PAPER
-    unit.touch(resolution)
-
-
-def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: BallotBox, channel: VoteChannel) -> None:
-    """Remove the votes previously imported for a poll through one channel."""
-    poll = box.poll
-    boxes = []
-    for summary in preview.earlier:
-        for stored_box in load_imported_boxes(unit.session, summary.id):
-            if vote_import_queries.get_box_poll_key(stored_box) == poll.key and stored_box.number == poll.round:
-                boxes.append(stored_box)
-
-    # Earlier counts stay if this import brings nothing in their place.
-    if box not in preview.boxes_to_record and any(stored_box.counts for stored_box in boxes):
-        return
-
-    if poll.seats is None:
-        cast: list[VoteCount | NamedVote | BallotMark] = [
-            *load_count_records(unit.session, poll.id),
-            *load_named_votes(unit.session, poll.id).values(),
-            *load_ballot_marks(unit.session, resolution_id=poll.id).values(),
-        ]
-        for row in cast:
-            if row.counted_as is channel:
-                unit.delete(row)
-    elif poll.is_running:
-        for stored_box in boxes:
-            remove_box_from_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box)
-    delete_imported_boxes(unit, boxes)
+def _without_attendees(attendance: PresenceSnapshot) -> PresenceSnapshot:
+    """Return the attendance with nobody present or represented, since only the imported votes decide."""
+    return replace(attendance, present={}, represented={})

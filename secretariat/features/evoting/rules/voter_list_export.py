@@ -91,7 +91,9 @@ def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]
 
 def get_voter_login(tool: VotingTool, row: InvitedVoter) -> str:
     """Return a voter's identifier in a tool: the token for LimeSurvey, else the number or e-mail."""
-    return row.contact.token if tool is VotingTool.LIMESURVEY else row.number or row.contact.email
+    if tool is VotingTool.LIMESURVEY:
+        return row.contact.token
+    return row.number or row.contact.email
 
 
 def build_voters_table(
@@ -103,9 +105,8 @@ def build_voters_table(
         return (), [(row.contact.email, get_voter_login(tool, row), row.weight) for row in listed]
 
     if tool is VotingTool.LIMESURVEY:
-        return ("firstname", "lastname", "email", "token", "attribute_1"), [
-            _build_limesurvey_row(row) for row in listed
-        ]
+        limesurvey_headers = ("firstname", "lastname", "email", "token", "attribute_1")
+        return limesurvey_headers, [_build_limesurvey_row(row) for row in listed]
 
     if tool is VotingTool.BALOTILO:
         return (_("Name"), _("E-mail"), _("Votes")), [(row.name, row.contact.email, row.weight) for row in listed]

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
@@ -21,18 +20,21 @@ from secretariat.core.tones import OptionalTone
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.evoting.rules.import_analysis import may_store_original_file
 from secretariat.features.evoting.rules.import_checks import get_channel_refusal
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.polls import VOTE_OVER_REASON
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService
-from secretariat.features.evoting.ui import import_preview as evoting_text
-from secretariat.features.evoting.ui.import_preview import format_earlier_import
+from secretariat.features.evoting.ui.import_texts import (
+    Footnote,
+    build_import_footnote,
+    format_earlier_import,
+    format_import_blocker,
+    format_import_button_label,
+)
 from secretariat.features.evoting.ui.vote_import_view import VoteImportView
 from secretariat.features.evoting.ui.voter_export_view import VoterExportView
 from secretariat.features.meetings.routes import LiveMeetingRoute
-from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.formats.sandboxed_readers import open_votes
@@ -70,12 +72,7 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 PREPARE_TAB = "prepare"
 IMPORT_TAB = "take"
 _NARROW_WIDTH = 1060
-
-
-class _Footnote(NamedTuple):
-    icon: str
-    text: str
-    tone: OptionalTone = ""
+_ANY_EXTENSION = ("",)
 
 
 class EvotingDialog(ModalDialog):
@@ -118,22 +115,22 @@ class EvotingDialog(ModalDialog):
         self.body.addWidget(self._pages, 1)
         self.body.addWidget(self.progress, 0)
 
-        self.flip = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
+        self.flip_button = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
         self._footnote_icon = ThemedIcon("info")
         self.footnote_label = label("", "small", wrap=True)
         self.statutes_link = button(_("Your statutes…"), "link", on=lambda: context.go_to(StatutesRoute()))
         self.footer.takeAt(0)
-        self.footer.addLayout(row(self.flip, self._footnote_icon, (self.footnote_label, 1), self.statutes_link), 1)
-        self.main = self.add_form_buttons("", on=self._on_main_clicked)
+        self.footer.addLayout(
+            row(self.flip_button, self._footnote_icon, (self.footnote_label, 1), self.statutes_link), 1
+        )
+        self.main_button = self.add_form_buttons("", on=self._on_main_clicked)
 
         self.tabs.chosen.connect(lambda _key: self._refresh())
         self.import_view.changed.connect(self._refresh)
         self.import_view.file_requested.connect(self.choose_file)
         self.import_view.cards_requested.connect(self._show_cards)
-        self.import_view.ready.connect(self.main.setFocus)
-        FileDropFilter(
-            self, self.read_files, lambda: self._app.store.can_write(Permission.SECRETARIAT), extensions=("",)
-        )
+        self.import_view.ready.connect(self.main_button.setFocus)
+        FileDropFilter(self, self.read_files, self._may_write, extensions=_ANY_EXTENSION)
 
         self._live = LiveQuery(self, context)
         self._refresh()
@@ -145,10 +142,17 @@ class EvotingDialog(ModalDialog):
             is_quiet=True,
         )
 
+    @property
+    def _is_preparing(self) -> bool:
+        return self.tabs.current() == PREPARE_TAB
+
+    def _may_write(self) -> bool:
+        return self._app.store.can_write(Permission.SECRETARIAT)
+
     def _build_drop_page(self) -> QWidget:
-        self.choose = button(_("Choose a file"), icon="upload", on=self.choose_file)
-        self.see = button(_("See the result"), icon="vote", on=self._see_result)
-        self.empty = EmptyState("upload", "", actions=(self.choose, self.see), tone="info")
+        self.choose_button = button(_("Choose a file"), icon="upload", on=self.choose_file)
+        self.result_button = button(_("See the result"), icon="vote", on=self._see_result)
+        self.empty = EmptyState("upload", "", actions=(self.choose_button, self.result_button), tone="info")
         self.error_strip = ResultStrip()
         self._imports_layout = column(spacing=6)
 
@@ -160,7 +164,7 @@ class EvotingDialog(ModalDialog):
 
     def _create_resolutions(self, _progress: Progress) -> None:
         """Create the resolutions of voted agenda items, as opening the meeting does."""
-        if self._app.store.can_write(Permission.SECRETARIAT):
+        if self._may_write():
             with suppress(UserError):
                 self._app.voting.create_resolutions_from_agenda(self._meeting_id)
 
@@ -193,8 +197,7 @@ class EvotingDialog(ModalDialog):
     def _refresh(self) -> None:
         import_context = self._import_context
         preview = self.import_view.preview
-        prepares = self.tabs.current() == PREPARE_TAB
-        if prepares:
+        if self._is_preparing:
             self._pages.setCurrentWidget(self.export_view)
         elif preview:
             self._pages.setCurrentWidget(self.import_view)
@@ -202,20 +205,25 @@ class EvotingDialog(ModalDialog):
             self._pages.setCurrentWidget(self._drop_page)
 
         is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
-        self._arrange(prepares=prepares, is_narrow=is_narrow)
+        self._arrange(is_narrow=is_narrow)
 
         polls = import_context.polls if import_context is not None else ()
         is_over = bool(polls) and all(poll.blocked_reason == VOTE_OVER_REASON for poll in polls)
-        can_import = import_context is not None and not is_over and self._app.store.can_write(Permission.SECRETARIAT)
+        can_import = import_context is not None and not is_over and self._may_write()
         self._refresh_drop_page(is_over=is_over, can_import=can_import)
 
-        self.main.setText(_("Save the file") if prepares else evoting_text.format_import_button_label(preview))
-        set_icon(self.main, "download" if prepares else "check")
-        self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
-        self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
+        if self._is_preparing:
+            self.main_button.setText(_("Save the file"))
+            set_icon(self.main_button, "download")
+            self.main_button.setEnabled(import_context is not None)
+        else:
+            self.main_button.setText(format_import_button_label(preview))
+            set_icon(self.main_button, "check")
+            self.main_button.setEnabled(can_import and preview is not None)
+        self._show_footnote(*self._build_footnote(is_narrow=is_narrow))
         self.statutes_link.setVisible(self._is_refused_by_statutes())
 
-    def _arrange(self, *, prepares: bool, is_narrow: bool) -> None:
+    def _arrange(self, *, is_narrow: bool) -> None:
         """Fit the dialog to its width. A narrow one has a button that switches between the list and the cards."""
         if is_narrow:
             self.head.setContentsMargins(20, 8, 14, 6)
@@ -226,13 +234,13 @@ class EvotingDialog(ModalDialog):
         for view in (self.export_view, self.import_view):
             view.arrange(is_narrow=is_narrow, shows_cards=self._shows_cards or not is_narrow)
 
-        self.flip.setVisible(is_narrow and (prepares or self.import_view.preview is not None))
+        self.flip_button.setVisible(is_narrow and (self._is_preparing or self.import_view.preview is not None))
         if self._shows_cards:
-            self.flip.setText(_("Back to the list"))
-        elif prepares:
-            self.flip.setText(_("Steps to follow"))
+            self.flip_button.setText(_("Back to the list"))
+        elif self._is_preparing:
+            self.flip_button.setText(_("Steps to follow"))
         else:
-            self.flip.setText(_("Result"))
+            self.flip_button.setText(_("Result"))
 
     def _refresh_drop_page(self, *, is_over: bool, can_import: bool) -> None:
         if is_over:
@@ -242,9 +250,9 @@ class EvotingDialog(ModalDialog):
                 _("Drop the vote file here"),
                 _("Use the voting site’s file as it is: answers, list of voters or results."),
             )
-        self.choose.setVisible(not is_over)
-        self.choose.setEnabled(can_import)
-        self.see.setVisible(is_over)
+        self.choose_button.setVisible(not is_over)
+        self.choose_button.setEnabled(can_import)
+        self.result_button.setVisible(is_over)
 
     def _is_refused_by_statutes(self) -> bool:
         import_context = self._import_context
@@ -256,53 +264,32 @@ class EvotingDialog(ModalDialog):
         self._footnote_icon.setVisible(bool(text))
         self.footnote_label.setText(text)
 
-    def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> _Footnote:
+    def _build_footnote(self, *, is_narrow: bool) -> Footnote:
         import_context = self._import_context
         preview = self.import_view.preview
-        if (prepares or preview is None) and self._is_refused_by_statutes():
+        if (self._is_preparing or preview is None) and self._is_refused_by_statutes():
             assert import_context is not None
             refusal = get_channel_refusal(import_context.live_meeting.statutes, self.import_view.answers.counted_as)
-            return _Footnote("alert", _(refusal), "warn")
-        if prepares:
-            return _Footnote("lock", _("This file contains e-mail addresses. Delete it after the vote."))
+            return Footnote("alert", _(refusal), "warn")
+        if self._is_preparing:
+            return Footnote("lock", _("This file contains e-mail addresses. Delete it after the vote."))
         if import_context is None or preview is None:
-            return _Footnote("info", "")
-
-        secret = [box for box in preview.boxes_to_record or preview.boxes if box.poll.is_secret]
-        if any(len(set(box.voters.values())) == 1 for box in secret):
-            text = _("This file has only one voter. The totals would reveal their choice in a secret ballot.")
-            return _Footnote("alert", text)
-        if secret:
-            return _Footnote("lock", _("The ballot is secret. Only the totals and the list of voters are kept."))
-
-        if is_narrow and preview.quorum is not None and preview.quorum.threshold is not None:
-            quorum = _("quorum reached") if preview.quorum.is_reached else _("quorum not reached")
-            text = f"{format_vote_count(preview.votes)} · {quorum}"
-        elif import_context.is_meeting_closed:
-            text = _(
-                "The meeting is closed. These results will be declared as soon as they are saved (Ctrl+Z to undo)."
-            )
-        elif import_context.is_past and not import_context.is_in_session:
-            text = _("Results are declared during the meeting. If it is not run live, mark the meeting as held first.")
-        elif may_store_original_file(preview, import_context):
-            text = _("The file will be attached to the meeting.")
-        else:
-            text = _("The list of voters will be attached to the meeting.")
-        return _Footnote("info", text)
+            return Footnote("info", "")
+        return build_import_footnote(preview, import_context, is_narrow=is_narrow)
 
     def _show_cards(self, is_shown: bool) -> None:
         self._shows_cards = is_shown
         self._refresh()
 
     def _take_focus(self) -> None:
-        if self.tabs.current() == PREPARE_TAB:
+        if self._is_preparing:
             self.export_view.tools[self.export_view.tool].setFocus()
         elif self.import_view.preview is not None:
             self.import_view.take_focus()
-        elif self.choose.isHidden():
-            self.see.setFocus()
+        elif self.choose_button.isHidden():
+            self.result_button.setFocus()
         else:
-            self.choose.setFocus()
+            self.choose_button.setFocus()
 
     def _show_error(self, error: UserError | str) -> None:
         if self.import_view.preview is None:
@@ -396,11 +383,11 @@ class EvotingDialog(ModalDialog):
 
     def _on_main_clicked(self) -> None:
         preview = self.import_view.preview
-        if self.tabs.current() == PREPARE_TAB:
+        if self._is_preparing:
             self._save_voters()
         elif preview is not None and preview.obstacle is not None:
             self.import_view.take_focus()
-            self._show_footnote("alert", evoting_text.format_import_blocker(preview), "warn")
+            self._show_footnote("alert", format_import_blocker(preview), "warn")
         elif preview is not None and not self._is_recording:
             command = ImportOnlineVotes(
                 meeting_id=self._meeting_id, files=self.import_view.files, answers=self.import_view.answers
@@ -440,9 +427,9 @@ class EvotingDialog(ModalDialog):
         """Run the main action on Ctrl+Enter, click the focused button on Enter, hide the cards on Escape."""
         focus = self.focusWidget()
         if is_submit_key(event):
-            if self.main.isEnabled():
-                call_unless_busy(self.main, self._on_main_clicked)
-        elif event.key() == Qt.Key.Key_Escape and self._shows_cards and self.flip.isVisible():
+            if self.main_button.isEnabled():
+                call_unless_busy(self.main_button, self._on_main_clicked)
+        elif event.key() == Qt.Key.Key_Escape and self._shows_cards and self.flip_button.isVisible():
             self._show_cards(False)
         elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             super().keyPressEvent(event)

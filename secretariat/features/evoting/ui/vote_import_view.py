@@ -30,11 +30,15 @@ from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.rules.poll_titles import TOPIC_KEY_PREFIX
 from secretariat.features.evoting.rules.value_matching import WORD_KEY_PREFIX
-from secretariat.features.evoting.ui import import_preview as evoting_text
-from secretariat.features.evoting.ui.import_preview import EvotingQuorumCard, MinutesCard, ResultCard, VoteImportBanner
-from secretariat.features.evoting.ui.mapping import BallotLinesTable, MappingPromptBar, VoterPromptBar
+from secretariat.features.evoting.ui.import_banner import VoteImportBanner
+from secretariat.features.evoting.ui.import_preview import EvotingQuorumCard, MinutesCard, ResultCard
+from secretariat.features.evoting.ui.import_texts import format_file_summary
+from secretariat.features.evoting.ui.line_texts import FILTERS, build_line_prompt
+from secretariat.features.evoting.ui.lines_table import BallotLinesTable
+from secretariat.features.evoting.ui.mapping import MappingPromptBar
 from secretariat.features.evoting.ui.totals_form import VoteTotalsCard
 from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
+from secretariat.features.evoting.ui.voter_prompt_bar import VoterPromptBar
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
@@ -90,7 +94,7 @@ class VoteImportView(EvotingSplitView):
         )
 
         self.chips = ChipBar(wraps=True)
-        for key, line_filter in evoting_text.FILTERS.items():
+        for key, line_filter in FILTERS.items():
             self.chips.add_state(key, _(line_filter.title))
 
         self.note = VoteImportBanner()
@@ -212,7 +216,7 @@ class VoteImportView(EvotingSplitView):
     def _show_preview(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
         file = preview.table or preview.result or self.files[-1]
         self.name.setText(file.name)
-        self.about.setText(evoting_text.format_file_summary(file, preview))
+        self.about.setText(format_file_summary(file, preview))
 
         self.lines.setVisible(preview.table is not None)
         self._no_names.setVisible(preview.table is None)
@@ -250,8 +254,7 @@ class VoteImportView(EvotingSplitView):
 
         status_counts = Counter(line.status for line in preview.lines)
         counts = {
-            key: sum(status_counts[status] for status in line_filter.statuses)
-            for key, line_filter in evoting_text.FILTERS.items()
+            key: sum(status_counts[status] for status in line_filter.statuses) for key, line_filter in FILTERS.items()
         }
         self.chips.set_counts(counts)
         for key, lines in counts.items():
@@ -280,7 +283,7 @@ class VoteImportView(EvotingSplitView):
 
     def _apply_filter(self, key: str) -> None:
         self.filter.set_value(key)
-        statuses = evoting_text.FILTERS[key].statuses
+        statuses = FILTERS[key].statuses
         self.lines.model.set_filter("standing", None if key == "all" else lambda line: line.status in statuses)
 
     def _toggle_unread(self) -> None:
@@ -336,7 +339,7 @@ class VoteImportView(EvotingSplitView):
             self.bar.hide()
             return
 
-        text, detail, verb = evoting_text.build_line_prompt(line, preview, self.import_context)
+        text, detail, verb = build_line_prompt(line, preview, self.import_context)
         if self.answers.people.get(line.id) == SET_ASIDE:
             verb = _("Stop ignoring")
         self.bar.show_prompt(

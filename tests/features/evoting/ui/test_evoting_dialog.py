@@ -140,7 +140,7 @@ def test_the_result_shows_at_once_unless_an_unresolved_line_could_change_it(
 
     press(dialog, sitting.settle, ENTER)
     assert "1 pour, 1 contre" in read_labels(dialog.import_view.result)
-    assert dialog.main.text() == "Enregistrer 2 votes"
+    assert dialog.main_button.text() == "Enregistrer 2 votes"
 
 
 @pytest.mark.parametrize("size", [(911, 485), (1366, 720)])
@@ -208,7 +208,7 @@ def test_imported_advance_votes_make_the_quorum_and_a_second_file_replaces_the_f
 
     press(dialog, sitting.settle, ENTER)
     assert dialog.import_view.channel.isVisible()
-    QTest.keyClick(dialog.main, ENTER, Qt.KeyboardModifier.ControlModifier)
+    QTest.keyClick(dialog.main_button, ENTER, Qt.KeyboardModifier.ControlModifier)
     assert record(dialog, sitting.settle)
     assert sitting.page.opening.open_button.isEnabled()
 
@@ -305,7 +305,7 @@ def test_an_unreadable_file_shows_an_error_in_the_dialog_and_changes_nothing(
     before = dump_tables(sitting.app.store)
     dialog = drop(sitting.page, sitting.settle, write_vote_file(tmp_path, "%PDF-1.7"))
     assert "PDF" in read_labels(dialog.error_strip)
-    assert not dialog.main.isEnabled()
+    assert not dialog.main_button.isEnabled()
     assert dump_tables(sitting.app.store) == before
 
 
@@ -374,9 +374,9 @@ def test_a_small_window_shows_long_addresses_without_scrolling_and_one_row_of_pr
 def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(sitting: LiveMeetingDriver) -> None:
     sitting.page.resize(911, 485)
     dialog = drop(sitting.page, sitting.settle, FILES / "limesurvey.csv")
-    dialog.flip.click()
+    dialog.flip_button.click()
     press(dialog, sitting.settle, Qt.Key.Key_Escape)
-    assert (find_evoting_dialog(), dialog.flip.text()) == (dialog, "Résultat")
+    assert (find_evoting_dialog(), dialog.flip_button.text()) == (dialog, "Résultat")
 
 
 def test_nothing_is_called_adopted_without_the_quorum(sitting: LiveMeetingDriver) -> None:
