@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import io
-from collections.abc import Callable, Hashable, Iterable, Sequence, Sized
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple, TypeVar
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH
-from secretariat.pdf.archive_metadata import build_factur_x_file
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, paginate
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
+from secretariat.pdf.document_series import build_series_pdfs, write_series
 from secretariat.pdf.letter_block_builders import (
     build_coupon_block,
     build_image_block,
@@ -33,7 +32,7 @@ from secretariat.pdf.letterhead import (
     draw_running_head,
 )
 from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
-from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWriter, create_pdf
+from secretariat.pdf.writer import PdfWriter
 
 _DATE_BASELINE = 103.0
 _FIRST_TOP = 106.0
@@ -41,7 +40,6 @@ _NEXT_TOP = 26.0
 _BOTTOM = 275.0
 _GAP_SCALES = (1.0, 0.7, 0.45, 0.15)
 _MAX_CACHED_BLOCKS = 500
-
 T = TypeVar("T")
 
 
@@ -86,60 +84,6 @@ def build_letter_pdfs(
 def _make_letter_writer(head: Letterhead, letter_of: Callable[[T], Letter], pdf: PdfWriter) -> Callable[[T], int]:
     pages = LetterPageWriter(pdf, head)
     return lambda reader: pages.write(letter_of(reader))
-
-
-def build_series_pdfs(
-    readers: Iterable[T], make_writer: Callable[[PdfWriter], Callable[[T], int]], *, title: str, author: str
-) -> list[bytes]:
-    """Return a separate PDF per recipient, as ``write_series`` would draw it. Meant for a few hundred at a time."""
-    pdf = PdfWriter(io.BytesIO(), title=title, author=author, is_cut=True)
-    write = make_writer(pdf)
-    for reader in readers:
-        write(reader)
-        pdf.end_section()
-    return pdf.build_section_files()
-
-
-def write_series(
-    target: Target,
-    readers: Iterable[T],
-    make_writer: Callable[[PdfWriter], Callable[[T], int]],
-    *,
-    title: str,
-    author: str,
-    progress: Progress | None,
-    invariant: bool,
-    pages_of: Callable[[T, int, int], None] | None,
-    factur_x: bytes = b"",
-) -> tuple[int, ...]:
-    """Write a document per recipient into one PDF, and return their page counts in order.
-
-    Raises ``NothingToPrintError`` or ``PdfWriteError``. Nothing is written after an error or a cancellation.
-
-    Args:
-        make_writer: Given the PDF, returns a function that writes one recipient's pages and counts them.
-        pages_of: Called for each letter with (recipient, first page from 1, page count).
-    """
-    total = len(readers) if isinstance(readers, Sized) else 0
-    counts: list[int] = []
-
-    with create_pdf(target, title=title, author=author, invariant=invariant, held=build_factur_x_file(factur_x)) as pdf:
-        write = make_writer(pdf)
-        for reader in readers:
-            # In a long series, the later letters get simpler tags.
-            if len(counts) == MAX_FULLY_TAGGED:
-                pdf.is_brief = True
-                write = make_writer(pdf)
-            first = pdf.page_count + 1
-            counts.append(write(reader))
-            pdf.end_section()
-            if pages_of is not None:
-                pages_of(reader, first, counts[-1])
-            if progress is not None:
-                progress.update(len(counts), total)
-        if not counts:
-            raise NothingToPrintError
-    return tuple(counts)
 
 
 class _LetterLayout(NamedTuple):
@@ -198,10 +142,10 @@ class LetterPageWriter:
                 # Drawing shared content before personal content needs two streams instead of four.
                 canvas.draw_shared(self._top)
                 canvas.draw_shared(self._get_shared_drawing(_draw_date, letter.place_and_date))
-                self._draw(canvas, pieces[0], runs[0], gap_scale)
+                title_run, *remaining_runs = runs  # the title is drawn before the references and the address
+                self._draw(canvas, pieces[0], title_run, gap_scale)
                 draw_reference_lines(canvas, letter.reference_lines, self._reference_baseline)
                 draw_address(canvas, letter.address_lines)
-                remaining_runs = runs[1:]
             else:
                 canvas.draw_shared(self._get_shared_drawing(draw_running_head, letter.subject))
                 remaining_runs = runs

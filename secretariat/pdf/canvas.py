@@ -18,9 +18,9 @@ from secretariat.pdf.accessibility_tags import (
     flatten_marks,
     picture_mark,
 )
-from secretariat.pdf.font_subset_encoding import PdfTextEncoder, format_pdf_colour
+from secretariat.pdf.font_subset_encoding import PdfTextEncoder
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.styles import INK, MM
+from secretariat.pdf.styles import INK, MM, format_pdf_colour
 from secretariat.pdf.text_wrapping import TextLine
 
 HEADER_ARTIFACT = "/Artifact<</Type/Pagination/Subtype/Header>>BDC"

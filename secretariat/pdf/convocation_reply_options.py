@@ -78,6 +78,9 @@ class ReplyChoice(Enum):
     PROXY = "proxy"
 
 
+_SYMBOLS = {ReplyChoice.ROOM: draw_door_icon, ReplyChoice.REMOTE: draw_video_icon, ReplyChoice.PROXY: draw_pen_icon}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParticipationOption:
     """Describe one way to take part. A line with ``{access_code}`` shows the member's code, or is omitted."""
@@ -125,13 +128,15 @@ class _CardLine(NamedTuple):
     starts_paragraph: bool = True
 
 
-class _DrawStep(NamedTuple):
-    """Hold either a shared drawing or a line to draw for each member."""
+class _AccessCodeLine(NamedTuple):
+    """Hold a line to draw for each member, whose ``template`` takes her access code."""
 
-    part: SharedDrawing | None = None
-    x: float = 0.0
-    baseline: float = 0.0
-    text: str = ""
+    x: float
+    baseline: float
+    template: str
+
+
+_DrawStep = SharedDrawing | _AccessCodeLine
 
 
 class ParticipationPages:
@@ -170,13 +175,15 @@ class ParticipationPages:
 
     def draw_first(self, canvas: PdfCanvas, access_code: str) -> None:
         """Draw the participation cards and as much of the call for candidates as fits on the page."""
-        for part, x, y, text in self._get_steps(bool(access_code)):
-            if part:
-                canvas.draw_shared(part)
+        for step in self._get_steps(bool(access_code)):
+            if isinstance(step, SharedDrawing):
+                canvas.draw_shared(step)
                 continue
-            fitted = fit_line(text.replace(_ACCESS_CODE, access_code), Face.REGULAR, (8.5, 8.0, 7.0), self._text_width)
+
+            text = step.template.replace(_ACCESS_CODE, access_code)
+            fitted = fit_line(text, Face.REGULAR, (8.5, 8.0, 7.0), self._text_width)
             canvas.tag(PARAGRAPH)
-            canvas.draw_spans(x, y, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+            canvas.draw_spans(step.x, step.baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale)
 
     def _begin_link(self, canvas: PdfCanvas) -> None:
         target = to_link_url(self._content.video_link)
@@ -274,8 +281,8 @@ class ParticipationPages:
             for row, line in enumerate(lines):
                 baseline = spacing.cards + spacing.first_line + row * spacing.card_pitch
                 if line.template:
-                    steps.append(_DrawStep(part=self._pdf.share(canvas)))
-                    steps.append(_DrawStep(x=left + 4.0, baseline=baseline, text=line.template))
+                    steps.append(self._pdf.share(canvas))
+                    steps.append(_AccessCodeLine(left + 4.0, baseline, line.template))
                     canvas = self._pdf.new_canvas()
                 else:
                     if line.starts_paragraph:
@@ -286,7 +293,7 @@ class ParticipationPages:
         for rank, link_line in enumerate(self._link):
             canvas.draw_spans(MARGIN, self._link_baseline(rank), link_line, size=_LINK_SIZE)
         _draw_strips(canvas, self._candidacy[0], self._cards_bottom)
-        return (*steps, _DrawStep(part=self._pdf.share(canvas)))
+        return (*steps, self._pdf.share(canvas))
 
     def _draw_heading(self, canvas: PdfCanvas) -> None:
         baseline = self._spacing.title
@@ -321,6 +328,3 @@ def _draw_strips(canvas: PdfCanvas, strips: list[Strip], top: float) -> None:
     for strip in strips:
         strip.draw(canvas, top)
         top += strip.height
-
-
-_SYMBOLS = {ReplyChoice.ROOM: draw_door_icon, ReplyChoice.REMOTE: draw_video_icon, ReplyChoice.PROXY: draw_pen_icon}

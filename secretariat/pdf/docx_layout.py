@@ -10,13 +10,17 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 import docx
+from docx.document import Document
 from docx.enum.style import WD_STYLE_TYPE
 from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_LINE_SPACING, WD_TAB_ALIGNMENT
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls, qn
+from docx.section import _Footer, _Header
 from docx.shared import Mm, Pt, RGBColor
+from docx.table import Table, _Cell
 from docx.text.paragraph import Paragraph
+from docx.text.run import Run
 from PIL import Image
 
 from secretariat.core.clock import read_system_time
@@ -89,7 +93,7 @@ class DocxLayout:
     """Fill an A4 document that starts with a letterhead, and has running heads and numbered footers."""
 
     def __init__(self, head: Letterhead, title: str, mark: str) -> None:
-        self.file: Any = docx.Document()
+        self.file = docx.Document()
         self._lists: dict[int, tuple[int, int]] = {}  # depth: (Word's list identifier, next number)
         self._define_styles()
         self._set_properties(head, title)
@@ -254,13 +258,13 @@ class DocxLayout:
         numbering.xpath("w:abstractNum")[-1].addnext(definition)
         return int(numbering.add_num(identifier).numId)
 
-    def _add_paragraph(self, line: MarkdownLine) -> Any:
+    def _add_paragraph(self, line: MarkdownLine) -> Paragraph:
         if line.heading or line.number is None:
             return self.file.add_paragraph(style=f"Heading {line.heading}" if line.heading else "Body Text")
 
         # A number that does not follow the previous one starts a new Word list.
         depth = min(line.depth, MAX_LIST_DEPTH)
-        identifier, expected = self._lists.get(depth, (0, BULLET))
+        identifier, expected = self._lists.get(depth, (self._bullets, BULLET))
         if line.number == BULLET:
             identifier = self._bullets
         elif line.number != expected:
@@ -269,7 +273,7 @@ class DocxLayout:
         next_number = BULLET if line.number == BULLET else line.number + 1
         self._lists[depth] = (identifier, next_number)
 
-        paragraph = self.file.add_paragraph(style="List Number" if line.number else "List Bullet")
+        paragraph = self.file.add_paragraph(style="List Bullet" if line.number == BULLET else "List Number")
         numbering = paragraph._p.get_or_add_pPr().get_or_add_numPr()
         numbering.get_or_add_ilvl().val = depth
         numbering.get_or_add_numId().val = identifier
@@ -331,18 +335,20 @@ def _to_rgb(colour: str) -> RGBColor:
     return RGBColor.from_string(colour[1:].upper())
 
 
-def _add_text(paragraph: Paragraph, text: str, *, is_bold: bool = False, size: float = 0.0, colour: str = "") -> Any:
+def _add_text(
+    paragraph: Paragraph, text: str, *, is_bold: bool = False, size: float | None = None, colour: str = ""
+) -> Run:
     run = paragraph.add_run(_NOT_XML.sub("", text).replace(LINE_BREAK, "\n"))
     if is_bold:
         run.bold = True
-    if size:
+    if size is not None:
         run.font.size = Pt(size)
     if colour:
         run.font.color.rgb = _to_rgb(colour)
     return run
 
 
-def _add_runs(paragraph: Any, runs: Runs) -> None:
+def _add_runs(paragraph: Paragraph, runs: Runs) -> None:
     for link, group in groupby(runs, key=lambda run: run.link):
         linked = tuple(group)
         parent = paragraph._p
@@ -362,7 +368,7 @@ def _add_runs(paragraph: Any, runs: Runs) -> None:
             _add_text(paragraph, format_printed_address(join_run_texts(linked), link))
 
 
-def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: float, alternative: str) -> float:
+def _add_picture(paragraph: Paragraph, content: bytes, max_width: float, max_height: float, alternative: str) -> float:
     """Add a picture as large as fits a box in mm, and return its width."""
     with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
         width = min(max_width, max_height * picture.width / picture.height)
@@ -378,10 +384,9 @@ def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: f
     return width
 
 
-def _add_grid(container: Any, row_count: int, widths: Sequence[float], padding: float = 0.0) -> Any:
+def _add_grid(container: Document | _Header, row_count: int, widths: Sequence[float], padding: float = 0.0) -> Table:
     """Add a table without borders whose rows are not split between pages. Lengths are in mm."""
-    is_body = hasattr(container, "sections")
-    if is_body:
+    if isinstance(container, Document):
         table = container.add_table(row_count, len(widths))
     else:  # a header needs the table's width
         table = container.add_table(row_count, len(widths), Mm(TEXT_WIDTH))
@@ -397,7 +402,7 @@ def _add_grid(container: Any, row_count: int, widths: Sequence[float], padding: 
     return table
 
 
-def _set_widths(table: Any, widths: Sequence[float]) -> None:
+def _set_widths(table: Table, widths: Sequence[float]) -> None:
     for column, width in zip(table.columns, widths, strict=True):
         column.width = Mm(width)
     for row in table.rows:
@@ -405,23 +410,23 @@ def _set_widths(table: Any, widths: Sequence[float]) -> None:
             cell.width = Mm(width)
 
 
-def _shade(cell: Any, colour: str) -> None:
+def _shade(cell: _Cell, colour: str) -> None:
     cell._tc.get_or_add_tcPr().append(_parse(f'<w:shd w:val="clear" w:color="auto" w:fill="{colour[1:]}"/>'))
 
 
-def _set_spacer(paragraph: Any, height: float) -> Any:
+def _set_spacer(paragraph: Paragraph, height: float) -> Paragraph:
     """Give an empty paragraph an exact height in mm. Word tables have no margins above and below."""
     paragraph.paragraph_format.line_spacing = Mm(height)
     paragraph.paragraph_format.line_spacing_rule = WD_LINE_SPACING.EXACTLY
     return paragraph
 
 
-def _add_rule(paragraph: Any, side: str) -> None:
+def _add_rule(paragraph: Paragraph, side: str) -> None:
     border = f'<w:{side} w:val="single" w:sz="4" w:space="5" w:color="{HAIRLINE[1:]}"/>'
     paragraph._p.get_or_add_pPr().append(_parse(f"<w:pBdr>{border}</w:pBdr>"))
 
 
-def _add_letterhead(header: Any, head: Letterhead) -> None:
+def _add_letterhead(header: _Header, head: Letterhead) -> None:
     table = _add_grid(header, 1, (_EMBLEM_SIDE, TEXT_WIDTH - _EMBLEM_SIDE))
     emblem, names = table.rows[0].cells
 
@@ -450,7 +455,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
     table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
 
 
-def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
+def _fill_footer(footer: _Footer, head: Letterhead, mark: str) -> None:
     lines = head.footer_lines or (head.name,)
     first = lines[0]
     second = lines[1] if len(lines) > 1 else ""
@@ -464,7 +469,7 @@ def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
         else:
             _add_text(paragraph, piece)
 
-    _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else 0.0)
+    _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else None)
     if head.is_demonstration:
         _add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5)
     if mark:

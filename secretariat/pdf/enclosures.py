@@ -1,4 +1,4 @@
-"""Concatenate PDFs, such as accounts appended to each letter, and read external PDFs in the sandbox."""
+"""Concatenate PDFs, such as accounts appended to each letter. An external PDF is first rewritten in the sandbox."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox, transform_in_sandbox
+from secretariat.core.sandbox import WorkerDiedError, transform_in_sandbox
 from secretariat.core.tempfiles import make_temp_folder
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 from secretariat.pdf.front_pages import format_viewer_preferences, read_front_pages
@@ -22,8 +22,6 @@ if TYPE_CHECKING:
     from pypdfium2 import PdfDocument
 
 A4 = (595.276, 841.89)
-_MAX_TEXT_PAGES = 100
-_MAX_PAGE_CHARACTERS = 20_000
 _TIMEOUT_SECONDS = 30
 _MAX_GROWTH_BYTES = 50_000_000
 _EMPTY_PDF = b"""%%PDF-1.7
@@ -35,6 +33,9 @@ trailer <</Root 1 0 R>>
 pdfium_lock = Lock()
 """Must be held while using PDFium, which is not thread-safe."""
 
+TitledFiles = Sequence[tuple[str, bytes]]
+"""(title, content) pairs."""
+
 
 class UnreadablePdfError(UserError):
     """Raised when an attached document is not a readable PDF."""
@@ -43,10 +44,6 @@ class UnreadablePdfError(UserError):
 def is_pdf(content: bytes) -> bool:
     """Return whether the content starts like a PDF file."""
     return content[:1024].lstrip().startswith(b"%PDF-")
-
-
-TitledFiles = Sequence[tuple[str, bytes]]
-"""(title, content) pairs."""
 
 
 def write_with_enclosures(
@@ -171,27 +168,6 @@ def count_pdf_pages(content: bytes) -> int:
 
     with pdfium_lock, pypdfium2.PdfDocument(content) as document:
         return len(document)
-
-
-def extract_page_texts(content: bytes, file_name: str) -> list[str]:
-    """Return the text of each page of an external PDF, empty for scans. Raises ``UnreadablePdfError``."""
-    try:
-        return list(run_in_sandbox("secretariat.pdf.enclosures:extract_texts_in_sandbox", content))
-    except WorkerDiedError:
-        raise UnreadablePdfError(
-            N_("“{name}” is not a readable PDF. Save it again as a PDF, without a password."), name=file_name
-        ) from None
-
-
-def extract_texts_in_sandbox(content: bytes) -> Iterator[str]:
-    """Yield the text of a PDF's first 100 pages, enough for statutes. Runs in the sandbox, called by name."""
-    import pypdfium2
-
-    with pypdfium2.PdfDocument(content) as document:
-        for index in range(min(len(document), _MAX_TEXT_PAGES)):
-            text = document[index].get_textpage().get_text_range()
-            # U+FFFE marks a hyphenation
-            yield text[:_MAX_PAGE_CHARACTERS].replace("\ufffe", "").replace("\0", "")
 
 
 def rewrite_pdf_in_sandbox(content: bytes) -> Iterator[bytes]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from codecs import charmap_build, charmap_encode
-from functools import cache
 from typing import TYPE_CHECKING
 from unicodedata import bidirectional
 
@@ -12,12 +11,7 @@ from secretariat.pdf.fonts import Face, find_font_name, load_pdf_font, split_fon
 if TYPE_CHECKING:
     from reportlab.pdfbase.pdfdoc import PDFDocument
 
-
-@cache
-def format_pdf_colour(hexadecimal: str) -> str:
-    """Convert ``#rrggbb`` to the ``r g b`` operands of the PDF colour operators."""
-    parts = (int(hexadecimal[index : index + 2], 16) / 255 for index in (1, 3, 5))
-    return " ".join(f"{part:.4g}" for part in parts)
+_RIGHT_TO_LEFT = ("R", "AL")  # Unicode's bidirectional classes of Hebrew and Arabic letters
 
 
 class _FontSubset:
@@ -85,9 +79,6 @@ class PdfTextEncoder:
                 subset, self._document
             )
         return internal_name
-
-
-_RIGHT_TO_LEFT = ("R", "AL")
 
 
 def _to_visual_order(text: str) -> str:

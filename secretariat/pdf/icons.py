@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from secretariat.pdf.canvas import PdfCanvas
-from secretariat.pdf.font_subset_encoding import format_pdf_colour
-from secretariat.pdf.styles import MM
+from secretariat.pdf.styles import MM, format_pdf_colour
 
 # Paths on a grid of 20 units, y downwards, in PDF operators.
 _DOOR = (

@@ -2,6 +2,12 @@
 
 from __future__ import annotations
 
+from functools import cache
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    pass
+
 MM = 72 / 25.4
 
 PAGE_WIDTH = 210.0
@@ -25,3 +31,10 @@ BODY_SIZE = 10.0
 BODY_PITCH = 5.0
 FOOTER_HEIGHT = 18.0
 FOLD_MARKS_Y = (99.0, 198.0)
+
+
+@cache
+def format_pdf_colour(hexadecimal: str) -> str:
+    """Convert ``#rrggbb`` to the ``r g b`` operands of the PDF colour operators."""
+    parts = (int(hexadecimal[index : index + 2], 16) / 255 for index in (1, 3, 5))
+    return " ".join(f"{part:.4g}" for part in parts)

@@ -9,7 +9,8 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.pdf.convocation_content import Convocation, ConvocationRecipient
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.bulk_letter_writer import LetterPageWriter, build_series_pdfs, write_series
+from secretariat.pdf.bulk_letter_writer import LetterPageWriter
+from secretariat.pdf.document_series import build_series_pdfs, write_series
 from secretariat.pdf.letter_content import Letter, LetterList, LetterParagraphs
 from secretariat.pdf.reply_page import ProxyPages
 from secretariat.pdf.writer import PdfWriter

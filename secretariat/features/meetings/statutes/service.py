@@ -26,7 +26,8 @@ from secretariat.features.meetings.statutes.effects_preview import preview_answe
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
 from secretariat.features.meetings.statutes.rule_changes import sync_resolution_rules
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
-from secretariat.pdf.enclosures import extract_page_texts, sanitize_pdf
+from secretariat.pdf.enclosures import sanitize_pdf
+from secretariat.pdf.page_texts import extract_page_texts
 
 
 class EffectiveDateConflictError(UserError):

@@ -43,7 +43,7 @@ from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.short_minutes import queries as short_queries
 from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, build_short_minutes_document
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
-from secretariat.pdf.enclosures import extract_page_texts
+from secretariat.pdf.page_texts import extract_page_texts
 
 
 def load_quoted_text(session: Session, meeting: Meeting, *, now: datetime, today: date) -> QuotableMinutes:
