@@ -166,9 +166,9 @@ def _lay_out_numbered_list(part: LetterList) -> list[Strip]:
         lines = paragraph(
             item.title, x=left, wide=RIGHT - left, pitch=5.05, keeps_with_next=bool(item.details), mark=ITEM_BODY
         )
-        mark = PlacedText(22.7, lines[0].texts[0].baseline, ((Face.BOLD, f"{number}."),), 10.0, begins)
+        label = PlacedText(22.7, lines[0].texts[0].baseline, ((Face.BOLD, f"{number}."),), 10.0, begins)
         begins = NEXT_ITEM
-        lines[0] = lines[0]._replace(texts=(mark, *lines[0].texts))
+        lines[0] = lines[0]._replace(texts=(label, *lines[0].texts))
         strips += [*lines, *_lay_out_item_details(item, left)]
     if strips[-1].is_gap:
         strips.pop()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import lru_cache
 from html import escape
 from textwrap import TextWrapper
@@ -296,7 +296,7 @@ def _render_table(rows: Sequence[str]) -> str:
     return "\n".join([start, *rows, "</table>"])
 
 
-def _render_row(cells: Iterable[str], figures: Iterable[int], tag: str, style: str = "") -> str:
+def _render_row(cells: Iterable[str], figures: Container[int], tag: str, style: str = "") -> str:
     cell_tags = []
     for rank, cell in enumerate(cells):
         align = "right" if rank in figures else "left"

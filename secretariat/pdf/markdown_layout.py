@@ -38,6 +38,14 @@ _HOUR_GAP = 2.5
 MARGIN_TIME_PATTERN = re.compile(r"\[(?P<time>\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
 """Matches a paragraph like « [19 h 12] », printed in the next line's margin. Typed brackets are escaped."""
 
+# By (is bold, is italic).
+_FACES = {
+    (False, False): Face.REGULAR,
+    (True, False): Face.SEMIBOLD,
+    (False, True): Face.ITALIC,
+    (True, True): Face.SEMIBOLD_ITALIC,
+}
+
 
 def lay_out_markdown(text: str, pdf: PdfWriter | None = None, images: Mapping[str, bytes] | None = None) -> list[Block]:
     """Convert Markdown to layout blocks. Raw HTML is printed literally, and a link is followed by its address.
@@ -159,7 +167,8 @@ class _MarkdownLayout:
             # The marker is placed before the rest is laid out, because a table closes the current block.
             for child in item.children[:1]:
                 self._add_node(child, left + indent)
-            if self._add_marker(marker, before, left + _INDENT - _MARKER_GAP, begins):
+            has_marker = self._add_marker(marker, before, left + _INDENT - _MARKER_GAP, begins)
+            if has_marker:
                 begins = StructureMark(outer_depth + 1, (ITEM, LABEL))
             for child in item.children[1:]:
                 self._add_node(child, left + indent)
@@ -247,15 +256,6 @@ class _MarkdownLayout:
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)
             strips.append(Strip(pitch, tuple(texts), keeps_with_next=keeps))
         self._strips += _mark_links(strips, [runs])
-
-
-# By (is bold, is italic).
-_FACES = {
-    (False, False): Face.REGULAR,
-    (True, False): Face.SEMIBOLD,
-    (False, True): Face.ITALIC,
-    (True, True): Face.SEMIBOLD_ITALIC,
-}
 
 
 def _read_runs(node: SyntaxTreeNode) -> Runs:

@@ -27,9 +27,12 @@ from secretariat.pdf.structure_tree import (
 
 # Keep fonts and images binary: a fifth smaller than ASCII85, and no conversion is needed.
 rl_config.useA85 = 0
-# Cross-reference entry: (1, offset, 0), or (2, object stream number, index in that stream).
+# Cross-reference entry: (``_IN_FILE``, offset, 0), or (``_IN_STREAM``, object stream number, index in that stream).
 # The leading pad byte is for the PNG predictor type.
 _XREF_ENTRY = Struct(">xBIH")
+_FREE = 0
+_IN_FILE = 1
+_IN_STREAM = 2
 
 
 @lru_cache(maxsize=32)
@@ -42,7 +45,7 @@ def _serialize_widths(widths: tuple[float, ...]) -> bytes:
 @lru_cache(maxsize=256)
 def _build_packed_entries(first: int, count: int) -> bytes:
     """Return cross-reference entries for an object stream, with 0xFFFFFFFF standing for its number."""
-    return b"".join([_XREF_ENTRY.pack(2, 0xFFFFFFFF, rank) for rank in range(first, first + count)])
+    return b"".join([_XREF_ENTRY.pack(_IN_STREAM, 0xFFFFFFFF, rank) for rank in range(first, first + count)])
 
 
 class PagesDocument(PDFDocument):
@@ -63,7 +66,7 @@ class PagesDocument(PDFDocument):
         self._pages: list[int] = []
         self._parents: list[bytes] = []
         self._sections: list[int] = []
-        self._common: list[tuple[int, bytes]] = []
+        self._common: list[tuple[int, bytes]] = []  # ReportLab's objects, by number; empty until the first ``finish``
         # ReportLab has taken the first number.
         self.objectcounter = max(PAGES, STRUCTURE, DOCUMENT, RESOURCES)
 
@@ -77,7 +80,7 @@ class PagesDocument(PDFDocument):
         self._put(number, b"%d 0 obj\n%b\nendobj\n" % (number, data))
 
     def _put(self, number: int, data: bytes) -> None:
-        self._xref_entries.append((number, _XREF_ENTRY.pack(1, self._size, 0)))
+        self._xref_entries.append((number, _XREF_ENTRY.pack(_IN_FILE, self._size, 0)))
         self._file.append(data)
         self._size += len(data)
 
@@ -275,7 +278,7 @@ class PagesDocument(PDFDocument):
         """Append the cross-reference stream, encoded with the PNG Up predictor, and return the whole file."""
         number = self.allocate_number()
         start = self._size
-        self._xref_entries += [(0, _XREF_ENTRY.pack(0, 0, 0xFFFF)), (number, _XREF_ENTRY.pack(1, start, 0))]
+        self._xref_entries += [(0, _XREF_ENTRY.pack(_FREE, 0, 0xFFFF)), (number, _XREF_ENTRY.pack(_IN_FILE, start, 0))]
         self._xref_entries.sort()
 
         table = b"".join([rows for _first, rows in self._xref_entries])
@@ -319,9 +322,9 @@ def _apply_up_predictor(table: bytes) -> bytes:
     """Subtract from each byte the one in the row above (PNG predictor 2), using one big integer for speed."""
     count = len(table) // _XREF_ENTRY.size
     high = int.from_bytes(b"\x80" * len(table), "big")
-    current = int.from_bytes(table, "big")
-    above = current >> 8 * _XREF_ENTRY.size
+    rows = int.from_bytes(table, "big")
+    above = rows >> 8 * _XREF_ENTRY.size
     # Setting each byte's high bit stops borrows between bytes; the XOR then corrects that bit.
-    difference = ((current | high) - (above & ~high)) ^ ((current ^ ~above) & high)
+    difference = ((rows | high) - (above & ~high)) ^ ((rows ^ ~above) & high)
     kind = int.from_bytes((b"\x02" + bytes(_XREF_ENTRY.size - 1)) * count, "big")
     return (difference | kind).to_bytes(len(table), "big")
