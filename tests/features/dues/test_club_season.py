@@ -53,7 +53,8 @@ def test_a_club_renews_its_season_with_new_rates_departures_a_new_family_and_a_c
     family = Rate(name="Famille", amount=Decimal(90), is_per_household=True)
     app.dues.start_season(StartSeason(year=draft.period.year, rates=(*raised, family)))
     app.members.change_state(ChangeState(party_id=paul, state=State.RESIGNED, since=date(2027, 8, 31)))
-    assert (draft.period.label, app.dues.debts()) == ("2027-2028", ())
+    assert draft.period.label == "2027-2028"
+    assert app.dues.debts() == ()
 
     # In September: everybody else is renewed at the new rate, and the child's reminder goes to her mother.
     clock.instant = datetime(2027, 9, 2, 10, tzinfo=UTC)
@@ -68,6 +69,7 @@ def test_a_club_renews_its_season_with_new_rates_departures_a_new_family_and_a_c
     }
     assert addressee(app.dues_letters.prepare_reminders(), lea).email == "sophie@example.org"
 
+    # A new family joins, and owes one due in the name of an adult.
     rates = {category.name: category.id for category in app.members.categories()}
     tom = add("Tom Garnier", "Famille", born_on=date(2018, 2, 1), joined_on=app.today)
     eva, luc = (add(name, "Famille", joined_on=app.today) for name in ("Éva Garnier", "Luc Garnier"))
@@ -93,16 +95,18 @@ def test_letters_and_totals_name_a_household_once(app: Application) -> None:
     app.association.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
     michel, annie = (add_person(app, name, category_id=rates["Couple"]) for name in ("Michel Duval", "Annie Duval"))
     app.members.group_into_household([michel, annie])
-    dues = "la cotisation 2026-2027 de Michel Duval et Annie Duval"
+    due_wording = "la cotisation 2026-2027 de Michel Duval et Annie Duval"
 
     assert app.overview.totals_calculator()(frozenset((michel, annie))).owed == 65
     for letters in (app.dues_letters.prepare_reminders([annie]), app.dues_letters.prepare_calls(2026)):
         assert [(row.party_id, row.exclusion_reason) for row in letters.addressees] == [(michel, None)]
-        assert all(dues in text for text in read_letter_texts(letters, michel))
+        letter_texts = read_letter_texts(letters, michel)
+        assert letter_texts
+        assert all(due_wording in text for text in letter_texts)
 
     app.dues.mark_paid([annie], PaymentMethod.CHEQUE, app.today)
     receipts = app.dues_letters.prepare_receipts([payment.id for payment in app.dues.payments_for(michel)])
-    assert dues in read_letter_texts(receipts, annie)[0]
+    assert due_wording in read_letter_texts(receipts, annie)[0]
 
     certificates = app.dues_letters.prepare_certificates(2026, [annie])
     assert [row.party_id for row in certificates.addressees] == [annie]

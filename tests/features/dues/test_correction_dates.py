@@ -42,6 +42,12 @@ def anne(app: Application, clock: FixedClock) -> int:
     return party_id
 
 
+@pytest.fixture
+def duplicate(anne: int) -> int:
+    """Return the id of Anne's duplicate, who was added just after her."""
+    return anne + 1
+
+
 def pay(app: Application, party_id: int, amount: int, on: date = SEPTEMBER, **fields: Any) -> int:
     due = app.dues.member_dues(party_id)[-1]
     parts = {due.id: min(due.balance, Decimal(amount))}
@@ -78,9 +84,13 @@ def test_raising_a_due_that_was_too_low_uses_the_advance_in_the_dues_own_year(ap
     app.dues.enrol([anne], 2027)
 
     adjust(app, anne, 270)
-    assert (read_year(app), read_year(app, 2027)) == ((270, 150, 0), (0, 300, 0))
+    assert read_year(app) == (270, 150, 0)
+    assert read_year(app, 2027) == (0, 300, 0)
+
     app.undo()
-    assert (read_year(app), read_year(app, 2027)) == ((150, 150, 120), (120, 180, 0))
+    assert read_year(app) == (150, 150, 120)
+    assert read_year(app, 2027) == (120, 180, 0)
+
     app.redo()
     assert read_year(app) == (270, 150, 0)
 
@@ -92,20 +102,24 @@ def test_an_overpayment_to_refund_pays_no_other_due_and_is_refunded_on_its_day(a
     adjust(app, anne, 100, is_to_refund=True)
     app.dues.refund_credit(RefundCredit(**get_id_and_version(app, payment_id), amount=Decimal(50), refunded_on=APRIL))
 
-    assert (read_year(app), read_year(app, 2027)) == ((100, 150, 0), (0, 300, 0))
+    assert read_year(app) == (100, 150, 0)
+    assert read_year(app, 2027) == (0, 300, 0)
 
 
-def test_merging_a_duplicate_member_removes_her_due_from_its_year(app: Application, anne: int) -> None:
-    pay(app, anne + 1, 200)
+def test_merging_a_duplicate_member_removes_her_due_from_its_year(app: Application, anne: int, duplicate: int) -> None:
+    pay(app, duplicate, 200)
 
-    merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=anne + 1))
+    merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=duplicate))
     assert read_year(app) == (150, 0, 50)
+
     app.merge.unmerge(merge_id)
     assert read_year(app) == (150, 150, 50)
 
 
-def test_a_merge_can_be_reversed_after_the_corrected_year_was_locked(app: Application, anne: int) -> None:
-    merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=anne + 1))
+def test_a_merge_can_be_reversed_after_the_corrected_year_was_locked(
+    app: Application, anne: int, duplicate: int
+) -> None:
+    merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=duplicate))
     app.closing.lock(YEAR_END)
 
     app.merge.unmerge(merge_id)
@@ -126,17 +140,19 @@ def test_cancelling_last_years_dues_asks_once_if_it_is_a_mistake(
     with answering(respond):
         app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Fin") for due in app.dues.debts()])
 
-    assert (len(asked), read_year(app), read_year(app, 2027)) == (1, (0, owed, 0), (0, 0, 0))
+    assert len(asked) == 1
+    assert read_year(app) == (0, owed, 0)
+    assert read_year(app, 2027) == (0, 0, 0)
 
 
-def test_a_dated_change_counts_from_its_date_which_cannot_be_too_early_or_in_the_future(
-    app: Application, anne: int
-) -> None:
-    for impossible in (date(2026, 1, 1), date(2028, 1, 1)):
-        with pytest.raises(ValidationError) as refused:
-            adjust(app, anne, 100, changed_on=impossible)
-        assert set(refused.value.errors) == {"changed_on"}
+@pytest.mark.parametrize("day", [date(2026, 1, 1), date(2028, 1, 1)], ids=["before the due", "in the future"])
+def test_a_change_with_an_impossible_date_is_refused(app: Application, anne: int, day: date) -> None:
+    with pytest.raises(ValidationError) as refused:
+        adjust(app, anne, 100, changed_on=day)
+    assert set(refused.value.errors) == {"changed_on"}
 
+
+def test_a_dated_change_counts_from_its_date(app: Application, anne: int) -> None:
     adjust(app, anne, 100, changed_on=APRIL)
 
     assert [app.dues.member_dues(anne, day)[0].called for day in (date(2027, 4, 11), APRIL)] == [150, 100]
@@ -214,4 +230,5 @@ def test_a_change_can_be_dated_before_one_that_was_typed_earlier(app: Applicatio
 
     adjust(app, anne, 180, changed_on=APRIL)
 
+    # The correction of −20 applies to the 150 of April, and to today's 200.
     assert [app.dues.member_dues(anne, day)[0].called for day in (APRIL, app.today)] == [130, 180]

@@ -28,14 +28,18 @@ def test_debtor_notes_accumulate_record_a_promise_and_remain_once_the_debt_is_pa
     notes = [(note.at.date(), note.text, note.promised_on) for note in app.notes.notes_of(member)]
     assert notes == [(TODAY, "A rappelé", None), (TODAY, "Paiera le 15", PROMISED)]
 
+    # A member who owes nothing gets no new note.
     with pytest.raises(DuePaidError):
         app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="Merci"))
 
 
-def test_a_debtor_note_needs_a_text_and_cannot_promise_a_past_date(app: Application) -> None:
-    member = prepare_with_dues(app)["Caillou"]
+def test_a_debtor_note_needs_a_text() -> None:
     with pytest.raises(ValidationError):
-        RecordDebtorNote(party_id=member, text=" ")
+        RecordDebtorNote(party_id=1, text=" ")
+
+
+def test_a_debtor_note_cannot_promise_a_past_date(app: Application) -> None:
+    member = prepare_with_dues(app)["Caillou"]
     with pytest.raises(ValidationError):
         app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="Promis", promised_on=date(2027, 5, 31)))
     assert app.notes.notes_of(member) == ()

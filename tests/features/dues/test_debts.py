@@ -118,7 +118,7 @@ def test_the_reminder_history_holds_the_reminders_and_notices_that_were_not_lost
 def test_a_due_has_the_date_of_its_last_reminder(app: Application, members: dict[str, int]) -> None:
     add_sent_letter(app, members["Brume"])
     add_sent_letter(app, members["Brume"], sent_on=date(2027, 5, 3))
-    add_sent_letter(app, members["Nacelle"], sent_on=date(2027, 1, 15))  # of the year before
+    add_sent_letter(app, members["Nacelle"], sent_on=date(2027, 1, 15))  # before the dues of 2027 were late
 
     reminder_dates = {(row.name, row.year): row.reminded_on for row in app.dues.debts()}
     assert reminder_dates["Atelier Brume", 2027] == date(2027, 5, 3)

@@ -136,7 +136,8 @@ def test_correcting_only_the_reason_of_an_adjustment_adds_no_line(app: Applicati
         (row,) = app.dues.member_dues(members["Brume"])
         app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(450), reason=reason))
     (row,) = app.dues.member_dues(members["Brume"])
-    assert (row.reason, len(row.lines)) == ("Jeune entreprise", 1)
+    assert row.reason == "Jeune entreprise"
+    assert len(row.lines) == 1
 
 
 def test_a_credit_pays_the_next_dues_on_the_day_that_they_are_called(app: Application, clock: FixedClock) -> None:
@@ -152,6 +153,8 @@ def test_a_credit_pays_the_next_dues_on_the_day_that_they_are_called(app: Applic
         splits = unit.session.execute(
             query.outerjoin(Credit, Credit.id == Split.receivable_id).order_by(Split.id)
         ).all()
+
+    # The first column says whether the split goes to the credit.
     assert [tuple(row) for row in splits] == [
         (False, 300, PAID_ON),
         (True, 50, PAID_ON),

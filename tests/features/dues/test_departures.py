@@ -36,8 +36,9 @@ def test_a_departure_asks_about_the_debt_and_keeps_the_enrolment(
     assert questions == ["Paul Fabre : 40,00 € pour 2026-2027"]
     assert club.balances(club.paul) == {2026: balance}
     with app.store.read() as unit:
-        paul = load_members_on(unit.session, date(2026, 12, 1))[club.paul]
-    assert (paul.is_member, paul.is_enrolled) == (True, True)
+        paul = load_members_on(unit.session, date(2026, 12, 1))[club.paul]  # before any of the departures
+    assert paul.is_member
+    assert paul.is_enrolled
 
 
 @pytest.mark.both_databases

@@ -40,11 +40,12 @@ def record_three_cheques(app: Application) -> list[int]:
     ]
 
 
-def test_a_deposit_slip_has_two_copies_with_its_cheques_in_their_order_and_the_total_in_words(
+def test_a_deposit_slip_takes_the_waiting_cheques_and_prints_them_in_order_on_two_copies(
     app: Application, tmp_path: Path
 ) -> None:
     ids = record_three_cheques(app)
-    assert (app.dues.undeposited_cheques().ids, app.dues.payment_batch().number) == (tuple(ids), "REM-2027-001")
+    assert app.dues.undeposited_cheques().ids == tuple(ids)
+    assert app.dues.payment_batch().number == "REM-2027-001"
 
     deposit_slip = app.dues.create_deposit_slip(ids[::-1])
     assert (deposit_slip.number, deposit_slip.cheque_count, deposit_slip.total) == (
@@ -52,16 +53,19 @@ def test_a_deposit_slip_has_two_copies_with_its_cheques_in_their_order_and_the_t
         3,
         Decimal("835.50"),
     )
-    assert (app.dues.undeposited_cheques().ids, app.dues.payment_batch(ids).lines) == ((), ())
+    assert app.dues.undeposited_cheques().ids == ()
+    assert app.dues.payment_batch(ids).lines == ()
     assert {row.deposit_slip for row in app.dues.payments()} == {deposit_slip.number}
 
+    # Only the association's copy gives the references of the dues.
     assert app.dues.write_deposit_slip(deposit_slip.id, tmp_path / "slip.pdf") == 2
     bank_copy, own_copy = (" ".join(page.split()) for page in texts((tmp_path / "slip.pdf").read_bytes()))
     for page in (bank_copy, own_copy):
         assert "3 chèques, au total 835,50 €" in page
         assert "huit cent trente-cinq euros et cinquante centimes" in page
         assert page.index("Nacelle") < page.index("Atelier Brume") < page.index("715,50") < page.index("Caillou")
-    assert ("COT-2027-0001" in bank_copy, "COT-2027-0001" in own_copy) == (False, True)
+    assert "COT-2027-0001" not in bank_copy
+    assert "COT-2027-0001" in own_copy
 
 
 def test_a_cancelled_deposit_slip_keeps_its_number_and_its_cheques_can_be_deposited_again(
@@ -71,11 +75,13 @@ def test_a_cancelled_deposit_slip_keeps_its_number_and_its_cheques_can_be_deposi
     first = app.dues.create_deposit_slip(ids)
     snapshot = dump_tables(app.store)
 
+    # Creating the slip can be undone and redone.
     app.undo()
     assert app.dues.undeposited_cheques().ids == tuple(ids)
     app.redo()
     assert dump_tables(app.store) == snapshot
 
+    # Once cancelled, the slip can neither be cancelled again nor printed.
     assert_undoable(app, lambda: app.dues.undo_deposit_slip(first.id))
     for refused_action in (
         lambda: app.dues.undo_deposit_slip(first.id),
@@ -107,6 +113,13 @@ def test_a_cheque_on_another_workstations_slip_is_refused_and_the_refusal_uses_n
 
     with pytest.raises(PaymentNotEditableError, match="REM-2027-001"):
         app.dues.create_deposit_slip(ids)
+    assert app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids).number == "REM-2027-002"
+
+
+def test_an_empty_slip_is_refused_and_the_refusal_uses_no_number(app: Application) -> None:
+    ids = record_three_cheques(app)
+    app.dues.create_deposit_slip(ids[1:2])
+
     with pytest.raises(NoFundsAvailableError):
         app.dues.create_deposit_slip(())
     assert app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids).number == "REM-2027-002"
@@ -117,6 +130,8 @@ def test_one_of_two_workstations_entering_the_same_cheque_or_slip_at_once_gets_a
     barrier = Barrier(2)
 
     def run_concurrently(call: Callable[[Application, int], object]) -> set[type]:
+        """Make the call on two workstations, each for another member; return the types of the errors."""
+
         def call_after_barrier(workstation: Application, party_id: int) -> object:
             barrier.wait(60)
             return call(workstation, party_id)
@@ -128,18 +143,16 @@ def test_one_of_two_workstations_entering_the_same_cheque_or_slip_at_once_gets_a
             ]
             return {type(future.exception()) for future in futures}
 
-    assert run_concurrently(
+    # Both record cheque number 7.
+    errors = run_concurrently(
         lambda workstation, party_id: workstation.dues.record_payment(cheque(party_id, "100", "7"))
-    ) == {
-        type(None),
-        DuplicateChequeError,
-    }
+    )
+    assert errors == {type(None), DuplicateChequeError}
 
+    # Both put the cheque that was accepted on a slip.
     ids = app.dues.undeposited_cheques().ids
-    assert run_concurrently(lambda workstation, _party_id: workstation.dues.create_deposit_slip(ids)) == {
-        type(None),
-        PaymentNotEditableError,
-    }
+    errors = run_concurrently(lambda workstation, _party_id: workstation.dues.create_deposit_slip(ids))
+    assert errors == {type(None), PaymentNotEditableError}
     assert [(deposit_slip.number, deposit_slip.cheque_count) for deposit_slip in app.dues.deposit_slips()] == [
         ("REM-2027-001", 1)
     ]
@@ -161,10 +174,8 @@ def test_a_cheque_on_a_deposit_slip_can_be_cancelled_but_not_corrected_withdrawn
             refused_action()
 
     app.dues.cancel_payment(CancelPayment(id=last, version=row.version, reason="Sans provision"))
-    assert ([line.id for line in read_deposit_slip_lines(app, deposit_slip.id)], app.dues.deposit_slips()[0].total) == (
-        [last],
-        120,
-    )
+    assert [line.id for line in read_deposit_slip_lines(app, deposit_slip.id)] == [last]
+    assert app.dues.deposit_slips()[0].total == 120
 
 
 def test_payments_that_reached_the_bank_without_a_slip_cannot_be_put_on_one(app: Application) -> None:
@@ -195,16 +206,21 @@ def test_a_held_cheque_pays_from_its_deposit_and_is_held_again_when_the_slip_is_
         app.dues.create_deposit_slip([cheque_id])
 
     clock.instant = JULY
-    assert (app.dues.undeposited_cheques().since, due_of(app, company).balance) == (KEPT_UNTIL, 300)
+    assert app.dues.undeposited_cheques().since == KEPT_UNTIL
+    assert due_of(app, company).balance == 300
     assert [share.left for share in app.dues.payment_batch([cheque_id]).lines[0].shares] == [0]
-    before = app.dues.payments(), app.ledger.accounts()
+    payments_before = app.dues.payments()
+    accounts_before = app.ledger.accounts()
 
     deposit_slip = app.dues.create_deposit_slip([cheque_id])
     assert due_of(app, company).balance == 0
+
+    # On the day before the deposit, the due was still owed.
     assert company in {row.party_id for row in app.dues.debts(date(2027, 7, 4))}
 
     app.dues.undo_deposit_slip(deposit_slip.id)
-    assert (tuple(replace(row, version=1) for row in app.dues.payments()), app.ledger.accounts()) == before
+    assert tuple(replace(row, version=1) for row in app.dues.payments()) == payments_before
+    assert app.ledger.accounts() == accounts_before
 
 
 def test_a_held_cheque_is_listed_until_deposited_with_the_part_that_other_payments_made_unnecessary(
@@ -220,20 +236,23 @@ def test_a_held_cheque_is_listed_until_deposited_with_the_part_that_other_paymen
 
     clock.instant = JULY
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
-    assert (held.id, app.dues.undeposited_cheques().kept) == (payment_id, ())
+    assert held.id == payment_id
+    assert app.dues.undeposited_cheques().kept == ()
 
 
 def test_the_payment_form_and_the_batch_expect_the_same_amount(app: Application) -> None:
     company = prepare_with_dues(app)["Brume"]
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=TODAY))
     draft = app.dues.payment_draft(company)
-    assert (draft.owed, draft.expected, app.dues.payer_accounts()[company].expected_amount) == (1200, 600, 600)
+    assert draft.owed == 1200
+    assert draft.expected == 600
+    assert app.dues.payer_accounts()[company].expected_amount == 600
 
 
 def test_paying_a_due_that_a_held_cheque_covers_needs_confirmation(app: Application) -> None:
     company = prepare_with_dues(app)["Brume"]
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=TODAY))
-    for number in "12":
+    for number in ("1", "2"):
         app.dues.record_payment(cheque(company, "600", number, deposit_from=KEPT_UNTIL))
     assert sorted(row.allocated_to[:8] for row in app.dues.payments()) == ["COT-2027", "COT-2028"]
     assert (app.dues.payer_accounts()[company].expected_amount, app.dues.payer_accounts()[company].owed) == (0, 1200)
@@ -252,6 +271,7 @@ def test_the_same_cheque_number_of_the_same_bank_is_refused_even_when_confirmed(
     with pytest.raises(DuplicateChequeError, match="Atelier Brume, le 01/06/2027"):
         app.dues.record_payment(again)
 
+    # Another bank's cheque may have the number, which is also free again once the first is withdrawn.
     app.dues.record_payment(replace(again, bank="Crédit des Monts", is_another=False))
     app.dues.withdraw_payment(first)
     app.dues.record_payment(again)
@@ -268,8 +288,10 @@ def test_a_numbered_cheque_is_a_possible_duplicate_of_one_typed_without_a_number
 def test_a_corrected_cheque_keeps_its_number_and_its_position_in_the_batch(app: Application) -> None:
     members = prepare_with_dues(app)
     ids = [app.dues.record_payment(cheque(members[name], "300", name, operation=name)) for name in ("Caillou", "Brume")]
-    expected = [app.dues.payer_accounts(without)[members["Caillou"]].expected_amount for without in (None, ids[0])]
-    assert expected == [0, 300]
+
+    # The cheque that is being corrected is left out of what Caillou is expected to pay.
+    assert app.dues.payer_accounts(None)[members["Caillou"]].expected_amount == 0
+    assert app.dues.payer_accounts(ids[0])[members["Caillou"]].expected_amount == 300
 
     correction = CorrectPayment(id=ids[0], version=1, payment=cheque(members["Nacelle"], "1200", "Caillou"))
     assert_undoable(app, lambda: app.dues.correct_payment(correction))
@@ -277,17 +299,24 @@ def test_a_corrected_cheque_keeps_its_number_and_its_position_in_the_batch(app: 
         ("Nacelle", 0),
         ("Atelier Brume", 300),
     ]
-    assert (due_of(app, members["Caillou"]).balance, len(app.dues.payments())) == (300, 2)
+    assert due_of(app, members["Caillou"]).balance == 300
+    assert len(app.dues.payments()) == 2
 
 
 def test_payer_accounts_remember_the_last_bank_and_who_paid_for_a_member(app: Application) -> None:
     members = prepare_with_dues(app)
     due = due_of(app, members["Caillou"])
-    paid = app.dues.record_payment(cheque(members["Nacelle"], "100", "1", allocation={due.id: Decimal(100)}))
+    payment_id = app.dues.record_payment(cheque(members["Nacelle"], "100", "1", allocation={due.id: Decimal(100)}))
 
-    balances = app.dues.payer_accounts()
-    assert (balances[members["Nacelle"]].bank, balances[members["Nacelle"]].bank_year) == ("Banque du Val", 2027)
-    assert (balances[due.party_id].paid_by, balances[due.party_id].expected_amount) == ({"Nacelle": 2027}, 200)
-    assert app.dues.reload_payer_accounts([paid], [due.id]) == {
-        party_id: balances[party_id] for party_id in (due.party_id, members["Nacelle"])
+    accounts_by_party = app.dues.payer_accounts()
+    assert (accounts_by_party[members["Nacelle"]].bank, accounts_by_party[members["Nacelle"]].bank_year) == (
+        "Banque du Val",
+        2027,
+    )
+    assert (accounts_by_party[due.party_id].paid_by, accounts_by_party[due.party_id].expected_amount) == (
+        {"Nacelle": 2027},
+        200,
+    )
+    assert app.dues.reload_payer_accounts([payment_id], [due.id]) == {
+        party_id: accounts_by_party[party_id] for party_id in (due.party_id, members["Nacelle"])
     }

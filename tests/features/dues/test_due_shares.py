@@ -41,10 +41,10 @@ def test_an_activitys_total_counts_each_pupil_after_discounts(app: Application) 
 
     assert read_lines(app, bea) == [(RATE, 18), ("Jazz", 270), ("Licence", 50)]
     assert read_totals(app) == {"Éveil": 200, "Jazz": 570, "Licence": 150}
-    assert (
-        app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0])).total.amount
-        == 620 + 338 + 320
-    )
+
+    # A simulation of the scale counts the sisters, Bea, and also Luc, whose due was cancelled.
+    simulation = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0]))
+    assert simulation.total.amount == 620 + 338 + 320
 
 
 def test_late_joining_does_not_reduce_prices_marked_as_never_reduced(app: Application) -> None:
@@ -78,13 +78,21 @@ def test_marking_a_price_as_never_reduced_changes_only_the_unpaid_dues_of_its_se
     assert read_lines(app, unpaid) == [(RATE, 10), ("Jazz", 150)]
 
 
-@pytest.mark.parametrize(("total", "line"), [(178, ("Jazz", 110)), (60, ("Ajustement", -8))])
+@pytest.mark.parametrize(
+    ("total", "line", "jazz_total"),
+    [
+        pytest.param(178, ("Jazz", 110), 110, id="above the other lines"),
+        pytest.param(60, ("Ajustement", -8), 0, id="below the other lines"),
+    ],
+)
 def test_an_amount_set_by_hand_stays_on_the_stopped_activity_unless_negative(
-    app: Application, total: int, line: tuple[str, int]
+    app: Application, total: int, line: tuple[str, int], jazz_total: int
 ) -> None:
     club = LicenceClub(app)
     bea = club.add("Bea Noel", "Jazz", "Licence", discount=Discount(percent=10))
     (due,) = app.dues.member_dues(bea)
+
+    # Bea stops Jazz and keeps her licence.
     with app.store.write("Stop") as unit:
         repricing = Repricing(unit, 2026, [bea])
         repricing.edit(replace(repricing.members[bea], activities={club.activity_ids["Licence"]: Decimal(50)}))
@@ -94,7 +102,7 @@ def test_an_amount_set_by_hand_stays_on_the_stopped_activity_unless_negative(
         )
 
     assert set(read_lines(app, bea)) == {(RATE, 18), ("Licence", 50), line}
-    assert read_totals(app).get("Jazz", 0) == max(line[1], 0)
+    assert read_totals(app).get("Jazz", 0) == jazz_total
 
 
 def test_write_offs_entry_fees_and_vat_have_their_own_lines(app: Application) -> None:
@@ -110,7 +118,9 @@ def test_write_offs_entry_fees_and_vat_have_their_own_lines(app: Application) ->
     assert read_lines(app, bea) == [(RATE, 20), ("Jazz", 300), ("Droit d’entrée", 10), ("Ajustement", -30), ("TVA", 60)]
 
 
-@pytest.mark.parametrize(("amount", "rate", "adjustment"), [(75, 20, 5), (30, 0, -20)])
+@pytest.mark.parametrize(
+    ("amount", "rate", "adjustment"), [(75, 20, 5), (30, 0, -20)], ids=["above the full price", "below the licence"]
+)
 def test_an_imported_amount_that_no_discount_gives_is_an_adjustment(
     app: Application, tmp_path: Path, amount: int, rate: int, adjustment: int
 ) -> None:

@@ -69,7 +69,7 @@ def test_a_campaign_calls_every_active_member_once_and_is_one_undoable_step(app:
 
 def test_honorary_members_are_not_called_and_never_late(app: Application) -> None:
     members = prepare_with_dues(app)
-    assert all(row.name != "Doyenne" for row in app.dues.campaign_detail().rows)
+    assert "Doyenne" not in [row.name for row in app.dues.campaign_detail().rows]
     for day in (date(2027, 1, 1), TODAY, date(2031, 1, 1)):
         assert app.dues.dues_status(members["Doyenne"], day).standing is DuesStatus.EXEMPT
     assert app.dues.campaign_detail().uncalled_count == 0
@@ -130,6 +130,7 @@ def test_cancelling_a_due_cannot_be_undone_once_the_member_was_called_again(app:
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Parti")])
     cancelling = app.undo_log.next_undo()
 
+    # The member leaves and is readmitted, which calls a new due.
     with app.store.write("Left") as unit:
         left = unit.session.query(Membership).filter_by(party_id=member).one()
         left.state = State.RESIGNED
@@ -218,8 +219,8 @@ def test_interrupting_a_call_for_dues_writes_nothing(app: Application) -> None:
     assert dump_tables(app.store) == before
 
 
-def test_a_closed_year_calls_nobody_but_stays_owed(app: Application) -> None:
-    members = prepare_with_dues(app)
+def test_a_closed_year_calls_nobody(app: Application) -> None:
+    prepare_with_dues(app)
     campaign = app.dues.campaign_detail().campaign
     assert campaign is not None
     assert_undoable(
@@ -228,8 +229,23 @@ def test_a_closed_year_calls_nobody_but_stays_owed(app: Application) -> None:
 
     with pytest.raises(YearClosedError):
         app.dues.call_missing_dues(CallMissingDues(campaign_id=campaign.id, called_on=TODAY, due_on=TODAY))
+
+
+def test_a_year_cannot_be_closed_twice(app: Application) -> None:
+    prepare_with_dues(app)
+    campaign = app.dues.campaign_detail().campaign
+    assert campaign is not None
+    app.dues.close_campaign(CloseCampaign(id=campaign.id, version=campaign.version))
+
     with pytest.raises(YearClosedError):
         app.dues.close_campaign(CloseCampaign(id=campaign.id, version=_get_campaign_version(app)))
+
+
+def test_the_dues_of_a_closed_year_stay_owed_and_can_be_paid(app: Application) -> None:
+    members = prepare_with_dues(app)
+    campaign = app.dues.campaign_detail().campaign
+    assert campaign is not None
+    app.dues.close_campaign(CloseCampaign(id=campaign.id, version=campaign.version))
 
     assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.LATE
     app.dues.record_payment(RecordPayment(party_id=members["Caillou"], paid_on=TODAY, amount=Decimal(300)))
@@ -328,7 +344,9 @@ def test_a_due_is_cancelled_with_its_reason_and_keeps_its_reference(app: Applica
     )
 
     (row,) = app.dues.member_dues(members["Caillou"])
-    assert (row.is_cancelled, row.reference, row.balance) == (True, "COT-2027-0002", Decimal(0))
+    assert row.is_cancelled
+    assert row.reference == "COT-2027-0002"
+    assert row.balance == Decimal(0)
     assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.NOT_CALLED
     assert app.dues.campaign_detail().figures.called.count == 2
 
@@ -341,13 +359,14 @@ def test_a_partly_paid_due_cannot_be_cancelled(app: Application) -> None:
         app.dues.cancel_dues([CancelDue(id=row.id, version=row.version, reason="Essai")])
 
 
-def test_a_dispute_and_a_promise_are_noted(app: Application) -> None:
+def test_a_dispute_and_a_promise_are_noted_unless_the_due_changed_meanwhile(app: Application) -> None:
     members = prepare_with_dues(app)
     (row,) = app.dues.member_dues(members["Caillou"])
     command = SetDueFollowUp(id=row.id, version=row.version, is_disputed=True, promised_on=date(2027, 6, 30))
     assert_undoable(app, lambda: app.dues.set_due_follow_up(command))
     (row,) = app.dues.member_dues(members["Caillou"])
-    assert (row.is_disputed, row.promised_on) == (True, date(2027, 6, 30))
+    assert row.is_disputed
+    assert row.promised_on == date(2027, 6, 30)
 
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.dues.set_due_follow_up(command)
@@ -355,7 +374,12 @@ def test_a_dispute_and_a_promise_are_noted(app: Application) -> None:
 
 @pytest.mark.parametrize(
     ("promised_on", "is_disputed", "count"),
-    [(None, False, 3), (None, True, 2), (TODAY, False, 2), (TODAY - timedelta(days=1), False, 3)],
+    [
+        pytest.param(None, False, 3, id="no follow-up"),
+        pytest.param(None, True, 2, id="disputed"),
+        pytest.param(TODAY, False, 2, id="promised for today"),
+        pytest.param(TODAY - timedelta(days=1), False, 3, id="promised for yesterday"),
+    ],
 )
 def test_nobody_is_reminded_before_the_day_promised_nor_during_a_dispute(
     app: Application, promised_on: date | None, is_disputed: bool, count: int
@@ -374,7 +398,7 @@ def test_nobody_is_reminded_before_the_day_promised_nor_during_a_dispute(
     ("field", "wrong"),
     [("due_on", {"due_on": date(2026, 12, 31)}), ("ends_on", {"ends_on": date(2026, 12, 31)})],
 )
-def test_impossible_days_of_a_campaign_are_refused(field: str, wrong: dict[str, date]) -> None:
+def test_a_campaign_that_falls_due_or_ends_before_it_starts_is_refused(field: str, wrong: dict[str, date]) -> None:
     days = {"starts_on": date(2027, 1, 1), "ends_on": date(2027, 12, 31), "called_on": date(2027, 1, 4)}
     with pytest.raises(ValidationError) as refused:
         CallDues(year=2027, scale_id=1, **{**days, "due_on": DUE_ON, **wrong})
@@ -393,7 +417,6 @@ def test_campaign_reads_take_a_fixed_number_of_sql_statements(app: Application) 
     app.dues.campaign_detail()
     count_with_few_members = count
 
-    count = 0
     for number in range(20):
         add_member(app, f"Autre {number}", headcount=number)
     assert len(app.dues.campaign_detail().rows) == 23
