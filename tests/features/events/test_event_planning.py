@@ -1,4 +1,4 @@
-"""Repeated and duplicated events, their kinds, their rooms and their clubs, on both databases."""
+"""Test repeated and duplicated events, their kinds, their rooms and their clubs, on both databases."""
 
 from __future__ import annotations
 
@@ -75,16 +75,21 @@ def test_a_copy_keeps_the_details_of_the_event_but_not_its_link_or_registrations
     copy = app.events.detail(row.id)
     assert (row.starts_at.time(), row.ends_at.time()) == (time(8, 30), time(10)), "by the wall clock, in winter too"
     assert (row.kind_name, row.body, row.mode, row.host) == ("Matinale", "Club RH", EventMode.HYBRID, "Léa")
+
+    # The place and the capacity are the defaults of ``build_event``.
     assert (row.place, row.capacity, copy.member_price, copy.description) == ("Salle Lavande", 60, 25, "Café")
-    assert (copy.link, copy.registrations, app.outbox.mailings()) == ("", (), ())
+    assert copy.link == ""
+    assert copy.registrations == ()
+    assert app.outbox.mailings() == ()
     assert copy.uid != app.events.detail(original_id).uid
 
     with app.store.read() as read:
-        option, session = (
-            read.session.scalars(select(kind).filter_by(event_id=row.id)).one() for kind in (EventOption, HalfDay)
-        )
-        assert (option.name, option.price, session.starts, session.ends) == ("Repas", 18, time(8, 30), time(10))
+        option = read.session.scalars(select(EventOption).filter_by(event_id=row.id)).one()
+        assert (option.name, option.price) == ("Repas", 18)
+        half_day = read.session.scalars(select(HalfDay).filter_by(event_id=row.id)).one()
+        assert (half_day.starts, half_day.ends) == (time(8, 30), time(10))
 
+    # Its option and its half-day do not prevent deleting the copy.
     assert_undoable(app, lambda: app.events.delete_event(row.id))
 
 
@@ -94,7 +99,7 @@ def test_an_event_that_was_copied_can_be_deleted(app: Application) -> None:
     assert_undoable(app, lambda: app.events.delete_event(original_id))
 
 
-def test_duplicating_twice_creates_nothing_more(app: Application) -> None:
+def test_duplicating_to_the_same_date_twice_is_refused(app: Application) -> None:
     (original_id,) = add_events(app, build_event(MAY, "Paie"))
     app.events.duplicate_events(build_autumn_copy(original_id))
     with pytest.raises(UserError, match="déjà"):
@@ -135,7 +140,11 @@ def test_a_series_takes_its_dates_and_its_frequency_label_from_its_first_date(
     assert format_frequency(frequency, first) == name
 
 
-@pytest.mark.parametrize("until", [None, date(2027, 5, 19), date(2029, 5, 14)])
+@pytest.mark.parametrize(
+    "until",
+    [None, date(2027, 5, 19), date(2029, 5, 14)],
+    ids=["no end", "before the second date", "more than two years later"],
+)
 def test_a_series_without_a_sensible_end_is_refused(until: date | None) -> None:
     with pytest.raises(ValidationError):
         build_event(MAY, "Chorale", frequency=Frequency.WEEKLY, repeat_until=until)
@@ -173,6 +182,8 @@ def test_events_follow_their_renamed_kind_and_only_an_unused_custom_kind_can_be_
     assert_undoable(
         app, lambda: app.events.save_kind(SaveEventKind(key=key, name="Séminaire", family=EventGroup.TRAINING))
     )
+
+    # A built-in kind takes a new name but keeps its group.
     app.events.save_kind(SaveEventKind(key="breakfast", name="Café", family=EventGroup.CLUB, is_offered=False))
 
     assert [(row.kind_name, row.kind, row.group) for row in app.events.rows(MAY, MAY)] == [
@@ -181,10 +192,12 @@ def test_events_follow_their_renamed_kind_and_only_an_unused_custom_kind_can_be_
     ]
     assert [kind.name for kind in app.events.kinds() if not kind.is_offered] == ["Café"]
 
+    # Neither a kind in use nor a built-in one can be removed.
     for protected_key in (key, "fair"):
         with pytest.raises(EventKindInUseError):
             app.events.remove_kind(protected_key)
 
+    # A name that is taken or blank is refused.
     for name in ("stages", " "):
         with pytest.raises(ValidationError):
             app.events.save_kind(SaveEventKind(name=name))
@@ -198,6 +211,7 @@ def test_a_room_is_remembered_once_however_it_was_written(app: Application) -> N
         app,
         build_event(date(2020, 1, 6), "Ancien", place="Démolie"),
         build_event(MAY, "A", place="salle lavande", address="2 rue Haute", capacity=80),
+        # ``build_event`` takes place in « Salle Lavande » by default.
         build_event(MAY, "B", capacity=12),
         build_event(MAY, "C", capacity=500, mode=EventMode.HYBRID),
         build_event(MAY, "D", place="Zoom", mode=EventMode.REMOTE),
@@ -212,11 +226,13 @@ def test_several_events_are_changed_in_one_step_or_not_at_all(app: Application) 
     ids = add_events(app, build_event(AUTUMN, "A"), build_event(AUTUMN, "B"))
     assert_undoable(app, lambda: app.events.assign_events_to_committee(ids, club))
 
+    # The club now has events, and they are already open.
     with pytest.raises(CommitteeInUseError, match="un événement, une élection"):
         app.committees.remove_committee(club)
     with pytest.raises(InvalidEventTransitionError):
         app.events.open_events(ids)
 
+    # One registration prevents the deletion of both.
     app.events.register(RegisterParticipant(event_id=ids[1], name="Hugo Delmas"))
     assert_undoable(app, lambda: app.events.cancel_events(ids))
     with pytest.raises(EventHasRegistrationsError):

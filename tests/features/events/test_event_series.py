@@ -61,8 +61,8 @@ def test_a_following_date_keeps_its_own_hours_when_the_place_changes(app: Applic
 def test_nothing_is_asked_without_a_change_or_a_later_date(app: Application, series: list[int]) -> None:
     app.events.duplicate_events(DuplicateEvents(copies=((series[0], date(2027, 12, 2)),)))
     with answering(lambda question: pytest.fail(question.title)):
-        app.events.edit_event(edited(app, series[0]))
-        app.events.edit_event(edited(app, series[3], place="Stade"))
+        app.events.edit_event(edited(app, series[0]))  # no change
+        app.events.edit_event(edited(app, series[3], place="Stade"))  # the later copy is not part of the series
 
 
 def test_the_rest_of_a_series_is_deleted_or_cancelled_on_request(app: Application, series: list[int]) -> None:
@@ -97,6 +97,7 @@ def test_migration_groups_the_dates_that_one_action_wrote(tmp_path: Path, monkey
         (Frequency.MONTHLY_WEEKDAY, 29, [26, 30, 28]),
         (Frequency.MONTHLY_DATE, 31, [15, 15, 15]),
     ],
+    ids=["second Tuesday to first Thursday", "last Friday to last Tuesday", "the 31st to the 15th"],
 )
 def test_a_moved_monthly_series_takes_the_rule_of_its_new_date(
     app: Application, frequency: Frequency, first: int, days: list[int]

@@ -61,43 +61,51 @@ def test_correcting_a_guests_name_links_the_registration_to_the_member(app: Appl
     app.events.register(RegisterParticipant(event_id=event_id, name="Nadya Nasry"))
     (row,) = app.events.registrations(event_id)
     corrected = assert_undoable(app, lambda: edit(app, row, name="nadia nasri"))
-    assert (row.price, corrected.name, corrected.organisation_name, corrected.price) == (
-        90,
-        "Nadia Nasri",
-        "Cobalt Sécurité",
-        45,
-    )
+    assert row.price == 90
+    assert (corrected.name, corrected.organisation_name, corrected.price) == ("Nadia Nasri", "Cobalt Sécurité", 45)
     assert corrected.person_id is not None
 
 
-def test_renaming_a_known_participant_requires_a_reason(app: Application) -> None:
+def test_renaming_a_known_participant_corrects_her_record_or_replaces_her_according_to_the_reason(
+    app: Application,
+) -> None:
     _event_id, row = listed(app, "Nadia Nasri\nSophie Évrard")
     assert list_invalid_fields(lambda: edit(app, row, name="Nadia Nasry")) == ["renaming"]
 
+    # A misspelt name is corrected in the directory too.
     respelt = edit(app, row, name="Nadia Nasry", renaming=RenameReason.MISSPELT)
-    assert (
-        [person.person_id for person in app.events.search_people("nadia nasry")]
-        == [row.person_id]
-        == [respelt.person_id]
-    )
+    assert respelt.person_id == row.person_id
+    assert [person.person_id for person in app.events.search_people("nadia nasry")] == [row.person_id]
 
+    # She can be replaced, but not by somebody who is already registered.
     twice = {"name": "Sophie Évrard", "organisation_name": "", "renaming": RenameReason.REPLACED}
     assert list_invalid_fields(lambda: edit(app, respelt, **twice)) == ["name"]
     other = edit(app, respelt, name="Céline Weber", renaming=RenameReason.REPLACED)
-    assert (other.person_id != row.person_id, other.email, other.price) == (True, "celine@cobalt.example", 45)
+    assert other.person_id != row.person_id
+    assert other.email == "celine@cobalt.example"
+    assert other.price == 45
     assert app.events.search_people("nadia")[0].name == "Nadia Nasry", "who was replaced keeps her record"
 
-    for wrong in ({"name": "12"}, {"email": "x@"}, {"price": Decimal(-1)}, {"price": Decimal("0.001")}):
-        assert list_invalid_fields(lambda wrong=wrong: edit(app, other, **wrong)) == list(wrong)
+
+@pytest.mark.parametrize(
+    "wrong",
+    [{"name": "12"}, {"email": "x@"}, {"price": Decimal(-1)}, {"price": Decimal("0.001")}],
+    ids=["name without a letter", "incomplete address", "negative price", "fraction of a cent"],
+)
+def test_an_invalid_edit_of_a_registration_is_refused_at_its_field(app: Application, wrong: dict[str, Any]) -> None:
+    _event_id, row = listed(app, "Céline Weber")
+    assert list_invalid_fields(lambda: edit(app, row, **wrong)) == list(wrong)
 
 
 def test_a_tariff_replaces_the_price_and_an_option_adds_to_it(app: Application) -> None:
     event_id, row = listed(app, "Paul Martin")
     command = SetTicketTypes(event_id=event_id, ticket_types=TICKET_TYPES, late_pay_as_guests=True)
     assert_undoable(app, lambda: app.tickets.set_ticket_types(command))
-    assert (app.events.detail(event_id).ticket_types, again(app, row).price) == (TICKET_TYPES, 90)
+    assert app.events.detail(event_id).ticket_types == TICKET_TYPES
+    assert again(app, row).price == 90
     assert edit(app, row, tariff="Étudiant", options={"Déjeuner": "Oui"}).price == 28
 
+    # An imported list names the tariffs and options too, whatever their case and accents.
     cells = "Nom\tTarif\tDEJEUNER\nZoé Lenoir\tetudiant\tnon\nNadia Nasri\t\toui"
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text=cells))
     assert {name: registration.price for name, registration in registrations_by_name(app, event_id).items()} == {
@@ -130,7 +138,8 @@ def test_a_member_who_is_late_pays_as_a_guest_if_so_decided(
         SetTicketTypes(event_id=event_id, ticket_types=(), late_pay_as_guests=late_pay_as_guests)
     )
     placed = app.events.register(RegisterParticipant(event_id=event_id, name="Atelier Brume"))
-    assert (placed.is_late, app.events.registrations(event_id)[0].price) == (late_pay_as_guests, price)
+    assert placed.is_late == late_pay_as_guests
+    assert app.events.registrations(event_id)[0].price == price
 
 
 def test_paying_refunding_and_keeping_ticket_money_leaves_dues_unchanged(app: Application) -> None:
@@ -139,24 +148,29 @@ def test_paying_refunding_and_keeping_ticket_money_leaves_dues_unchanged(app: Ap
     assert pay(app, row, 50).left == 40
     assert app.events.check_in(row.id).left == 40
 
+    # Once she has withdrawn, she is owed what she paid and no more.
     app.events.cancel_registration(row.id)
     assert again(app, row).left == -50
-    assert (
-        list_invalid_fields(lambda: refund(app, row, 60)) == list_invalid_fields(lambda: pay(app, row, 0)) == ["amount"]
-    )
+    assert list_invalid_fields(lambda: refund(app, row, 60)) == ["amount"]
+    assert list_invalid_fields(lambda: pay(app, row, 0)) == ["amount"]
     assert list_invalid_fields(lambda: pay(app, row, 5, paid_on=date(2027, 6, 2))) == ["paid_on"]
     back = refund(app, row, 30)
 
+    # The association keeps the rest, once.
     assert_undoable(app, lambda: app.tickets.keep_overpaid(row.id))
-    assert (back.left, again(app, row).left, again(app, row).paid) == (-20, 0, 20)
+    assert back.left == -20
+    assert again(app, row).left == 0
+    assert again(app, row).paid == 20
     with pytest.raises(NoOverpaymentError):
         app.tickets.keep_overpaid(row.id)
 
+    # Deleting the refund makes it owed again.
     assert_undoable(app, lambda: app.tickets.delete_payment(back.payments[-1].id))
-    assert (again(app, row).left, app.dues.debts()) == (-30, debts)
+    assert again(app, row).left == -30
+    assert app.dues.debts() == debts
 
 
-@pytest.mark.parametrize("is_bank_first", [False, True])
+@pytest.mark.parametrize("is_bank_first", [False, True], ids=["order first", "bank first"])
 def test_a_helloasso_order_and_its_bank_line_make_one_payment_whichever_comes_first(
     app: Application, is_bank_first: bool
 ) -> None:
@@ -192,10 +206,8 @@ def test_a_matched_transfer_pays_the_unpaid_places_until_it_is_unmatched(app: Ap
     (line,) = import_bank_lines(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00")
     assert not line.is_certain
     accept_first_proposals(app, line)
-    assert ([registration.paid for registration in app.events.registrations(event_id)], app.dues.debts()) == (
-        [45, 45],
-        debts,
-    )
+    assert [registration.paid for registration in app.events.registrations(event_id)] == [45, 45]
+    assert app.dues.debts() == debts
 
     app.service(BankService).unmatch(line.id)
     assert [registration.paid for registration in app.events.registrations(event_id)] == [45, 0]
@@ -240,11 +252,14 @@ def test_a_letter_names_the_participant_and_gives_the_price_the_amount_paid_and_
 def test_a_payment_or_refund_that_looks_like_a_duplicate_needs_confirmation(app: Application) -> None:
     _event_id, row = listed(app, "Pauline Quéré")
     pay(app, row, 40)
+
+    # The same amount again, then a form opened before the first payment.
     with pytest.raises(DuplicatePaymentError, match="01/06/2027"):
         pay(app, row, 40, "cheque")
     with pytest.raises(DuplicatePaymentError, match=r"de 90,00.€ à 50,00"):
         pay(app, row, 90, seen_balances={row.receivable_id: row.left})
 
+    # An earlier date passes; the same amount on the day after it does not, unless confirmed.
     assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
     with pytest.raises(DuplicatePaymentError):
         pay(app, row, 40, paid_on=date(2027, 5, 3))
@@ -253,6 +268,7 @@ def test_a_payment_or_refund_that_looks_like_a_duplicate_needs_confirmation(app:
     debts = [debt for debt in app.ledger.receivables(ReceivableFilter()) if debt.party_id == row.organisation_id]
     assert sum(debt.amount - debt.balance for debt in debts) == 30
 
+    # A refund is checked in the same two ways.
     with pytest.raises(DuplicatePaymentError, match="90"):
         refund(app, row, 30, paid=row.paid)
     refund(app, row, 30)
@@ -297,6 +313,7 @@ def test_ticket_payments_in_a_locked_period_cannot_change(app: Application) -> N
         with pytest.raises(PeriodLockedError):
             change()
 
+    # An import still records its payments, but not in the locked period.
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS))
     assert sum(registration.paid for registration in registrations_by_name(app, event_id).values()) > 90
     assert load_postings() == before

@@ -50,6 +50,10 @@ def statements(app: Application) -> Iterator[list[str]]:
     sqlalchemy_event.remove(app.store.engine, "before_cursor_execute", record_statement)
 
 
+def find_registration_id(app: Application, event_id: int, name: str) -> int:
+    return next(row.id for row in app.events.registrations(event_id) if row.name == name)
+
+
 def test_an_event_is_created_at_a_local_hour(app: Application) -> None:
     event_id = assert_undoable(app, lambda: app.events.create_event(draft(capacity=60, guest_price=Decimal("12.50"))))
     detail = app.events.detail(event_id)
@@ -117,18 +121,22 @@ def test_registrations_beyond_the_capacity_go_to_the_waiting_list(app: Applicati
     assert (row.status, row.counts.registered, row.counts.waiting) == (EventStatus.FULL, 2, 2)
 
 
-def test_a_freed_place_goes_to_the_first_one_waiting(app: Application, full: int) -> None:
-    zoe = next(row.id for row in app.events.registrations(full) if row.name == "Zoé")
+def test_a_cancelled_registration_gives_its_place_to_the_first_one_waiting(app: Application, full: int) -> None:
+    zoe = find_registration_id(app, full, "Zoé")
     assert_undoable(app, lambda: app.events.cancel_registration(zoe))
     assert states(app, full)["Xavier"] is RegistrationState.REGISTERED
     assert states(app, full)["Wendy"] is RegistrationState.WAITING
 
+
+def test_a_registration_cannot_be_cancelled_twice(app: Application, full: int) -> None:
+    zoe = find_registration_id(app, full, "Zoé")
+    app.events.cancel_registration(zoe)
     with pytest.raises(InvalidRegistrationStateError):
         app.events.cancel_registration(zoe)
 
 
 def test_somebody_excused_frees_a_place_and_comes_back_behind_the_others(app: Application, full: int) -> None:
-    zoe = next(row.id for row in app.events.registrations(full) if row.name == "Zoé")
+    zoe = find_registration_id(app, full, "Zoé")
     assert_undoable(app, lambda: app.events.mark_registration(zoe, RegistrationState.EXCUSED))
     assert states(app, full)["Xavier"] is RegistrationState.REGISTERED
 
@@ -153,7 +161,8 @@ def test_a_person_of_the_directory_is_registered_once(app: Application, person: 
     assert_undoable(app, lambda: app.events.register(command))
     (row,) = app.events.registrations(event_id)
     assert (row.name, row.organisation_name, row.price) == ("Yasmine Toumi", "Quai Libre", Decimal(5))
-    assert (row.is_feminine, row.member_number) == (True, "0042")
+    assert row.is_feminine
+    assert row.member_number == "0042"
 
     with pytest.raises(AlreadyRegisteredError):
         app.events.register(command)
@@ -163,7 +172,7 @@ def test_a_person_of_the_directory_is_registered_once(app: Application, person: 
     assert [row.state for row in app.events.registrations(event_id)].count(RegistrationState.REGISTERED) == 1
 
 
-def test_a_guest_with_the_same_name_and_organisation_is_refused(app: Application) -> None:
+def test_a_guest_with_the_same_name_is_refused_unless_her_organisation_differs(app: Application) -> None:
     event_id = app.events.create_event(draft(guest_price=Decimal(20)))
     app.events.register(RegisterParticipant(event_id=event_id, name="Élodie Martin", organisation_name="Ville"))
     with pytest.raises(AlreadyRegisteredError):
@@ -199,6 +208,7 @@ def test_a_member_without_contacts_is_registered_under_its_own_name(
     with pytest.raises(AlreadyRegisteredError):
         app.events.register(command)
 
+    # Check-in tells the member from a guest.
     assert app.events.check_in(row.id).is_member
     assert not app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Max Trois")).is_member
 
@@ -251,7 +261,9 @@ def test_a_check_in_records_the_arrival_time_and_cannot_be_repeated(
 
 
 def test_undoing_a_check_in_returns_the_participant_to_the_waiting_list(app: Application, full: int) -> None:
-    wendy = next(row.id for row in app.events.registrations(full) if row.name == "Wendy")
+    wendy = find_registration_id(app, full, "Wendy")
+
+    # There is nothing to undo before she is checked in.
     with pytest.raises(ParticipantNotPresentError):
         app.events.undo_check_in(wendy)
 
@@ -263,21 +275,25 @@ def test_undoing_a_check_in_returns_the_participant_to_the_waiting_list(app: App
 
 
 def test_a_walk_in_is_present_even_when_the_event_is_full(app: Application, full: int) -> None:
-    result = assert_undoable(
-        app, lambda: app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot"))
-    )
+    assert_undoable(app, lambda: app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot")))
     counts = app.events.detail(full).row.counts
     assert (counts.present, counts.expected, counts.taken) == (1, 2, 3)
 
+
+def test_a_walk_in_cannot_be_added_twice(app: Application, full: int) -> None:
+    app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot"))
     with pytest.raises(AlreadyRegisteredError):
         app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot"))
 
+
+def test_undoing_the_check_in_of_a_walk_in_cancels_the_registration(app: Application, full: int) -> None:
+    result = app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot"))
     app.events.undo_check_in(result.registration_id)
     assert states(app, full)["Olivier Perrot"] is RegistrationState.CANCELLED
 
 
 def test_marking_a_registration_as_present_or_as_its_current_state_is_refused(app: Application, full: int) -> None:
-    zoe = next(row.id for row in app.events.registrations(full) if row.name == "Zoé")
+    zoe = find_registration_id(app, full, "Zoé")
     with pytest.raises(InvalidRegistrationStateError):
         app.events.mark_registration(zoe, RegistrationState.PRESENT)
     with pytest.raises(InvalidRegistrationStateError):
@@ -291,6 +307,10 @@ def test_a_cancelled_event_keeps_its_people_and_takes_no_more(app: Application, 
         register(app, full, "Victor")
     with pytest.raises(RegistrationsClosedError):
         app.events.check_in(app.events.registrations(full)[0].id)
+
+
+def test_a_cancelled_event_can_be_reopened_but_not_cancelled_again_or_postponed(app: Application, full: int) -> None:
+    app.events.cancel_event(full)
     with pytest.raises(InvalidEventTransitionError):
         app.events.cancel_event(full)
     with pytest.raises(InvalidEventTransitionError):
@@ -305,6 +325,7 @@ def test_closing_registrations_still_allows_walk_ins(app: Application) -> None:
     with pytest.raises(RegistrationsClosedError):
         register(app, event_id, "Victor")
     app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Victor"))
+    assert states(app, event_id) == {"Victor": RegistrationState.PRESENT}
 
 
 def test_an_event_is_postponed_with_or_without_a_date(app: Application) -> None:
@@ -385,7 +406,7 @@ def test_adding_events_in_bulk_is_one_undo_step(app: Application, clock: FixedCl
     assert len(ids) == 4
     assert app.events.counts(2027).total == 3
     assert app.events.detail(ids[0]).row.counts.present == 2
-    assert app.events.registrations(ids[0])[0].search_key == normalize("Yves")
+    assert app.events.registrations(ids[0])[0].search_key == normalize("Yves"), "they can be searched for"
 
 
 def test_the_calendar_export_omits_drafts_and_marks_cancelled_events(app: Application, tmp_path: Path) -> None:
@@ -405,9 +426,7 @@ def test_the_calendar_export_omits_drafts_and_marks_cancelled_events(app: Applic
 def test_the_attendance_sheet_lists_only_those_who_have_a_place(app: Application, full: int, tmp_path: Path) -> None:
     with app.store.write("Association") as unit:
         unit.add(Association(name="Arvenne Numérique"))
-    app.events.mark_registration(
-        next(row.id for row in app.events.registrations(full) if row.name == "Zoé"), RegistrationState.EXCUSED
-    )
+    app.events.mark_registration(find_registration_id(app, full, "Zoé"), RegistrationState.EXCUSED)
 
     target = tmp_path / "emargement.pdf"
     assert app.events.write_attendance_sheet(full, target) == 1

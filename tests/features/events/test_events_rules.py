@@ -102,8 +102,11 @@ def test_excused_and_waiting_people_take_no_place() -> None:
     assert count_free_places(None, states) is None
 
 
-def test_every_event_kind_belongs_to_a_group() -> None:
+def test_the_event_kinds_cover_every_group() -> None:
     assert {get_event_group(kind) for kind in EventKind} == set(EventGroup)
+
+
+def test_the_kind_other_is_a_gathering() -> None:
     assert get_event_group(EventKind.OTHER) is EventGroup.GATHERING
 
 
@@ -123,10 +126,16 @@ def test_an_invalid_event_is_refused_at_the_faulty_field(changes: dict[str, obje
     assert list(refused.value.errors) == [field]
 
 
-def test_postponing_takes_either_no_date_or_a_complete_valid_one() -> None:
+def test_postponing_needs_no_new_date() -> None:
     assert PostponeEvent(event_id=1, version=1).starts_on is None
+
+
+def test_postponing_to_a_date_without_its_hours_is_refused() -> None:
     with pytest.raises(ValidationError):
         PostponeEvent(event_id=1, version=1, starts_on=date(2027, 6, 8))
+
+
+def test_postponing_to_hours_that_end_before_they_start_is_refused() -> None:
     day = date(2027, 6, 8)
     with pytest.raises(ValidationError):
         PostponeEvent(event_id=1, version=1, starts_on=day, starts=time(9), ends_on=day, ends=time(8))

@@ -111,7 +111,8 @@ def test_any_event_has_half_days_in_order_on_its_own_days(start: int, length: in
 
 def test_half_days_are_changed_added_and_removed_and_move_with_their_event(app: Application, training: int) -> None:
     service = app.attendance
-    assert (service.detail(training).half_days, service.detail(training).is_recorded) == (ALL, False)
+    assert service.detail(training).half_days == ALL
+    assert not service.detail(training).is_recorded
 
     early = SaveHalfDay(event_id=training, starts_on=TODAY, starts=time(8), ends=time(12), replaces=MORNING)
     assert_undoable(app, lambda: service.save_half_day(early))
@@ -131,12 +132,26 @@ def test_half_days_are_changed_added_and_removed_and_move_with_their_event(app: 
     assert detail.half_days[-1].compute_date(detail.event.starts_on) == date(2027, 6, 9)
 
 
-def test_an_invalid_half_day_is_refused_at_its_field_and_records_nothing(app: Application, training: int) -> None:
-    for field, on, starts in (("ends", TODAY, 19), ("starts_on", date(2027, 6, 3), 17), ("starts", TODAY, 16)):
-        hours = {"starts_on": on, "starts": time(starts), "ends": time(18)}
-        with pytest.raises(ValidationError) as refused:
-            app.attendance.save_half_day(SaveHalfDay(event_id=training, **hours))
-        assert set(refused.value.errors) == {field}
+@pytest.mark.parametrize(
+    ("field", "on", "start_hour"),
+    [
+        pytest.param("ends", TODAY, 19, id="ends before it starts"),
+        pytest.param("starts_on", date(2027, 6, 3), 17, id="after the event"),
+        pytest.param("starts", TODAY, 16, id="overlaps the afternoon"),
+    ],
+)
+def test_an_invalid_half_day_is_refused_at_its_field_and_records_nothing(
+    app: Application, training: int, field: str, on: date, start_hour: int
+) -> None:
+    with pytest.raises(ValidationError) as refused:
+        app.attendance.save_half_day(
+            SaveHalfDay(event_id=training, starts_on=on, starts=time(start_hour), ends=time(18))
+        )
+    assert set(refused.value.errors) == {field}
+    assert not app.attendance.detail(training).is_recorded
+
+
+def test_removing_an_unknown_half_day_is_refused_and_records_nothing(app: Application, training: int) -> None:
     with pytest.raises(NotFoundError):
         app.attendance.remove_half_day(training, HalfDayHours(0, time(7), time(8)))
     assert not app.attendance.detail(training).is_recorded
@@ -154,9 +169,12 @@ def test_attending_a_half_day_marks_the_participant_present_and_blocks_its_remov
 
     with pytest.raises(HalfDayNotRemovableError):
         service.remove_half_day(training, MORNING)
+
+    # It is noon: the afternoon cannot be ticked yet.
     with pytest.raises(HalfDayNotStartedError):
         service.record_attendance(training, [paul], [AFTERNOON], is_present=True)
 
+    # Marking Paul absent clears his attendance, which frees the half-day.
     app.events.mark_registration(paul, RegistrationState.ABSENT)
     assert service.detail(training).attended[paul] == ()
     service.remove_half_day(training, MORNING)
@@ -170,6 +188,7 @@ def test_check_in_records_attendance_for_the_current_half_day(
     with pytest.raises(ParticipantAlreadyPresentError):
         app.events.check_in(paul)
 
+    # The next morning, Paul has to check in again.
     clock.instant = datetime(2027, 6, 2, 8, 45, tzinfo=PARIS)
     assert app.attendance.find_pending_check_ins(training) == {paul}
     for registration_id in (paul, zoe):
@@ -177,6 +196,7 @@ def test_check_in_records_attendance_for_the_current_half_day(
     luc = app.events.add_walk_in(RegisterParticipant(event_id=training, name="Luc Roy")).registration_id
     assert app.attendance.detail(training).attended == {paul: (MORNING, THIRD), zoe: (THIRD,), luc: (THIRD,)}
 
+    # Undoing a check-in only affects the current half-day.
     for registration_id in (paul, zoe):
         app.events.undo_check_in(registration_id)
     assert app.attendance.detail(training).attended == {paul: (MORNING,), zoe: (), luc: (THIRD,)}
@@ -192,6 +212,7 @@ def test_check_in_at_an_event_of_one_half_day_counts_as_attendance(app: Applicat
     with pytest.raises(HalfDayNotRemovableError):
         app.attendance.remove_half_day(training, MORNING)
 
+    # Adding a second half-day keeps that attendance.
     app.attendance.save_half_day(SaveHalfDay(event_id=training, starts_on=TODAY, starts=time(14), ends=time(16)))
     assert app.attendance.detail(training).attended == {paul: (MORNING,), zoe: ()}
 
@@ -204,14 +225,11 @@ def test_a_certificate_states_the_hours_that_each_participant_attended(
     file = tmp_path / "certificats.pdf"
 
     service.record_attendance(training, [paul], [MORNING], is_present=True)
-    with pytest.raises(CertificateUnavailableError, match="dernière demi-journée"):
-        service.write_certificates(training, file)
-
     clock.instant = AFTERWARDS
-    with pytest.raises(CertificateUnavailableError, match="Cochez d’abord les présences"):
-        service.write_certificates(training, file, only=zoe)
 
     service.record_attendance(training, [zoe], ALL, is_present=True)
+
+    # The certificates are in French whatever the language of the screens.
     with english_screens():
         service.write_certificates(training, file)
     from_english = read_document_lines(file)
@@ -224,9 +242,34 @@ def test_a_certificate_states_the_hours_that_each_participant_attended(
         assert phrase in of_zoe
     assert "3 h 30 de présence, sur 14 h au programme (1 demi-journée)" in of_paul
 
+
+def test_certificates_are_refused_before_the_last_half_day(app: Application, training: int, tmp_path: Path) -> None:
+    paul, _zoe = list_registration_ids(app, training)
+    app.attendance.record_attendance(training, [paul], [MORNING], is_present=True)
+    with pytest.raises(CertificateUnavailableError, match="dernière demi-journée"):
+        app.attendance.write_certificates(training, tmp_path / "certificats.pdf")
+
+
+def test_a_certificate_is_refused_for_a_participant_without_attendance(
+    app: Application, training: int, clock: FixedClock, tmp_path: Path
+) -> None:
+    paul, zoe = list_registration_ids(app, training)
+    app.attendance.record_attendance(training, [paul], [MORNING], is_present=True)
+    clock.instant = AFTERWARDS
+    with pytest.raises(CertificateUnavailableError, match="Cochez d’abord les présences"):
+        app.attendance.write_certificates(training, tmp_path / "certificats.pdf", only=zoe)
+
+
+def test_certificates_are_refused_when_a_half_day_is_outside_the_shortened_event(
+    app: Application, training: int, clock: FixedClock, tmp_path: Path
+) -> None:
+    _paul, zoe = list_registration_ids(app, training)
+    clock.instant = AFTERWARDS
+    app.attendance.record_attendance(training, [zoe], ALL, is_present=True)
+
     app.events.edit_event(build_end_change(app, training, TODAY))
     with pytest.raises(CertificateUnavailableError, match="L’événement n’a pas lieu le"):
-        service.write_certificates(training, file)
+        app.attendance.write_certificates(training, tmp_path / "certificats.pdf")
 
 
 def test_a_long_training_has_one_attendance_page_for_every_two_days(
@@ -251,6 +294,7 @@ def test_a_printed_badge_names_its_wearer_at_its_own_event_only(app: Application
     with pytest.raises(CodeRejectedError, match="autre événement"):
         app.events.identify_card_holder(app.events.create_event(draft()), codes[0])
 
+    # After a withdrawal the badge is no longer printed; the old one gives a name but no registration.
     app.events.cancel_registration(paul)
     assert [badge.first_name for badge in app.attendance.build_badges(training).badges] == ["Zoé"]
     withdrawn = app.events.identify_card_holder(training, codes[0])
@@ -268,6 +312,7 @@ def test_the_longest_names_stay_within_their_badge_and_off_its_code(sheet: str) 
     write_badges(pdf, EventBadges(issuer=issuer, title=long * 2, day="1er juin 2027", badges=[badge]), sheet=sheet)
     page = render_grey_page(pdf.getvalue())
 
+    # The search starts 1 mm inside the cell; the padding is checked to within 0.4 mm.
     _page, x, y = locate_cell(form, 1)
     left, top, right, bottom = find_printed_bounds(page, x + 1, y + 1, x + form.width - 1, y + form.height - 1)
     assert min(left - x, top - y, x + form.width - right, y + form.height - bottom) > CARD_PADDING - 0.4

@@ -92,7 +92,9 @@ def old_place(app: Application, clock: FixedClock) -> RegistrationRow:
     return take_place(app)
 
 
-@pytest.mark.parametrize(("is_new_fact", "days"), [(False, []), (True, [date(2027, 9, 10), MUCH_LATER])])
+@pytest.mark.parametrize(
+    ("is_new_fact", "days"), [(False, []), (True, [date(2027, 9, 10), MUCH_LATER])], ids=["correction", "new fact"]
+)
 def test_an_undated_withdrawal_from_another_year_asks_whether_it_is_new_or_a_correction(
     app: Application, old_place: RegistrationRow, is_new_fact: bool, days: list[date]
 ) -> None:
@@ -111,9 +113,12 @@ def test_a_locked_place_is_corrected_on_the_first_open_day(app: Application, old
     assert "01/01/2028" in " ".join(published_changes[0].notices)
 
 
-def test_impossible_dates_are_refused(app: Application, old_place: RegistrationRow) -> None:
+def test_a_withdrawal_cannot_be_dated_in_the_future(app: Application, old_place: RegistrationRow) -> None:
     with pytest.raises(ValidationError):
         app.events.cancel_registration(old_place.id, changed_on=date(2028, 10, 11))
+
+
+def test_a_registration_cannot_be_dated_after_its_event(app: Application, old_place: RegistrationRow) -> None:
     with pytest.raises(ValidationError):
         set_registration_date(app, old_place, REFUNDED_ON)
 

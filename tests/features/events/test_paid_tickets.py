@@ -24,8 +24,9 @@ def test_paid_tickets_of_another_site_are_paid_once(app: Application, tmp_path: 
         "Inès Quillon;Zwingli;Q7XYP;Payé;Soirée;35.00;k3j4",
         "Ugo Wolff;Zwingli;R8ZZA;Non payé;Soirée;35.00;m5n6",
     )
-    for _attempt in range(2):
-        app.tickets.import_participants(command)
+    app.tickets.import_participants(command)
+    app.tickets.import_participants(command)  # a second import must not pay again
+
     rows = app.events.registrations(command.event_id)
     assert [(row.paid, row.left, row.organisation_name, dict(row.options)) for row in rows] == [
         (35, 0, "Zwingli", {}),

@@ -97,7 +97,9 @@ def test_column_is_understood_in_any_ordinary_wording(role: ParticipantColumn, c
     assert misread == {}
 
 
-@pytest.mark.parametrize(("meal", "doubtful"), [("Non", ()), ("Oui", (1,))])
+@pytest.mark.parametrize(
+    ("meal", "doubtful"), [("Non", ()), ("Oui", (1,))], ids=["same answer to both", "different answers"]
+)
 def test_two_attendance_columns_are_doubtful_only_if_the_choice_matters(meal: str, doubtful: tuple[int, ...]) -> None:
     lines = ("Nom;Serez-vous à l'AG ?;Participerez-vous au repas ?", "Luc Roy;Oui;Non", f"Zoé Vignol;Non;{meal}")
     assert detect_participant_columns(read_table(encode_lines(*lines))).doubtful == doubtful
@@ -207,8 +209,18 @@ def test_later_answer_wins_over_an_earlier_import_and_an_older_list_changes_noth
     no = build_form_row("05/05/2027", "Non")
     again = build_form_row("09/05/2027", "Oui", "0")
 
-    lists = ((yes,), (fewer,), (yes,), (yes, no), (yes,), (again,), (no,), (yes, fewer, no, again))
-    assert [len(import_lines(app, event_id, FORM, *lines)) for lines in lists] == [3, 2, 2, 0, 0, 1, 1, 1]
+    imports = [
+        ((yes,), 3),  # Inès and two companions
+        ((fewer,), 2),
+        ((yes,), 2),  # an older list
+        ((yes, no), 0),
+        ((yes,), 0),  # an older list
+        ((again,), 1),
+        ((no,), 1),  # an older list
+        ((yes, fewer, no, again), 1),
+    ]
+    for lines, participant_count in imports:
+        assert len(import_lines(app, event_id, FORM, *lines)) == participant_count
 
 
 def test_contrary_answers_from_two_addresses_are_asked_about(app: Application) -> None:
@@ -260,7 +272,9 @@ def test_colleague_in_the_order_of_a_member_pays_the_members_price(app: Applicat
     )
     theo, luc, zoe = plan_list_import(app, build_list_import(prepare_workshop(app), HELLOASSO, *lines)).steps
     assert (theo.participant.organisation_name, theo.registration.price, theo.left) == ("Cobalt Sécurité", 45, 0)
-    assert (luc.action, luc.choices[0].organisation_name, zoe.left) == ("choose", "Cobalt Sécurité", 0)
+    assert luc.action == "choose"
+    assert luc.choices[0].organisation_name == "Cobalt Sécurité"
+    assert zoe.left == 0
 
 
 def test_person_is_recognised_by_a_former_name_or_address(app: Application) -> None:
@@ -284,17 +298,23 @@ def test_member_number_decides_between_namesakes() -> None:
         (IndexedPerson(1, "Luc Roy", numbers=("7",)), IndexedPerson(2, "Luc Roy", numbers=("9", "012")))
     )
     (match,) = match_participants([ParticipantLine(id="", name="Luc Roy", member_number="12")], directory)
-    assert (match.is_sure, match.choices[0].person_id) == (True, 2)
+    assert match.is_sure
+    assert match.choices[0].person_id == 2
 
 
-def test_a_typed_name_is_linked_to_the_directory_when_certain_and_asked_about_otherwise(app: Application) -> None:
+def test_a_typed_name_that_is_certain_is_linked_to_the_directory(app: Application) -> None:
     event_id = prepare_workshop(app)
     known, question = app.tickets.identify_participant(RegisterParticipant(event_id=event_id, name="karim khelifi"))
-    assert (app.events.add_walk_in(known).left, question) == (45, "")
+    assert app.events.add_walk_in(known).left == 45
+    assert question == ""
 
+
+def test_a_typed_company_that_is_uncertain_is_asked_about(app: Application) -> None:
+    event_id = prepare_workshop(app)
     typed = RegisterParticipant(event_id=event_id, name="Théo Bonnet", organisation_name="Cobalt")
     unsure, question = app.tickets.identify_participant(typed)
-    assert (unsure, question.split()) == (typed, ["Travaille", "chez", "Cobalt", "Sécurité", "?"])
+    assert unsure == typed
+    assert question.split() == ["Travaille", "chez", "Cobalt", "Sécurité", "?"]
 
 
 def test_discounted_ticket_leaves_nothing_owed(app: Application) -> None:
@@ -310,8 +330,8 @@ def test_discounted_ticket_leaves_nothing_owed(app: Application) -> None:
     assert [step.name for step in steps if step.is_guest_at_member_price] == ["Luc Roy"]
 
 
-@pytest.mark.parametrize("number", [1, ""])
-@pytest.mark.parametrize("is_one_file", [True, False])
+@pytest.mark.parametrize("number", [1, ""], ids=["ticket number", "no ticket number"])
+@pytest.mark.parametrize("is_one_file", [True, False], ids=["one file", "two files"])
 def test_two_equal_refunds_both_count_once(app: Application, number: object, is_one_file: bool) -> None:
     event_id = prepare_workshop(app)
     sale, *refunds = (
@@ -320,6 +340,8 @@ def test_two_equal_refunds_both_count_once(app: Application, number: object, is_
     )
 
     files = [refunds] if is_one_file else [refunds[:1], refunds[1:]]
+
+    # Each file of refunds is imported twice, then everything once more.
     for lines in ([sale], *files, *files, [sale, *refunds]):
         import_lines(app, event_id, HELLOASSO, *lines)
     assert [payment.amount for payment in registrations_by_name(app, event_id)["Zoé Lenoir"].payments] == [90, -15, -15]
