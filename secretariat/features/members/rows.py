@@ -217,6 +217,15 @@ class MemberDetail(PartyFacts):
         return self.memberships[0] if self.memberships else None
 
     @property
+    def latest_headcount(self) -> MemberHeadcountRow | None:
+        return self.headcounts[0] if self.headcounts else None
+
+    @property
+    def first_housemate(self) -> RelativeRow | None:
+        """Return the person by whom forms name the household, or None without a household."""
+        return self.household[0] if self.household else None
+
+    @property
     def accepts_image(self) -> bool | None:
         """Return whether the person may appear on published photographs, or None if she has not answered."""
         answers = [consent.withdrawn_on is None for consent in self.consents if consent.purpose == Purpose.IMAGE]

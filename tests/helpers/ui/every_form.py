@@ -92,9 +92,9 @@ from secretariat.features.members_tab.ui.contact_death_dialog import open_death_
 from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
 from secretariat.features.members_tab.ui.editor_form import MemberForm
 from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
-from secretariat.features.members_tab.ui.family_fields import open_guardian_dialog
-from secretariat.features.members_tab.ui.filter_controller import open_saved_list_dialog
+from secretariat.features.members_tab.ui.guardian_dialog import open_guardian_dialog
 from secretariat.features.members_tab.ui.headcount_dialog import open_headcount_dialog
+from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
 from secretariat.features.members_tab.ui.state_dialogs import open_departure_dialog
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.page import NewsletterPage

@@ -220,8 +220,8 @@ class MemberEditor(FormPanel):
         """Set the date of an edited headcount to today, unless the user has typed another date."""
         date_edit = self.form.fields["headcount_on"].control
         detail = self.data.detail
-        stored_date = detail.headcounts[0].counted_on if detail is not None and detail.headcounts else None
-        if isinstance(date_edit, DateEdit) and stored_date is not None and date_edit.value() == stored_date:
+        stored = detail.latest_headcount if detail is not None else None
+        if isinstance(date_edit, DateEdit) and stored is not None and date_edit.value() == stored.counted_on:
             date_edit.set_value(self.data.setting.today)
 
     # Duplicate detection

@@ -1,19 +1,17 @@
-"""Provide the household and guardian fields of the member form, and the dialog for a guardian who is no member."""
+"""Provide the household and guardian fields of the member form."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QSize
+from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.text_normalization import name_key
-from secretariat.features.members.commands import EditMember
-from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
@@ -22,13 +20,12 @@ from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEd
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.features.members_tab.ui.page_data import MemberEditorData
-from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.basic_controls import set_shown
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 if TYPE_CHECKING:
-    from secretariat.features.members_tab.ui.page_base import BaseMembersPage
+    pass
 
 _GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
 _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"
@@ -37,6 +34,11 @@ _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"
 def _is_changed_by_user(picker: NamePicker[int], proposed_id: int | None) -> bool:
     """Return whether a picker holds a text other than the name that was proposed in it."""
     return bool(picker.text()) and (picker.value() is None or picker.value() != proposed_id)
+
+
+def _holds_full_name(picker: NamePicker[int]) -> bool:
+    """Return whether a picker holds a whole name. One that is still being typed may yet become somebody else's."""
+    return picker.text() in picker.choices
 
 
 class HouseholdAndGuardianFields(QObject):
@@ -65,8 +67,8 @@ class HouseholdAndGuardianFields(QObject):
             if row.guardian_id is not None and row.guardian_id != own_id:
                 choices.setdefault(row.guardian_id, NameChoice(row.guardian_id, row.guardian))
         guardian = NamePicker(choices.values(), Outsiders.ADDED, hint=_("First name and family name"))
-        if detail is not None and detail.household:
-            housemate.add_choice(NameChoice(detail.household[0].party_id, detail.household[0].name))
+        if detail is not None and detail.first_housemate is not None:
+            housemate.add_choice(NameChoice(detail.first_housemate.party_id, detail.first_housemate.name))
         if detail is not None and detail.guardian is not None:
             guardian.add_choice(NameChoice(detail.guardian.party_id, detail.guardian.name))
 
@@ -130,8 +132,7 @@ class HouseholdAndGuardianFields(QObject):
         relative = min(relatives, key=lambda row: row.has_left, default=None)
         self._propose_housemate(relative)
 
-        is_full_name = self._guardian.text() in self._guardian.choices
-        if relative is not None and is_full_name and self._housemate.value() == relative.id:
+        if relative is not None and _holds_full_name(self._guardian) and self._housemate.value() == relative.id:
             self._propose_address(relative)
 
     def _propose_children_household(self) -> None:
@@ -207,9 +208,7 @@ class HouseholdAndGuardianFields(QObject):
         housemate = self._persons.get(form.value("housemate_id"))
         field.set_state("")
 
-        # A name that is still being typed may yet become somebody else's.
-        is_full_name = self._housemate.text() in self._housemate.choices
-        if housemate is None or not is_full_name or not field.control.hasFocus():
+        if housemate is None or not _holds_full_name(self._housemate) or not field.control.hasFocus():
             return
 
         form.validate("housemate_id")
@@ -249,31 +248,3 @@ class HouseholdAndGuardianFields(QObject):
 
     def _describe_guardian(self, guardian: int | str) -> tuple[str, str] | None:
         return ("help", _("This person will not be counted as a member.")) if isinstance(guardian, str) else None
-
-
-def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormDialog:
-    """Open the dialog that edits the name and contact details of a guardian who is no member."""
-    form = FormWidget()
-    territory = page.setting.territory
-    form.add_text("first_name", _("First name"), span=6)
-    form.add_text("last_name", _("Family name"), span=6, required=True)
-    form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
-    form.add("mobile" if guardian.mobile else "phone", _("Phone"), build_phone_edit(territory), 6)
-    form.add_text("street", _("Address"), span=6)
-    form.add_text("postcode", _("Postcode"), span=2)
-    form.add_text("city", _("Town"), span=4)
-
-    dialog = FormDialog(
-        page,
-        form,
-        title=guardian.name,
-        subtitle=_("This person is not a member."),
-        verb=_("Save"),
-        size=QSize(680, 420),
-        make=lambda values: EditMember(party_id=guardian.id, version=guardian.version, territory=territory, **values),
-        send=page.app.members.edit_member,
-        draft_name=f"guardian:{guardian.id}",
-    )
-
-    dialog.begin({key: getattr(guardian, key) for key in form.fields})
-    return dialog

@@ -11,6 +11,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING
 from secretariat.core.postcode_lookup import departement_label
 from secretariat.core.text_normalization import normalize
+from secretariat.features.members.rows import CategoryRow, CollegeRow
 from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
@@ -119,7 +120,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
             find=lambda: (_build_equality_choice(key, *option) for option in get_options()),
         )
 
-    def used_groups(key: str, candidates: Iterable[Any]) -> list[tuple[int, str]]:
+    def used_groups(key: str, candidates: Iterable[CategoryRow | CollegeRow]) -> list[tuple[int, str]]:
         used_ids = used_values(key)
         return [(group.id, group.name) for group in candidates if group.id in used_ids]
 
@@ -257,7 +258,7 @@ def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: 
     return FieldFilter(key=column.key, title=column.title(), find=find)
 
 
-def _build_equality_choice(key: str, value: Any, text: str) -> MemberFilterChoice:
+def _build_equality_choice(key: str, value: object, text: str) -> MemberFilterChoice:
     return MemberFilterChoice(value=str(value), text=text, criteria=(Criterion(key, CriterionOperator.IS, str(value)),))
 
 

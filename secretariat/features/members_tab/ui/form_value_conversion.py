@@ -57,12 +57,12 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
     values["country"] = "" if detail.country in ("", "FR") else detail.country
     values["departement"] = detail.departement if detail.is_departement_manual else ""
 
-    values["housemate_id"] = detail.household[0].party_id if detail.household else None
+    values["housemate_id"] = detail.first_housemate.party_id if detail.first_housemate else None
     values["guardian"] = detail.guardian.party_id if detail.guardian else None
     values["guardian_email"] = detail.guardian.email if detail.guardian else ""
     values["guardian_phone"] = detail.guardian.phone if detail.guardian else ""
 
-    latest = detail.headcounts[0] if detail.headcounts else None
+    latest = detail.latest_headcount
     values["headcount"] = latest.count if latest else None
     values["headcount_on"] = latest.counted_on if latest else None
 
@@ -99,7 +99,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
     Raises ``ValidationError`` with errors keyed by form field.
     """
     contacts = _build_new_contacts(values)
-    addresses = tuple(address for address in _build_addresses(values) if address.street or address.city or address.name)
+    addresses = tuple(address for address in _build_addresses(values) if not address.is_empty)
     today = data.setting.today
     consents = _build_consents(values, today)
 
@@ -218,8 +218,8 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
     if any(values.get(part) != before[part] for part in parts):
         changed["addresses"] = _build_addresses(values)
 
-    membership = detail.membership
-    version = membership.version if membership is not None and set(changed) & {*MEMBERSHIP_FACTS} else None
+    changes_membership = not changed.keys().isdisjoint(MEMBERSHIP_FACTS)
+    version = detail.membership.version if detail.membership is not None and changes_membership else None
     try:
         return EditMember(
             party_id=detail.id,
@@ -243,7 +243,7 @@ def build_headcount_command(data: MemberEditorData, values: Mapping[str, Any]) -
         return None
 
     day = values.get("headcount_on") or data.setting.today
-    latest = detail.headcounts[0] if detail.headcounts else None
+    latest = detail.latest_headcount
     if latest is not None and latest.count == count and latest.counted_on == day:
         return None
     return SetHeadcount(party_id=detail.id, count=count, counted_on=day)

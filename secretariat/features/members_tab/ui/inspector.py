@@ -13,7 +13,6 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
-from secretariat.core.routes import Route
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.age import is_minor
@@ -22,6 +21,7 @@ from secretariat.features.members.text import format_discount, format_image_answ
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
 from secretariat.features.members_tab.rows import AttendedRow, FullMemberRecord, MemberOverview, MemberTimelineEntry
 from secretariat.features.members_tab.ui import cell_values
+from secretariat.features.members_tab.ui.feature_section import FeatureSection
 from secretariat.features.members_tab.ui.inspector_parts import (
     CustomFieldValuesPanel,
     MemberDraftList,
@@ -35,17 +35,16 @@ from secretariat.features.members_tab.ui.inspector_parts import (
     build_history_entry,
     build_message_entry,
     build_relative_entries,
+    connect_click_once,
     select_recent_history,
 )
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings, build_default_page_settings
 from secretariat.features.members_tab.ui.timeline import MemberTimelinePane
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
-from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
+from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS
 from secretariat.ui import theme
-from secretariat.ui.context import UiContext
 from secretariat.ui.indicator_painting import PillSpec
-from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.theme import set_prop
@@ -60,7 +59,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.inspector_items import EntryList, FactButton, ListEntry, PillFlow
+from secretariat.ui.widgets.inspector_items import EntryList, FactButton, PillFlow
 from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
 
 WIDTH = 376
@@ -418,7 +417,7 @@ class MemberInspector(Inspector):
         self.contacts_section.setVisible(detail.kind is PartyKind.ORGANISATION)
         self._people.set_entries([build_contact_entry(contact, self.setting.today) for contact in self._contacts])
         for index, entry_widget in enumerate(self._people.lines()):
-            _connect_click_once(entry_widget, partial(self._on_contact_clicked, index))
+            connect_click_once(entry_widget, partial(self._on_contact_clicked, index))
         self._no_contact.setVisible(not self._contacts)
 
     def _show_custom_fields(self, detail: MemberDetail) -> None:
@@ -432,7 +431,7 @@ class MemberInspector(Inspector):
         setting = self.setting
         self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
         for entry_widget in self._dues.lines():
-            _connect_click_once(entry_widget, self.payment_requested.emit)
+            connect_click_once(entry_widget, self.payment_requested.emit)
         self._no_due.setVisible(not member.dues)
 
         discount = format_discount(member.discount, setting.currency, setting.season)
@@ -449,7 +448,7 @@ class MemberInspector(Inspector):
         self._relative_ids = list(entries)
         self.relatives.set_entries(list(entries.values()))
         for index, entry_widget in enumerate(self.relatives.lines()):
-            _connect_click_once(entry_widget, partial(self._on_relative_clicked, index))
+            connect_click_once(entry_widget, partial(self._on_relative_clicked, index))
 
         lacks_guardian = detail.guardian is None and is_minor(detail.born_on, self.setting.today)
         self.no_guardian.setVisible(lacks_guardian)
@@ -462,14 +461,14 @@ class MemberInspector(Inspector):
         self._recent_lines = add_delivery_status(select_recent_history(record), self.setting)
         self.history.set_entries([build_history_entry(journal_line, today) for journal_line in self._recent_lines])
         for index, entry_widget in enumerate(self.history.lines()):
-            _connect_click_once(entry_widget, partial(self._on_history_line_clicked, index))
+            connect_click_once(entry_widget, partial(self._on_history_line_clicked, index))
         self._no_history.setVisible(not self._recent_lines)
 
         self._messages.set_entries(
             [build_message_entry(message, self.setting) for message in member.messages[:_MESSAGES_SHOWN]]
         )
         for index, entry_widget in enumerate(self._messages.lines()):
-            _connect_click_once(entry_widget, partial(self._on_message_clicked, index))
+            connect_click_once(entry_widget, partial(self._on_message_clicked, index))
         self._no_message.setVisible(not member.messages)
         self.all_messages_button.setVisible(len(member.messages) > _MESSAGES_SHOWN)
 
@@ -478,7 +477,7 @@ class MemberInspector(Inspector):
             [build_attendance_entry(attendance, member.detail.name, today) for attendance in self._attended]
         )
         for index, entry_widget in enumerate(self._occasions.lines()):
-            _connect_click_once(entry_widget, partial(self._on_occasion_clicked, index))
+            connect_click_once(entry_widget, partial(self._on_occasion_clicked, index))
         self._no_occasion.setVisible(not self._attended)
 
     def _show_contact_details(self, member: MemberOverview) -> None:
@@ -603,43 +602,3 @@ class MemberInspector(Inspector):
 
     def _open_menu(self) -> None:
         self.menu_requested.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
-
-
-class FeatureSection(QWidget):
-    """Show the entries that another feature has about a member, if any."""
-
-    def __init__(self, record: QWidget, context: UiContext, section: MemberRecordSection) -> None:
-        super().__init__()
-        self._context = context
-        self._load = section.load
-        self.party_id = 0
-        self._routes: Sequence[Route] = ()
-        self.entries = EntryList()
-        body = SidePanelSection(_(section.title))
-        body.add(self.entries)
-        self.setLayout(column(divider_line(), body, spacing=0))
-        self._live = LiveQuery(record, context)  # owned by the record, because this widget is hidden while empty
-        self.hide()
-
-    def show_party(self, party_id: int) -> None:
-        if party_id != self.party_id:
-            self.party_id = party_id
-            self.entries.set_entries(())
-            self._live.set_query(lambda app: self._load(app, party_id), self._show_entries)
-
-    def _show_entries(self, entries: Sequence[tuple[ListEntry, Route]]) -> None:
-        self._routes = [route for _entry, route in entries]
-        self.entries.set_entries([entry for entry, _route in entries])
-        for index, line in enumerate(self.entries.lines()):
-            _connect_click_once(line, partial(self._open, index))
-        self.setVisible(bool(entries))
-
-    def _open(self, index: int) -> None:
-        self._context.go_to(self._routes[index])
-
-
-def _connect_click_once(line: QWidget, call: Callable[[], object]) -> None:
-    """Connect the click of a reused line only once, since the callback looks up the current record."""
-    if not line.property("answers"):
-        line.setProperty("answers", True)
-        line.clicked.connect(lambda _checked=False: call())  # type: ignore[attr-defined]

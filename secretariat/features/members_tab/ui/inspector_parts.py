@@ -443,3 +443,13 @@ class PinnedNoteBox(Panel):
         self._is_expanded = True
         self.note.setFocus()
         self._show_note()
+
+
+_IS_CONNECTED_PROPERTY = "answers"
+
+
+def connect_click_once(line: QWidget, call: Callable[[], object]) -> None:
+    """Connect the click of a reused line only once, since the callback looks up the current record."""
+    if not line.property(_IS_CONNECTED_PROPERTY):
+        line.setProperty(_IS_CONNECTED_PROPERTY, True)
+        line.clicked.connect(lambda _checked=False: call())  # type: ignore[attr-defined]

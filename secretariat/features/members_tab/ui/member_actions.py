@@ -24,9 +24,10 @@ from secretariat.features.members.rules.members import ENDED, PartyKind, State
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
 from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.members_tab.rows import MemberRow
-from secretariat.features.members_tab.ui.filter_controller import MemberFilterController, open_saved_list_dialog
+from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
 from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
+from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
 from secretariat.features.members_tab.ui.table_columns import build_exported_season_columns
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
@@ -346,7 +347,7 @@ class MemberActions(QObject):
     @needs(Permission.COMMON)
     def open_relative(self, party_id: int) -> None:
         """Show the record of a person linked to the current member, or edit the details of one who is no member."""
-        from secretariat.features.members_tab.ui.family_fields import open_guardian_dialog
+        from secretariat.features.members_tab.ui.guardian_dialog import open_guardian_dialog
 
         page = self.page
         members = self.page.app.members
