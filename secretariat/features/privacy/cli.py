@@ -122,8 +122,8 @@ def list_people(context: CommandContext, arguments: Namespace) -> None:
 
 def list_expired_people(context: CommandContext, arguments: Namespace) -> None:
     """Print the people whose retention period is over, or will be by the end of the calendar year ``--year``."""
-    on = date(arguments.year + 1, 1, 1) if arguments.year else None
-    _echo_people(context.app.privacy.expired_people(on), arguments)
+    next_new_year = date(arguments.year + 1, 1, 1) if arguments.year else None
+    _echo_people(context.app.privacy.expired_people(next_new_year), arguments)
 
 
 def show_personal_data(context: CommandContext, arguments: Namespace) -> None:
@@ -264,8 +264,13 @@ def set_retention_years(context: CommandContext, arguments: Namespace) -> None:
         echo_table((_("Who"), _("Years")), [(_(category.label), count) for category, count in retention_years.items()])
 
 
-def list_requests(context: CommandContext, arguments: Namespace, request_id: int | None = None) -> None:
-    """Print the register of personal data requests, or only the request ``request_id``."""
+def list_requests(context: CommandContext, arguments: Namespace) -> None:
+    """Print the register of personal data requests."""
+    _echo_requests(context, arguments)
+
+
+def _echo_requests(context: CommandContext, arguments: Namespace, request_id: int | None = None) -> None:
+    """Print all the requests, or only the request ``request_id``."""
     from secretariat.features.privacy.text import format_request_state
 
     rows = [row for row in context.app.privacy.requests() if request_id is None or row.id == request_id]
@@ -297,7 +302,8 @@ def record_request(context: CommandContext, arguments: Namespace) -> None:
         received_on=_parse_date_or_today(app, arguments.on),
         identity=arguments.identity,
     )
-    list_requests(context, arguments, app.privacy.save_request(new_request))
+    request_id = app.privacy.save_request(new_request)
+    _echo_requests(context, arguments, request_id)
 
 
 def mark_request_answered(context: CommandContext, arguments: Namespace) -> None:
@@ -316,7 +322,7 @@ def mark_request_answered(context: CommandContext, arguments: Namespace) -> None
 
     day = _parse_date_or_today(app, arguments.on)
     app.privacy.save_request(copy_fields(SaveDataRequest, row, answered_on=day, answer=arguments.answer or row.answer))
-    list_requests(context, arguments, row.id)
+    _echo_requests(context, arguments, row.id)
 
 
 def _echo_result(arguments: Namespace, content: object, sentence: str) -> None:

@@ -120,7 +120,7 @@ class PrivacyService(BaseService):
 
     def dossier(self, person_id: int) -> PersonalDataDossier:
         """Return all data held on a person or organisation. Raises ``NotFoundError`` if the id is unknown."""
-        from secretariat.features.privacy.access_request import load_dossier
+        from secretariat.features.privacy.dossier import load_dossier
         from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
 
         with self._store.read() as unit:

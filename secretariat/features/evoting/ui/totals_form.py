@@ -16,6 +16,7 @@ from secretariat.features.evoting.rules.ballot_boxes import BallotBox
 from secretariat.features.evoting.rules.import_checks import count_expected_votes
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportPreview
+from secretariat.features.evoting.rules.polls import NO_COLLEGE
 from secretariat.features.evoting.rules.totals_checks import compute_remaining_votes, find_totals_mismatch
 from secretariat.features.evoting.ui.import_preview import build_poll_title_label, may_show_result
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -74,7 +75,8 @@ class VoteTotalsCard(CardPanel):
         self._status_labels: dict[PollCollegeKey, QLabel] = {}
         self._boxes: dict[str, BallotBox] = {}
         self._votes: dict[PollCollegeKey, int] = {}
-        self._shape: object = None
+        self._unbalanced: list[PollCollegeKey] = []  # the totals that do not add up yet, in display order
+        self._shape: object = None  # what the fields were built for
 
         self._polls = column(spacing=8)
         self._hint = wrap_layout(
@@ -97,24 +99,33 @@ class VoteTotalsCard(CardPanel):
             self._shape = shape
             self._build(edited_polls)
 
-        for (key, college), state in self._status_labels.items():
+        self._unbalanced = []
+        for (key, college), status_label in self._status_labels.items():
             box = self._boxes[key]
-            counts = box.counts.get(college, Counter())
             votes = count_expected_votes(box, college, import_context)
             self._votes[key, college] = votes
-            for (field_poll, field_college, name), field in self.fields.items():
-                if (field_poll, field_college) == (key, college) and field.number != counts.get(name, 0):
-                    field.setText(str(counts.get(name) or ""))
+            self._show_counts(box, college)
+
             text, tone = _format_totals_status(box, college, votes)
-            state.setText(text)
-            set_prop(state, tone=tone)
+            status_label.setText(text)
+            set_prop(status_label, tone=tone)
+            if tone != "ok":
+                self._unbalanced.append((key, college))
 
         self._hint.setVisible(bool(self.fields))
 
+    def _show_counts(self, box: BallotBox, college: str) -> None:
+        counts = box.counts.get(college, Counter())
+        for key, field in self.fields.items():
+            if (key.poll_key, key.college) == (box.poll.key, college) and field.number != counts.get(key.answer, 0):
+                field.setText(str(counts.get(key.answer) or ""))
+
     def take_focus(self) -> None:
         """Focus the first empty field of the first totals that do not add up."""
-        wrong = next((key for key, state in self._status_labels.items() if state.property("tone") != "ok"), None)
-        fields = [field for key, field in self.fields.items() if wrong in (None, (key.poll_key, key.college))]
+        fields = list(self.fields.values())
+        if self._unbalanced:
+            first = self._unbalanced[0]
+            fields = [field for key, field in self.fields.items() if (key.poll_key, key.college) == first]
         if fields:
             self._focus_field(next((field for field in fields if not field.text()), fields[0]))
 
@@ -154,10 +165,10 @@ class VoteTotalsCard(CardPanel):
 
         for index in range(column_count):
             grid.setColumnStretch(index, 1)
-        state = label("", "small")
-        self._status_labels[poll.key, college] = state
-        college_labels = [label(college, "caption")] if college else []
-        return wrap_layout(column(row(build_poll_title_label(poll), state), *college_labels, grid, spacing=4))
+        status_label = label("", "small")
+        self._status_labels[poll.key, college] = status_label
+        college_labels = [label(college, "caption")] if college != NO_COLLEGE else []
+        return wrap_layout(column(row(build_poll_title_label(poll), status_label), *college_labels, grid, spacing=4))
 
     def _read_counts(self, key: str) -> dict[str, dict[str, int]]:
         counts: dict[str, dict[str, int]] = {}
@@ -206,7 +217,7 @@ def _get_field_keys(box: BallotBox, edited_polls: frozenset[str]) -> tuple[str, 
 def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str, OptionalTone]:
     """Return the (text, tone) showing whether totals add up, e.g. « reste 7 voix »."""
     counts = box.counts.get(college, Counter())
-    if box.poll.seats is not None:
+    if box.poll.is_election:
         text = ngettext("{count} ballot", "{count} ballots", counts.get(BALLOT_COUNT_KEY, votes))
         if not counts:
             return text, ""

@@ -22,10 +22,13 @@ class EvotingSplitView(QWidget):
         self.scroller = ScrollColumn(self.cards)
         self.is_narrow = False
         self.setLayout(row((self.work, 1), self._edge, self.scroller, spacing=0))
-        self.arrange(is_narrow=False, shows_cards=True)
+        self._arrange_panels(is_narrow=False, shows_cards=True)
 
     def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
         """Show both panels side by side or, in a narrow window, only one of them."""
+        self._arrange_panels(is_narrow=is_narrow, shows_cards=shows_cards)
+
+    def _arrange_panels(self, *, is_narrow: bool, shows_cards: bool) -> None:
         self.is_narrow = is_narrow
         if is_narrow:
             self.work.content.setContentsMargins(20, 6, 20, 6)

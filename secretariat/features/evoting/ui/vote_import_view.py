@@ -18,7 +18,7 @@ from secretariat.features.evoting.rules.ballot_lines import (
     BallotStatus,
     find_same_voter_line_ids,
 )
-from secretariat.features.evoting.rules.column_meanings import COLUMN_KEY_PREFIX, build_column_key
+from secretariat.features.evoting.rules.column_meanings import COLUMN_KEY_PREFIX, VoteColumnRole, build_column_key
 from secretariat.features.evoting.rules.import_analysis import (
     VoteFileKind,
     classify_vote_file,
@@ -80,16 +80,16 @@ class VoteImportView(EvotingSplitView):
         self._connect()
 
     def _build_work_area(self) -> None:
-        self.name = ElidedLabel("", "strong")
-        self.about = ElidedLabel("", "small")
+        self.name_label = ElidedLabel("", "strong")
+        self.summary_label = ElidedLabel("", "small")
         self.channel = with_accessible_name(
             ComboField([(channel, _(channel.label)) for channel in ADVANCE_CHANNELS]),
             _("Votes cast in advance"),
             min_width=180,
         )
         self.filter = with_accessible_name(ComboField(), _("Lines shown"), min_width=150)
-        self.unread = button("", "link", icon="columns", compact=True, on=self._toggle_unread)
-        self.other = button(
+        self.unread_button = button("", "link", icon="columns", compact=True, on=self._toggle_unread)
+        self.change_file_button = button(
             _("Change file"), icon="upload", compact=True, on=self.file_requested.emit, needs=Permission.SECRETARIAT
         )
 
@@ -107,11 +107,11 @@ class VoteImportView(EvotingSplitView):
 
         self.head = row(
             IconTile("table", "ok"),
-            (column(self.name, self.about, spacing=0), 1),
+            (column(self.name_label, self.summary_label, spacing=0), 1),
             self.channel,
             self.filter,
-            self.unread,
-            self.other,
+            self.unread_button,
+            self.change_file_button,
             spacing=10,
         )
         self.work.add(wrap_layout(self.head), self.chips, self.note, (self.lines, 1), (self._no_names, 1))
@@ -215,11 +215,11 @@ class VoteImportView(EvotingSplitView):
 
     def _show_preview(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
         file = preview.table or preview.result or self.files[-1]
-        self.name.setText(file.name)
-        self.about.setText(format_file_summary(file, preview))
+        self.name_label.setText(file.name)
+        self.summary_label.setText(format_file_summary(file, preview))
 
-        self.lines.setVisible(preview.table is not None)
-        self._no_names.setVisible(preview.table is None)
+        self.lines.setVisible(preview.has_voter_list)
+        self._no_names.setVisible(not preview.has_voter_list)
         self._show_lines(preview, import_context)
         self.note.show_preview(preview, import_context, self.answers)
 
@@ -243,43 +243,52 @@ class VoteImportView(EvotingSplitView):
         self.minutes.show_preview(preview, import_context, self.answers.counted_as)
 
     def _show_lines(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
-        unread = [index for index, meaning in enumerate(preview.columns.meanings) if not meaning]
+        unread = [index for index, meaning in enumerate(preview.columns.meanings) if meaning == VoteColumnRole.UNREAD]
         mapped_keys = {*self.answers.meanings, *(prompt.key for prompt in preview.prompts)}
         shows_all = self._shows_unread or preview.blocker is VoteImportBlocker.COLUMNS
         visible_unread = [index for index in unread if shows_all or build_column_key(index) in mapped_keys]
-        count = len(unread) - len(visible_unread)
-        text = ngettext("{count} ignored column", "{count} ignored columns", count)
-        self.unread.setText(_("Hide the ignored columns") if self._shows_unread else text)
-        self.unread.setVisible(bool(count) or self._shows_unread)
 
-        status_counts = Counter(line.status for line in preview.lines)
+        hidden_count = len(unread) - len(visible_unread)
+        text = ngettext("{count} ignored column", "{count} ignored columns", hidden_count)
+        self.unread_button.setText(_("Hide the ignored columns") if self._shows_unread else text)
+        self.unread_button.setVisible(bool(hidden_count) or self._shows_unread)
+
+        self._show_filters(preview.lines)
+        if preview.has_voter_list:
+            self.lines.show_preview(preview, import_context, visible_unread)
+
+    def _show_filters(self, lines: Sequence[BallotLine]) -> None:
+        """Offer the filters that match a line, and leave the chosen one if it no longer does."""
+        status_counts = Counter(line.status for line in lines)
         counts = {
             key: sum(status_counts[status] for status in line_filter.statuses) for key, line_filter in FILTERS.items()
         }
         self.chips.set_counts(counts)
-        for key, lines in counts.items():
-            self.chips.chip(key).setVisible(bool(lines))
+        for key, count in counts.items():
+            self.chips.chip(key).setVisible(bool(count))
         self.filter.set_options([(key, self.chips.chip(key).accessibleName()) for key in counts if counts[key]])
+
         if not counts[self.chips.current()]:
             self.chips.choose("all")
-
         self._update_filter_visibility()
-        if preview.table is not None:
-            self.lines.show_preview(preview, import_context, visible_unread)
 
     def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
         """Lay out the two panes, then show or hide the filters to match."""
         super().arrange(is_narrow=is_narrow, shows_cards=shows_cards)
-        if hasattr(self, "chips"):  # The base class calls this before the widgets exist.
-            self._update_filter_visibility()
+        self._update_filter_visibility()
 
     def _update_filter_visibility(self) -> None:
-        has_filters = self.preview is not None and self.preview.table is not None and not self.preview.needs_totals
+        has_list = self.preview is not None and self.preview.has_voter_list
+        has_filters = has_list and not self._needs_totals
         self.chips.setVisible(has_filters and not self.is_narrow)
         self.filter.setVisible(has_filters and self.is_narrow)
         # A narrow window shows the totals without the list's banner, so its note is repeated here.
-        is_list = self.is_narrow and self.preview is not None and self.preview.table is not None and not has_filters
+        is_list = self.is_narrow and has_list and not has_filters
         self.voter_list_note.set_result("info", _("This list has the voters, but not their votes") if is_list else "")
+
+    @property
+    def _needs_totals(self) -> bool:
+        return self.preview is not None and self.preview.needs_totals
 
     def _apply_filter(self, key: str) -> None:
         self.filter.set_value(key)
@@ -320,7 +329,7 @@ class VoteImportView(EvotingSplitView):
             self.lines.table.setFocus()
         elif must_type_totals:
             self.totals.take_focus()
-        elif preview.table is not None:
+        elif preview.has_voter_list:
             self.lines.table.setFocus()  # Not the button: one Enter too many must not record the votes.
         else:
             self.ready.emit()
@@ -331,6 +340,9 @@ class VoteImportView(EvotingSplitView):
         line: BallotLine | None = self.lines.table.current_row() if self.preview and self.preview.table else None
         return line
 
+    def _is_set_aside(self, line: BallotLine) -> bool:
+        return self.answers.people.get(line.id) == SET_ASIDE
+
     def _update_line_prompt(self) -> None:
         line = self._get_current_line()
         preview = self.preview
@@ -340,7 +352,7 @@ class VoteImportView(EvotingSplitView):
             return
 
         text, detail, verb = build_line_prompt(line, preview, self.import_context)
-        if self.answers.people.get(line.id) == SET_ASIDE:
+        if self._is_set_aside(line):
             verb = _("Stop ignoring")
         self.bar.show_prompt(
             text,
@@ -369,7 +381,7 @@ class VoteImportView(EvotingSplitView):
 
         if preview.prompts:
             self.prompt_bar.take_focus()
-        elif self.answers.people.get(line.id) == SET_ASIDE:
+        elif self._is_set_aside(line):
             self.update_options(
                 people={line_id: party_id for line_id, party_id in self.answers.people.items() if line_id != line.id}
             )

@@ -9,12 +9,12 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QLabel, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time
 from secretariat.features.evoting.rules.import_context import VoteImportContext
-from secretariat.features.evoting.rules.polls import VOTE_OVER_REASON
+from secretariat.features.evoting.rules.polls import VOTE_OVER_REASON, Poll
 from secretariat.features.evoting.rules.voter_list_export import (
     InvitedVoter,
     VoterStatus,
@@ -119,8 +119,8 @@ class VoterExportView(EvotingSplitView):
         self._group = QButtonGroup(self)
         self.tools = {tool: self._build_tool_button(tool) for tool in VotingTool}
         self.chips = ChipBar()
-        self.count = ElidedLabel("", "small")
-        self.count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.count_label = ElidedLabel("", "small")
+        self.count_label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         for key, voter_filter in _FILTERS.items():
             self.chips.add_state(key, _(voter_filter.title))
 
@@ -131,27 +131,29 @@ class VoterExportView(EvotingSplitView):
         self.chips.choose("listed")
 
         self.unreached = ResultStrip()
-        self.see = button(_("See them"), "link", compact=True, on=partial(self.chips.choose, "unreached"))
-        self.unreached.add_action(self.see)
+        self.unreached_button = button(_("See them"), "link", compact=True, on=partial(self.chips.choose, "unreached"))
+        self.unreached.add_action(self.unreached_button)
         tools = row(*((tool_button, 1) for tool_button in self.tools.values()))
-        self.work.add(tools, row(self.chips, (self.count, 1)), (wrap_in_card(self.table), 1), self.unreached)
+        self.work.add(tools, row(self.chips, (self.count_label, 1)), (wrap_in_card(self.table), 1), self.unreached)
 
     def _build_cards(self) -> None:
         self.title = label("", "sub")
-        self._step_labels = [label("", "small", wrap=True) for _step in range(3)]
+        self._voters_help = label("", "small", wrap=True)
+        self._questions_help = label("", "small", wrap=True)
+        self._results_help = label("", "small", wrap=True)
         self.copy_voters = button("", icon="people", compact=True, on=self._copy_voters)
         self.copy_questions = button("", icon="list", compact=True, on=self._copy_questions)
         steps = CardPanel(margins=(16, 12))
         steps.add(
             self.title,
-            self._build_step(0, _("Add the voters"), self.copy_voters),
-            self._build_step(1, _("Paste the questions"), self.copy_questions),
-            self._build_step(2, _("Import the results")),
+            _build_step(1, _("Add the voters"), self._voters_help, self.copy_voters),
+            _build_step(2, _("Paste the questions"), self._questions_help, self.copy_questions),
+            _build_step(3, _("Import the results"), self._results_help),
         )
 
-        self.proxies = label("", "small", wrap=True)
+        self.proxies_label = label("", "small", wrap=True)
         self._proxies_card = CardPanel(_("Proxies counted"), margins=(16, 12), spacing=6)
-        self._proxies_card.add(self.proxies)
+        self._proxies_card.add(self.proxies_label)
         self.cards.add(steps, self._proxies_card, None)
 
     def _build_tool_button(self, tool: VotingTool) -> QPushButton:
@@ -172,11 +174,6 @@ class VoterExportView(EvotingSplitView):
         card.toggled.connect(partial(self._on_tool_toggled, tool))
         self._group.addButton(card)
         return card
-
-    def _build_step(self, index: int, title: str, action: QPushButton | None = None) -> QWidget:
-        more = [row(action, None)] if action is not None else []
-        texts = column(label(title, "medium"), self._step_labels[index], *more, spacing=3)
-        return wrap_layout(row((Pill(str(index + 1)), Qt.AlignmentFlag.AlignTop), (texts, 1), spacing=10))
 
     def _build_columns(self) -> tuple[TableColumn, ...]:
         return (
@@ -215,7 +212,7 @@ class VoterExportView(EvotingSplitView):
         self.chips.set_counts(counts)
         votes = format_vote_count(sum(voter.weight for voter in self._rows if voter.status is VoterStatus.LISTED))
         people = ngettext("{count} elector", "{count} electors", counts["listed"])
-        self.count.setText(_("{people}, {votes}", people=people, votes=votes))
+        self.count_label.setText(_("{people}, {votes}", people=people, votes=votes))
 
         count = counts["unreached"]
         message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
@@ -227,7 +224,7 @@ class VoterExportView(EvotingSplitView):
         self.unreached.set_result("warn", message if count else "", detail)
 
         self._proxies_card.setVisible(may_give)
-        self.proxies.setText(_format_proxies_note(import_context, counts["represented"]))
+        self.proxies_label.setText(_format_proxies_note(import_context, counts["represented"]))
         self._update_instructions()
 
     def _on_tool_toggled(self, tool: VotingTool, is_on: bool) -> None:
@@ -236,8 +233,12 @@ class VoterExportView(EvotingSplitView):
             self.table.viewport().update()
             self._update_instructions()
 
+    @property
+    def _open_polls(self) -> tuple[Poll, ...]:
+        return self._import_context.open_polls if self._import_context is not None else ()
+
     def _update_instructions(self) -> None:
-        polls = self._import_context.open_polls if self._import_context is not None else ()
+        polls = self._open_polls
         is_named = self.tool not in (VotingTool.FORM, VotingTool.TABLE)
         self.title.setText(_("In {tool}", tool=_(self.tool.label)) if is_named else _("On your voting site"))
 
@@ -248,13 +249,9 @@ class VoterExportView(EvotingSplitView):
             questions_help += " " + _("A form’s owner sees how each person voted, so it is not a secret ballot.")
 
         tool_help = _TOOL_HELP[self.tool]
-        texts = (
-            _(tool_help.export_help),
-            " ".join((questions_help, *_describe_excluded_polls(self._import_context))),
-            _(tool_help.import_help),
-        )
-        for step_label, text in zip(self._step_labels, texts, strict=True):
-            step_label.setText(text)
+        self._voters_help.setText(_(tool_help.export_help))
+        self._questions_help.setText(" ".join((questions_help, *_describe_excluded_polls(self._import_context))))
+        self._results_help.setText(_(tool_help.import_help))
 
         _headers, lines = build_voters_table(self.tool, self._rows)
         self.copy_voters.setText(ngettext("Copy the line", "Copy the {count} lines", len(lines)))
@@ -269,10 +266,7 @@ class VoterExportView(EvotingSplitView):
         self._copy(self.copy_voters, format_voter_list(self.tool, self._rows))
 
     def _copy_questions(self) -> None:
-        self._copy(
-            self.copy_questions,
-            format_poll_questions(self._import_context.open_polls if self._import_context is not None else ()),
-        )
+        self._copy(self.copy_questions, format_poll_questions(self._open_polls))
 
     def _copy(self, pressed: QPushButton, text: str) -> None:
         QGuiApplication.clipboard().setText(text)
@@ -281,11 +275,17 @@ class VoterExportView(EvotingSplitView):
         set_icon(pressed, "check")
 
 
+def _build_step(number: int, title: str, help_label: QLabel, action: QPushButton | None = None) -> QWidget:
+    action_rows = [row(action, None)] if action is not None else []
+    texts = column(label(title, "medium"), help_label, *action_rows, spacing=3)
+    return wrap_layout(row((Pill(str(number)), Qt.AlignmentFlag.AlignTop), (texts, 1), spacing=10))
+
+
 def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterator[str]:
     """Yield a sentence per reason for which upcoming polls are left out of the questions."""
     if import_context is None:
         return
-    polls = [poll for poll in import_context.polls if poll.blocked_reason not in ("", VOTE_OVER_REASON)]
+    polls = [poll for poll in import_context.polls if not poll.is_open and poll.blocked_reason != VOTE_OVER_REASON]
     for reason in dict.fromkeys(poll.blocked_reason for poll in polls):
         titles = [poll.title for poll in polls if poll.blocked_reason == reason]
         yield ngettext(

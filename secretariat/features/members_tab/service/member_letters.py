@@ -304,9 +304,9 @@ class MemberLettersService(LetterServiceBase):
         from secretariat.features.privacy.access_request import (
             build_subject_recipient,
             has_attached_files,
-            load_dossier,
             load_subject_files,
         )
+        from secretariat.features.privacy.dossier import load_dossier
         from secretariat.features.privacy.queries.data_subjects import load_subjects_by_id
 
         people = load_subjects_by_id(session, ids, on)

@@ -267,7 +267,7 @@ def test_the_vote_step_of_a_meeting_and_a_file_dropped_on_it_open_the_dialog(dem
     dialog.reject()
 
     dialog = drop(page.view, lambda: settle(demo_window), FILES / "tally.csv")
-    assert dialog.import_view.about.whole_text() == "Fichier Tally reconnu · 4 lignes"
+    assert dialog.import_view.summary_label.whole_text() == "Fichier Tally reconnu · 4 lignes"
     dialog.reject()
 
 
@@ -318,7 +318,7 @@ def test_the_voters_and_the_questions_can_be_copied_or_saved(sitting: LiveMeetin
     sitting.settle()
     assert_usable(dialog)
 
-    assert dialog.export_view.proxies.text().startswith("Aucun pouvoir")
+    assert dialog.export_view.proxies_label.text().startswith("Aucun pouvoir")
     assert dialog.export_view.copy_voters.text() == "Copier les 8 électeurs"
     dialog.export_view.copy_voters.click()
     assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
