@@ -60,10 +60,14 @@ def test_a_foreign_file_is_refused_and_left_untouched(tmp_path: Path, content: b
     assert sorted(path.name for path in tmp_path.iterdir() if path.is_file()) == ["foreign.secretariat"]
 
 
-def test_a_missing_file_and_a_folder_are_refused(tmp_path: Path) -> None:
-    for target in (tmp_path / "nowhere.secretariat", tmp_path):
-        with pytest.raises(WrongFileError):
-            Store.open(target)
+def test_a_missing_file_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(WrongFileError):
+        Store.open(tmp_path / "nowhere.secretariat")
+
+
+def test_a_folder_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(WrongFileError):
+        Store.open(tmp_path)
 
 
 def test_a_damaged_file_is_refused_and_left_untouched(file: Path) -> None:
@@ -131,6 +135,7 @@ def test_file_interrupted_in_a_transaction_is_rolled_back_on_opening(file: Path,
     connection.close()
     add_category(file, "Entreprises")
 
+    # Copy the file and its journal in the middle of a transaction that is too large for the cache.
     connection = sqlite3.connect(file, isolation_level=None)
     for step in ("PRAGMA journal_mode=DELETE", "PRAGMA cache_size=1", "BEGIN", "CREATE TABLE a (b)"):
         connection.execute(step)
@@ -140,7 +145,8 @@ def test_file_interrupted_in_a_transaction_is_rolled_back_on_opening(file: Path,
     connection.close()
 
     store = Store.open(broken)
-    assert (store.check_integrity(), store.is_altered) == ("ok", False)
+    assert store.check_integrity() == "ok"
+    assert not store.is_altered
     store.close()
 
 
@@ -183,6 +189,7 @@ def test_backup_is_listed_opened_read_only_and_restored(file: Path) -> None:
     assert backup.size == backup.path.stat().st_size > 0
     add_category(file, "Écoles")
 
+    # The backup opens read-only, without the later change.
     backup_store = Store.open(backup.path, read_only=True)
     with backup_store.read() as unit:
         assert [row.name for row in unit.session.query(Category)] == ["Entreprises"]
@@ -190,6 +197,7 @@ def test_backup_is_listed_opened_read_only_and_restored(file: Path) -> None:
         unit.add(Category(name="Labos"))
     backup_store.close()
 
+    # Restoring brings back the earlier state, and keeps the file that it replaces.
     replaced = restore_backup(backup.path, file, now=datetime(2027, 6, 2))
     store = Store.open(file)
     with store.read() as unit:
@@ -275,10 +283,11 @@ def test_another_association_is_neither_replaced_by_a_copy_nor_touched(
 
     with pytest.raises(WrongFileError):
         export_database_copy(file, other)
-    assert (other.read_bytes(), [path.name for path in tmp_path.glob("other*")]) == (before, ["other.secretariat"])
+    assert other.read_bytes() == before
+    assert [path.name for path in tmp_path.glob("other*")] == ["other.secretariat"]
 
 
-def test_a_copy_that_is_open_in_another_window_is_not_replaced(file: Path, tmp_path: Path) -> None:
+def test_a_copy_is_not_replaced_until_the_window_that_has_it_open_closes(file: Path, tmp_path: Path) -> None:
     add_category(file, "Entreprises")
     copy = tmp_path / "copy.secretariat"
     export_database_copy(file, copy)

@@ -1,4 +1,7 @@
-"""Test that a retried operation is carried out once and returns the same result, even after a lost connection."""
+"""Test that a payment is recorded once: retried operations, duplicate payments and lost connections.
+
+The last test checks that a read on a server is isolated from the writes of other workstations.
+"""
 
 from __future__ import annotations
 
@@ -42,14 +45,15 @@ def test_retried_operation_returns_the_same_result_and_is_carried_out_once(app: 
         answer = work()
     with operation.activate():
         assert work() == answer
-    assert answer[2] == 2
+    _first, _second, payment_count = answer
+    assert payment_count == 2
 
 
 def test_separate_operations_record_separate_payments(app: Application) -> None:
     members = prepare_with_dues(app)
-    for method in ("transfer", "cash"):
+    for is_another in (False, True):  # the second payment is confirmed as not being a duplicate
         with RetryableOperation().activate():
-            app.dues.record_payment(build_payment(members["Nacelle"], is_another=method == "cash"))
+            app.dues.record_payment(build_payment(members["Nacelle"], is_another=is_another))
     assert len(app.dues.payments()) == 2
 
 
@@ -57,7 +61,7 @@ def test_refused_operation_runs_again_when_retried(app: Application) -> None:
     members = prepare_with_dues(app)
     operation = RetryableOperation()
     with operation.activate(), pytest.raises(UserError):
-        app.dues.record_payment(build_payment(members["Caillou"], 9_000))
+        app.dues.record_payment(build_payment(members["Caillou"], 9_000))  # more than is owed
     with operation.activate():
         app.dues.record_payment(build_payment(members["Caillou"]))
     assert len(app.dues.payments()) == 1
@@ -69,6 +73,7 @@ def test_second_payment_with_the_same_payer_amount_and_day_needs_confirmation(ap
     with pytest.raises(DuplicatePaymentError, match="PAI-2027-0001"):
         app.dues.record_payment(build_payment(members["Nacelle"]))
 
+    # Accepted: the same payment once confirmed, another amount, another payer.
     app.dues.record_payment(build_payment(members["Nacelle"], is_another=True))
     app.dues.record_payment(build_payment(members["Nacelle"], 90))
     app.dues.record_payment(build_payment(members["Caillou"]))
@@ -143,7 +148,7 @@ def test_connection_lost_just_before_the_commit_raises_and_the_retry_records_the
 
 
 @pytest.mark.postgresql
-@pytest.mark.parametrize("is_committed", [True, False])
+@pytest.mark.parametrize("is_committed", [True, False], ids=["lost after the commit", "lost before the commit"])
 def test_retry_fails_until_the_server_can_confirm_the_commit_then_leaves_one_payment(
     server_app: Application, monkeypatch: pytest.MonkeyPatch, is_committed: bool
 ) -> None:

@@ -1,10 +1,11 @@
-"""Test that a large file is checksummed, verified and copied without being held in memory."""
+"""Test that a large file is checksummed, verified and copied with little memory, and an oversized list refused."""
 
 from __future__ import annotations
 
 import shutil
 import tracemalloc
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -44,8 +45,8 @@ def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> P
 def test_open_large_file_is_copied_and_verified_with_little_memory(file: Path, tmp_path: Path) -> None:
     with raw_connection(file, mode="rw") as open_connection:
         open_connection.execute("CREATE TABLE late AS SELECT 'only in the journal' AS said")
-        for work in (lambda: copy_database(file, tmp_path / "a"), lambda: copy_database(file, tmp_path / "b")):
-            assert measure_peak_memory(work) < SIZE / 4
+        for name in ("a", "b"):
+            assert measure_peak_memory(partial(copy_database, file, tmp_path / name)) < SIZE / 4
         assert measure_peak_memory(lambda: verify_checksum(file)) < SIZE / 4
         assert verify_checksum(file) is ChecksumStatus.UNCHANGED
 

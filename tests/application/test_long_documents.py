@@ -92,12 +92,15 @@ def test_attendance_sheet_of_four_hundred_members_is_complete_without_overlappin
 ) -> None:
     sample = prepare(app)
     people = add_voting_members(app, MEMBERS)
+
+    # Twenty members hold two proxies each.
     for rank in range(0, 60, 3):
         for giver in (rank + 1, rank + 2):
             app.proxies.record(
                 RecordProxy(meeting_id=sample.meeting_id, giver_id=people[giver], holder_id=people[rank])
             )
 
+    # Every page has its number, and every page of rows has the column headings.
     file = io.BytesIO()
     count = app.minutes.print_attendance_sheet(sample.meeting_id, file)
     pages = [flat(page) for page in texts(file.getvalue())]
@@ -113,6 +116,7 @@ def test_attendance_sheet_of_four_hundred_members_is_complete_without_overlappin
         assert (f"{LONG_NAME} n° {rank}" if rank % 9 == 0 else f"Atelier {rank:03d}") in page
     assert any("Pouvoirs d’Atelier 004 et d’Atelier 005" in page for page in row_pages)
 
+    # All text is inside the margins, clear of other text and of the table's rules.
     document = pypdfium2.PdfDocument(file.getvalue())
     for number, page in enumerate(document, start=1):
         width, height = page.get_size()
@@ -139,6 +143,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(board.meeting)
 
+    # The minutes lack nothing about the resolution.
     body = generate_minutes(app, board.meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=board.meeting, body=body, chaired_by="Alix Renard", secretary="Inès Carlier")
@@ -146,6 +151,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
     missing = [message for message, _values in app.minutes.missing_content(board.meeting)]
     assert not [message for message in missing if "resolution" in message]
 
+    # The sealed PDF has every line, in order.
     signed = app.minute_book.finish(board.meeting)
     pages = [flat(page) for page in texts(sealed_pdf(app, board.meeting))]
     full_text = " ".join(pages)
@@ -155,6 +161,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
         assert position > last_position, line
         last_position = position
 
+    # The text takes three pages; the result follows it, and the fingerprint is on the last page only.
     assert sum("Les dispositions numéro" in page for page in pages) >= 3
     assert [page for page in pages if signed.fingerprint in page.replace(" ", "")] == pages[-1:]
     assert "Résolution adoptée" in full_text[last_position:]

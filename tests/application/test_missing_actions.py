@@ -91,20 +91,23 @@ def test_every_command_names_the_actions_numbers_and_conflicted_copy_until_ackno
     assert amounts(list_other_versions(file)) == [111, 112]
 
 
-@pytest.mark.parametrize("is_protected", [False, True])
+@pytest.mark.parametrize("is_protected", [False, True], ids=["plain", "protected"])
 def test_a_copy_put_back_is_reported_from_the_backup_then_from_the_log(file: Path, is_protected: bool) -> None:
     if is_protected:
         protect(file)
     yesterday = file.read_bytes()
-    pay_and_close("Marie", file, 1)
+    pay_and_close("Marie", file, 1)  # this payment is in a backup
     app = open_as("Marie", file)
-    pay(app, 2)
+    pay(app, 2)  # and this one only in the log
     app.close_without_backup()
-    assert (b"Atelier" in read_logged_details()) is not is_protected
+    is_name_readable = b"Atelier" in read_logged_details()
+    assert is_name_readable is not is_protected
 
     file.write_bytes(yesterday)
     from_backup, from_log = open_and_report(file)
-    assert (amounts([from_backup]), amounts([from_log]), from_log.version_file) == ([1], [2], None)
+    assert amounts([from_backup]) == [1]
+    assert amounts([from_log]) == [2]
+    assert from_log.version_file is None
     assert from_backup.origin == list_backups(file)[0].path.stem
     assert from_log.actions[0].actor == "Marie"
 
@@ -135,8 +138,8 @@ def test_lost_actions_are_reported_even_if_the_backups_are_gone(file: Path) -> N
 
 @posix_only
 @pytest.mark.parametrize("how", ["renamed over", "overwritten"])
-@pytest.mark.parametrize("is_idle", [False, True])
-@pytest.mark.parametrize("is_protected", [False, True])
+@pytest.mark.parametrize("is_idle", [False, True], ids=["busy", "idle"])
+@pytest.mark.parametrize("is_protected", [False, True], ids=["plain", "protected"])
 def test_file_replaced_while_open_refuses_writes_and_stays_intact(
     file: Path, how: str, is_idle: bool, is_protected: bool
 ) -> None:
@@ -174,7 +177,7 @@ def test_a_newer_version_written_over_the_open_file_is_noticed_and_nothing_is_mi
     assert open_and_report(file) == []
 
 
-@pytest.mark.parametrize("is_protected", [False, True])
+@pytest.mark.parametrize("is_protected", [False, True], ids=["plain", "protected"])
 def test_a_file_replaced_after_a_crash_is_not_taken_for_damaged(file: Path, is_protected: bool) -> None:
     if is_protected:
         protect(file)
@@ -185,6 +188,7 @@ def test_a_file_replaced_after_a_crash_is_not_taken_for_damaged(file: Path, is_p
     wal = Path(f"{file}-wal").read_bytes()
     app.close_without_backup()
 
+    # As after a crash, Marie's write-ahead log is still there when the colleague's version arrives.
     shutil.copy(colleague_version, file)
     Path(f"{file}-wal").write_bytes(wal)
     assert amounts(open_and_report(file)) == [111]
@@ -232,12 +236,14 @@ def test_an_acknowledged_action_is_not_reported_through_a_longer_version(file: P
 
 
 def test_a_moved_file_is_still_compared_but_a_second_copy_is_not(file: Path) -> None:
+    # Two copies that are both in use may differ without a report.
     trial = Path(shutil.copy(file, file.with_stem("asso-essai")))
     yesterday = file.read_bytes()
     pay_and_close("Marie", trial, 9)
     pay_and_close("Marie", file, 1)
     assert open_and_report(file) == open_and_report(trial) == []
 
+    # The file comes back under another name, without its payment.
     file.unlink()
     moved = file.with_stem("club")
     moved.write_bytes(yesterday)
@@ -262,7 +268,7 @@ def test_a_repair_from_a_backup_raises_no_alarm(file: Path, run: Run) -> None:
 
 
 @pytest.mark.parametrize("event", ["backup", "erasure", "encryption"])
-def test_no_name_stays_readable_in_the_log(file: Path, event: str) -> None:
+def test_no_name_stays_readable_in_the_log_after_a_backup_an_erasure_or_encryption(file: Path, event: str) -> None:
     app = open_as("Marie", file)
     pay(app, 1)
     assert b"Atelier" in read_logged_details()

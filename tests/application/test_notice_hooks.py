@@ -183,20 +183,22 @@ def test_action_reports_its_consequences_and_its_undo_reports_none(scenario: Sce
 
 def test_notice_names_the_office_kept_by_somebody_who_left_the_board(app: Application) -> None:
     _meeting, people = prepare_board(app)
-    loser, winner = list(people.values())[:2]
+    former_director, director = list(people.values())[:2]
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     day = date(2027, 5, 3)
+
+    # One director leaves the board, but remains treasurer in the bureau.
     for mandate in app.committees.mandates(app.committees.committees()[0].id, day):
-        if mandate.person_id == loser:
+        if mandate.person_id == former_director:
             with app.store.write("Ends") as unit:
                 unit.get(Mandate, mandate.id).ended_on = day
     app.committees.save_mandate(
-        SaveMandate(body_id=bureau, person_id=loser, starts_on=date(2026, 6, 1), title="Trésorier")
+        SaveMandate(body_id=bureau, person_id=former_director, starts_on=date(2026, 6, 1), title="Trésorier")
     )
 
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
-    app.committees.save_mandate(SaveMandate(body_id=bureau, person_id=winner, starts_on=day))
+    app.committees.save_mandate(SaveMandate(body_id=bureau, person_id=director, starts_on=day))
     assert "Trésorier" in " ".join(commits[-1].notices)
 
 
@@ -208,11 +210,14 @@ def test_only_resolution_of_an_agenda_item_stays_in_step_and_a_second_one_brings
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
 
+    # A change to the item reaches its only resolution, without a notice.
     app.meetings.save_agenda_item(replace(agenda_item, title="Budget revu", details="120 000 €.", ballot=Ballot.SECRET))
     assert app.voting.resolutions(meeting)[-1].method == "secret"
     last_resolution = app.voting.resolutions(meeting)[-1]
-    assert (last_resolution.title, last_resolution.text, commits[-1].notices) == ("Budget revu", "120 000 €.", ())
+    assert (last_resolution.title, last_resolution.text) == ("Budget revu", "120 000 €.")
+    assert commits[-1].notices == ()
 
+    # A change to the resolution reaches the item.
     app.voting.save_resolution(
         SaveResolution(
             meeting_id=meeting,
@@ -226,6 +231,7 @@ def test_only_resolution_of_an_agenda_item_stays_in_step_and_a_second_one_brings
         "90 000 €."
     ]
 
+    # With a second resolution, a change to the item brings a notice.
     app.voting.save_resolution(
         SaveResolution(meeting_id=meeting, title="Salon", text="Oui.", agenda_item_id=agenda_item.item_id)
     )
@@ -245,10 +251,12 @@ def test_changing_an_agenda_item_warns_that_its_election_is_unchanged(app: Appli
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.meetings.save_agenda_item(replace(agenda_item, title="Élection du bureau", ballot=Ballot.NONE))
-    assert ["n’a pas changé" in notice or "toujours prévue" in notice for notice in commits[-1].notices] == [True, True]
+    notices = commits[-1].notices
+    assert len(notices) == 2  # one for the title, one for the ballot
+    assert all("n’a pas changé" in notice or "toujours prévue" in notice for notice in notices)
 
 
-def test_archiving_members_reports_their_unpaid_dues(app: Application) -> None:
+def test_archiving_members_reports_their_unpaid_dues_and_unarchiving_reports_nothing(app: Application) -> None:
     prepare_with_dues(app)
     debtors = {due.name: due.party_id for due in app.dues.campaign_detail(None).rows}
     commits: list[Changes] = []

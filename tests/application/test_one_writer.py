@@ -57,7 +57,8 @@ def test_computer_that_does_not_see_the_shared_memory_can_only_read(
         paul = open_as("Paul", mounted / file.name)
         with pytest.raises(FileInUseError, match="Marie travaille dans ce fichier depuis"):
             pay(paul, 2)
-        assert (count_payments(paul), paul.store.target) == (1, str(mounted / file.name))
+        assert count_payments(paul) == 1
+        assert paul.store.target == str(mounted / file.name)
         paul.close()
     assert read_folder(mounted) == before
     assert not list((tmp_path / "paul").rglob("*.secretariat"))
@@ -77,6 +78,7 @@ def test_the_first_computer_stops_writing_once_the_file_is_taken_over(file: Path
         paul.store.stop_background_checkpoints()
         pay(paul, 2)
 
+    # Marie can no longer write, and her closing leaves the folder as it is.
     with pytest.raises(FileInUseError, match="Paul travaille"), marie.store.write("Perdu"):
         pass
     with pytest.raises(ReopenRequiredError, match="Paul travaille"):
@@ -87,12 +89,15 @@ def test_the_first_computer_stops_writing_once_the_file_is_taken_over(file: Path
 
     with on_other_computer():
         pay(paul, 3)
-        assert (count_payments(paul), paul.store.check_integrity()) == (3, "ok")
+        assert count_payments(paul) == 3
+        assert paul.store.check_integrity() == "ok"
         paul.close()
     assert not get_note_file(file).exists()
 
 
-def test_processes_of_one_computer_work_together_and_the_last_removes_the_note(file: Path, run: Run) -> None:
+def test_processes_of_one_computer_share_the_file_and_keep_other_computers_out_until_the_last_closes(
+    file: Path, run: Run
+) -> None:
     marie = open_as("Marie", file)
     assert run("--db", file, "dues", "pay", "0001", "5", "--credit").code == 0
     pay(marie, 1)
@@ -105,7 +110,7 @@ def test_processes_of_one_computer_work_together_and_the_last_removes_the_note(f
     assert not get_note_file(file).exists()
 
 
-@pytest.mark.parametrize("is_unwritten", [False, True])
+@pytest.mark.parametrize("is_unwritten", [False, True], ids=["complete note", "note of zeros"])
 def test_the_note_left_by_a_crash_never_blocks_this_computer(file: Path, is_unwritten: bool) -> None:
     marie = open_as("Marie", file)
     note = get_note_file(file).read_bytes()
@@ -135,7 +140,7 @@ def read_only_file(file: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return file
 
 
-def test_a_write_protected_file_is_read_copied_and_restored_from(
+def test_a_write_protected_file_refuses_a_payment_but_is_read_copied_and_restored_from(
     read_only_file: Path, run: Run, tmp_path: Path
 ) -> None:
     before = read_folder(read_only_file.parent)

@@ -45,7 +45,14 @@ def decrypt_file(file: Path) -> None:
     change_file_key(file, None, now=read_system_time(), actor="Paul", workstation="Paul")
 
 
-@pytest.mark.parametrize("answers", [(False,), (True, False), (True, True)])
+@pytest.mark.parametrize(
+    "answers",
+    [
+        pytest.param((False,), id="refuses the colleague's version"),
+        pytest.param((True, False), id="takes the version and keeps the protection"),
+        pytest.param((True, True), id="takes the version and drops the protection"),
+    ],
+)
 def test_a_colleague_removes_the_protection_only_if_the_user_agrees(
     marie: Volunteer, paul: Volunteer, shared_file: Path, answers: tuple[bool, ...]
 ) -> None:
@@ -155,11 +162,15 @@ def test_a_command_asks_before_it_uses_a_file_that_lost_its_protection(
     shutil.copy(plain, file)
 
     result = run("--db", file, "history")
-    assert (result.code, "terminal" in result.err, read_file_key(file)) == (1, True, None)
+    assert result.code == 1
+    assert "terminal" in result.err
+    assert read_file_key(file) is None
 
+    # In a terminal, the first answer protects the file again.
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
     monkeypatch.setattr("builtins.input", lambda: "1")
-    assert (run("--db", file, "history").code, read_file_key(file)) == (0, key)
+    assert run("--db", file, "history").code == 0
+    assert read_file_key(file) == key
 
 
 def test_an_old_plain_copy_is_replaced_without_waiting_for_a_change(marie: Volunteer, shared_file: Path) -> None:

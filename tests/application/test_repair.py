@@ -1,4 +1,7 @@
-"""Test that a repair keeps every readable row of a damaged file, and takes the rest from the last good backup."""
+"""Test that a repair keeps every readable row of a damaged file, and takes the rest from the last good backup.
+
+Also test files that have a foreign write-ahead log, a trigger or a view.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +64,8 @@ def _read_names(file: Path) -> set[str]:
     store = Store.open(file)
     with store.read() as unit:
         names = {row.name for row in unit.session.query(Category)}
-    assert (store.check_integrity(), store.is_altered) == ("ok", False)
+    assert store.check_integrity() == "ok"
+    assert not store.is_altered
     store.close()
     return names
 
@@ -93,9 +97,10 @@ def test_unreadable_rows_come_from_the_last_good_backup(file: Path) -> None:
 
     repaired = repair_file(file, now=NOW)
     assert repaired.copied > 0
-    assert (repaired.missing, repaired.copied_at) == (0, backup.created_at)
+    assert repaired.missing == 0
+    assert repaired.copied_at == backup.created_at
     assert repaired.kept is not None
-    assert read_clear_pages(repaired.kept)[100:] == damaged[100:]
+    assert read_clear_pages(repaired.kept)[100:] == damaged[100:]  # after SQLite's header
     assert _read_names(file) == {f"Catégorie {index}" for index in range(ROWS)} | {"Ajoutée depuis"}
 
 
@@ -235,7 +240,8 @@ def test_refused_copy_leaves_the_file_and_its_foreign_write_ahead_log_untouched(
             copy_database(file, target)
         else:
             restore_backup(file, target, now=NOW)
-    assert (file.read_bytes() == yesterday, Path(f"{file}-wal").read_bytes() == wal) == (True, True)
+    assert file.read_bytes() == yesterday
+    assert Path(f"{file}-wal").read_bytes() == wal
 
 
 @pytest.mark.parametrize("is_open", [True, False], ids=["open", "after a crash"])
@@ -281,18 +287,26 @@ def _empty_file(file: Path) -> None:
     file.write_bytes(b"")
 
 
+def _zero_first_page(file: Path) -> None:
+    _zero_page(file, page=0)
+
+
 @pytest.mark.parametrize("damage_file", [_zero_middle_page, _leave_stale_wal])
-@pytest.mark.parametrize("damage_backup", [_zero_middle_page, _empty_file, lambda path: _zero_page(path, page=0)])
-@pytest.mark.parametrize("has_older", [True, False])
+@pytest.mark.parametrize("damage_backup", [_zero_middle_page, _empty_file, _zero_first_page])
+@pytest.mark.parametrize("has_older", [True, False], ids=["with an older backup", "no other backup"])
 def test_damaged_backup_is_skipped_and_does_not_prevent_the_repair(
     file: Path, damage_file: Callable[[Path], None], damage_backup: Callable[[Path], None], has_older: bool
 ) -> None:
     older = make_backup(file, now=NOW - timedelta(days=1), member_count=0) if has_older else None
     damage_backup(make_backup(file, now=NOW, member_count=0).path)
     damage_file(file)
+
     repaired = repair_file(file, now=NOW)
-    assert repaired.copied_at in (None, older.created_at if older is not None else None)
-    assert repaired.missing == 0 or not has_older
+    if older is None:
+        assert repaired.copied_at is None
+    else:
+        assert repaired.copied_at in (None, older.created_at)  # None if no row was needed from it
+        assert repaired.missing == 0
     assert len(_read_names(file)) == ROWS - repaired.missing > ROWS * 4 / 5
 
 
@@ -325,7 +339,9 @@ def test_backup_of_a_diverged_copy_is_never_used_for_the_original_file(file: Pat
     assert _read_names(file) & {"amis", "essai"} == {"amis"}
 
 
-@pytest.mark.parametrize("put_back", [stage_backup, copy_database, partial(restore_backup, now=NOW)])
+@pytest.mark.parametrize(
+    "put_back", [stage_backup, copy_database, partial(restore_backup, now=NOW)], ids=["staged", "copied", "restored"]
+)
 def test_write_ahead_log_of_a_deleted_file_is_not_applied_to_its_replacement(
     file: Path, put_back: Callable[[Path, Path], object]
 ) -> None:
@@ -408,7 +424,8 @@ def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
     arguments = {"check": ["--db", file, "check"], "repair": ["repair", file], "restore": ["restore", file, target]}
     assert main([str(argument) for argument in arguments[command]]) != 0
     assert "pourrait fausser vos données" in capsys.readouterr().err
-    assert (file.read_bytes() == before, target.exists()) == (True, False)
+    assert file.read_bytes() == before
+    assert not target.exists()
 
 
 def test_a_trigger_that_is_only_in_the_write_ahead_log_is_refused(file: Path) -> None:

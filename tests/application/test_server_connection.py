@@ -60,11 +60,14 @@ def test_tls_is_required_except_on_this_computer_or_by_choice(url: str, mode: st
     assert ServerAddress.parse(url).tls_mode == mode
 
 
-def test_an_address_survives_odd_names_and_is_shown_without_its_password() -> None:
+def test_an_address_with_odd_names_is_parsed_back_from_its_url() -> None:
     address = ServerAddress(
         host="::1", port=5433, database="l’été ?/", user="a@b:c", options={"sslrootcert": "C:\\a b"}
     )
     assert ServerAddress.parse(address.url) == address
+
+
+def test_an_address_is_shown_without_its_password() -> None:
     assert format_recent_target("postgresql://marie:secret@bureau/amis") == "amis sur le serveur bureau (marie)"
 
 
@@ -79,13 +82,15 @@ class TestOfficeServer:
     @pytest.mark.parametrize(
         ("user", "database", "password", "kind", "words"),
         [
-            ("gestion", "amis", "wrong", WrongPasswordError, "mot de passe"),
-            ("gestion", "amis", "", WrongPasswordError, "mot de passe"),
-            ("nobody", "amis", "secret", WrongPasswordError, "mot de passe"),
-            ("gestion", "password", "secret", MissingDatabaseError, "pas de base"),
-            ("stranger", "amis", "secret", InfrastructureError, "pg_hba.conf"),
-            ("limited", "amis", "secret", InfrastructureError, "trop de connexions"),
-            ("outsider", "amis", "secret", InfrastructureError, "pas accès"),
+            pytest.param("gestion", "amis", "wrong", WrongPasswordError, "mot de passe", id="wrong password"),
+            pytest.param("gestion", "amis", "", WrongPasswordError, "mot de passe", id="no password"),
+            pytest.param("nobody", "amis", "secret", WrongPasswordError, "mot de passe", id="unknown login"),
+            pytest.param(
+                "gestion", "password", "secret", MissingDatabaseError, "pas de base", id="no database named password"
+            ),
+            pytest.param("stranger", "amis", "secret", InfrastructureError, "pg_hba.conf", id="login not let in"),
+            pytest.param("limited", "amis", "secret", InfrastructureError, "trop de connexions", id="connection limit"),
+            pytest.param("outsider", "amis", "secret", InfrastructureError, "pas accès", id="no right on the tables"),
         ],
     )
     def test_a_refused_connection_says_why(
@@ -156,10 +161,14 @@ class TestOfficeServer:
             if user != "reader":
                 unit.session.execute(text("SET TRANSACTION READ ONLY"))
             unit.add(Category(name="Écoles"))
+
+        # PostgreSQL's codes for insufficient_privilege and read_only_sql_transaction.
         assert caught.value.__cause__.orig.sqlstate == ("42501" if user == "reader" else "25006")
         app.close_without_backup()
 
-    def test_only_the_owner_of_the_tables_upgrades(self, office: OfficeServer) -> None:
+    def test_upgrade_by_a_login_that_does_not_own_the_tables_is_refused_and_names_the_owner(
+        self, office: OfficeServer
+    ) -> None:
         *_older, previous, head = list_revisions()
         office.execute(f"UPDATE alembic_version SET version_num = '{previous}'", "amis")
         try:
