@@ -56,20 +56,20 @@ def fit_column_widths(
         title = measure_widest(set(column.title.split()), Face.SEMIBOLD)
         needed.append(max(title, measure_widest(words)))
         used.append(max(title, measure_widest(cells)))
-    lacking = [max(0.0, need - current) for need, current in zip(needed, widths, strict=True)]
+    lacking = [max(0.0, need - width) for need, width in zip(needed, widths, strict=True)]
 
     # Take unused space first, then space from texts that can wrap.
     for minimums in (used, needed):
-        spare = [max(0.0, current - least) for current, least in zip(widths, minimums, strict=True)]
+        spare = [max(0.0, width - least) for width, least in zip(widths, minimums, strict=True)]
         moved = min(sum(spare), sum(lacking))
         if moved > 0:
             share = moved / sum(spare)
             gain = moved / sum(lacking)
             widths = [
-                current - free * share + lack * gain for current, free, lack in zip(widths, spare, lacking, strict=True)
+                width - free * share + lack * gain for width, free, lack in zip(widths, spare, lacking, strict=True)
             ]
             lacking = [lack * (1 - gain) for lack in lacking]
-    return tuple(replace(column, width=current) for column, current in zip(columns, widths, strict=True))
+    return tuple(replace(column, width=width) for column, width in zip(columns, widths, strict=True))
 
 
 class PdfTableLayout:

@@ -6,7 +6,7 @@ import io
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from types import TracebackType
-from typing import Any, BinaryIO, NamedTuple
+from typing import Any, BinaryIO, NamedTuple, NotRequired, TypedDict, Unpack
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, get_language
@@ -15,7 +15,7 @@ from secretariat.pdf.atomic_file_output import Target, open_pdf_output, remember
 from secretariat.pdf.canvas import PdfCanvas, PlacedDrawing, SharedDrawing
 from secretariat.pdf.font_subset_encoding import PdfTextEncoder
 from secretariat.pdf.fonts import subsetting_lock
-from secretariat.pdf.structure_tree import PageShape, PdfSection, SectionTemplate
+from secretariat.pdf.structure_tree import OWN_STREAM, PageShape, PdfSection, SectionTemplate
 from secretariat.pdf.styles import MM, PAGE_HEIGHT, PAGE_WIDTH
 
 MAX_FULLY_TAGGED = 20
@@ -39,6 +39,18 @@ class EmbeddedImage(NamedTuple):
     name: str
     width: int
     height: int
+
+
+class _DocumentOptions(TypedDict):
+    """List the options of ``PdfWriter`` that :func:`create_pdf` passes on."""
+
+    title: str
+    author: str
+    subject: NotRequired[str]
+    invariant: NotRequired[bool]
+    is_landscape: NotRequired[bool]
+    held: NotRequired[EmbeddedFile | None]
+    annexes: NotRequired[Sequence[EmbeddedFile]]
 
 
 class PdfWriter:
@@ -86,7 +98,8 @@ class PdfWriter:
 
         self._pages: list[PageShape] = []
         self._own_streams: list[bytes] = []
-        self._sections: list[PdfSection] | None = [] if is_cut else None
+        self._is_cut = is_cut
+        self._sections: list[PdfSection] = []  # kept only if the document is cut
         self._front_pages: list[int] = []
         self.is_brief = False
         self.page_count = 0
@@ -103,7 +116,7 @@ class PdfWriter:
                 nothing to cut out.
         """
         if not may_be_back:
-            pages_before = self.page_count if self._sections is None else len(self._pages)
+            pages_before = len(self._pages) if self._is_cut else self.page_count
             self._front_pages.append(pages_before + 1)
 
         streams, marks = canvas.finish()
@@ -111,7 +124,7 @@ class PdfWriter:
         for stream in streams:
             if isinstance(stream, str):
                 self._own_streams.append(stream.encode("latin-1"))
-                numbers.append(0)
+                numbers.append(OWN_STREAM)
                 continue
 
             parts = tuple(stream)
@@ -134,12 +147,12 @@ class PdfWriter:
         if template is None:
             template = self._templates[shape] = SectionTemplate(shape)
 
-        if self._sections is None:
-            self._document.add_pages(template, self._own_streams)
-        else:
+        if self._is_cut:
             shared_numbers = frozenset(number for page in shape for number in page.streams)
             self._sections.append(PdfSection(template, self._own_streams, shared_numbers, self._front_pages))
             self._front_pages = []
+        else:
+            self._document.add_pages(template, self._own_streams)
         self._pages = []
         self._own_streams = []
 
@@ -192,7 +205,7 @@ class PdfWriter:
         """Return each section as a separate PDF, building the fonts, pictures and shared drawings only once."""
         options = self._build_finish_options()
         with subsetting_lock:
-            return list(self._document.iter_section_files(self._sections or (), **options))
+            return list(self._document.iter_section_files(self._sections, **options))
 
     def _build_finish_options(self) -> dict[str, Any]:
         resources = self._pdfdoc.PDFResourceDictionary()
@@ -216,7 +229,7 @@ class PdfWriter:
 
 
 @contextmanager
-def create_pdf(target: Target, **options: Any) -> Iterator[PdfWriter]:
+def create_pdf(target: Target, **options: Unpack[_DocumentOptions]) -> Iterator[PdfWriter]:
     """Yield a ``PdfWriter`` whose output reaches the target completely or not at all.
 
     Raises ``PdfWriteError`` on a disk error.

@@ -133,11 +133,15 @@ def _is_pronounceable(letters: str) -> bool:
 def make_undo_checkpoint(context: UiContext, owner: QObject) -> UndoCallback:
     """Return a function that undoes all of this workstation's actions from now on."""
     app = context.opened
-    last_action_ids: list[int] = []  # filled in the worker thread
-    act(context, lambda _progress: last_action_ids.append(app.undo_log.next_undo() or 0), owner=owner)
+    last_action_ids: list[int | None] = []  # filled in the worker thread; None if there was nothing to undo
+    act(context, lambda _progress: last_action_ids.append(app.undo_log.next_undo()), owner=owner)
+
+    def has_later_action(checkpoint_id: int | None) -> bool:
+        action_id = app.undo_log.next_undo()
+        return action_id is not None and (checkpoint_id is None or action_id > checkpoint_id)
 
     def undo(_progress: object) -> None:
-        while last_action_ids and (app.undo_log.next_undo() or 0) > last_action_ids[0]:
+        while last_action_ids and has_later_action(last_action_ids[0]):
             app.undo()
 
     return lambda: act(context, undo, owner=owner)

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.encryption import KeyRequiredError
-from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, ReopenRequiredError, UserError
+from secretariat.core.errors import InfrastructureError, ReopenRequiredError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.questions import ActionQuestion, UnansweredQuestionError, answering
@@ -171,11 +171,6 @@ def act(
     if is_quiet:
         context.notices.quiet_operations.add(operation.number)
     return _RetryableAction(context, work, on_done, on_refused, lane, title, owner, operation).start()
-
-
-def confirm_duplicate_payment(context: UiContext, parent: QWidget, error: DuplicatePaymentError) -> bool:
-    """Ask the user whether to record a payment that looks like a duplicate."""
-    return context.ask(parent, _("Is this another payment?"), str(error), verb=_("Record it anyway"))
 
 
 def submit_form_command(

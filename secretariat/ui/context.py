@@ -21,10 +21,14 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
 
 if TYPE_CHECKING:
+    from PySide6.QtWidgets import QWidget
+
     from secretariat.application import Application
     from secretariat.core.encryption import KeyRequiredError
+    from secretariat.core.questions import ActionQuestion
 
 T = TypeVar("T")
+NoticeKind = Literal["done", "refused", "warning"]
 
 
 class UiChangeFeed(QObject):
@@ -40,9 +44,6 @@ class UiChangeFeed(QObject):
     def post(self, changes: object) -> None:
         """Queue a ``changed`` signal. Thread-safe, so it can be subscribed to the application's changes."""
         self._posted.emit(changes)
-
-
-NoticeKind = Literal["done", "refused", "warning"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,10 +95,10 @@ def _ask(*arguments: Any, **options: Any) -> bool:
     return ask_question(*arguments, **options)
 
 
-def _choose(*arguments: Any) -> bool | None:
+def _choose(parent: QWidget | None, question: ActionQuestion) -> bool | None:
     from secretariat.ui.dialogs.action_question import ask_action_question
 
-    return ask_action_question(*arguments)
+    return ask_action_question(parent, question)
 
 
 @dataclass(kw_only=True)
@@ -108,7 +109,7 @@ class UiContext:
     runner: JobRunner
     feed: UiChangeFeed
     theme: Theme
-    settings: Any = None
+    settings: Any = None  # the workstation's ``Settings``; None if the context was made without them
     zone: tzinfo | None = None  # the association's time zone, used for all displayed times
     features: frozenset[str] = field(default_factory=lambda: frozenset(get_features()))  # names of those in use
     member_kind: MemberKind = MemberKind.BOTH  # pages are rebuilt when this or the features change
@@ -119,7 +120,7 @@ class UiContext:
     ask_open: Callable[..., Path | None] = _ask_open
     ask_save: Callable[..., Path | None] = _ask_save
     ask: Callable[..., bool] = _ask
-    choose: Callable[..., bool | None] = _choose  # takes a parent and an ``ActionQuestion``
+    choose: Callable[[QWidget | None, ActionQuestion], bool | None] = _choose
     ask_key: Callable[[KeyRequiredError], bool] = lambda _error: False
     go_to: Callable[[Route], None] = lambda _route: None
     _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)

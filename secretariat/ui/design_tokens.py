@@ -50,6 +50,9 @@ LabelRole = Literal[
 ]
 PanelKind = Literal["window", "surface", "sunken", "card", "soft", "dialog", "inverse", "asking"]
 
+# The style sheet names each of these sizes, scaled by the theme, as ``$c18``, ``$c20``…
+_SCALED_SIZES = (18, 20, 22, 24, 26, 28, 30, 32, 34, 36, 38, 42, 44, 46)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FontStep:
@@ -98,10 +101,6 @@ class ThemeValues(Protocol):
     def hex(self, name: str) -> str: ...
 
     def px(self, pixels: int) -> int: ...
-
-
-# The style sheet names each of these sizes, scaled by the theme, as ``$c18``, ``$c20``…
-_SCALED_SIZES = (18, 20, 22, 24, 26, 28, 30, 32, 34, 36, 38, 42, 44, 46)
 
 
 def build_stylesheet(theme: ThemeValues, icon_paths: dict[str, str]) -> str:

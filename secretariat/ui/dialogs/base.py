@@ -158,7 +158,9 @@ class ModalDialog(QDialog):
         draft.begin(name)
         self.accepted.connect(draft.discard)
 
-        if (find := getattr(self.parentWidget(), "find_everywhere", None)) is not None:
+        # Only the main window has the global search, and the toolkit may not import its class.
+        find = getattr(self.parentWidget(), "find_everywhere", None)
+        if find is not None:
 
             def close_and_search() -> None:
                 """Close the dialog and open the global search, e.g. for a phone call. The draft is kept."""
@@ -171,8 +173,13 @@ class ModalDialog(QDialog):
         """Press the main button of a form on Ctrl+Enter, and open the guide on F1."""
         if event.key() == Qt.Key.Key_F1:
             request_help(self)
-        elif not (is_submit_key(event) and self.form_footer.press_main_button()):
-            super().keyPressEvent(event)
+            return
+
+        if is_submit_key(event):
+            was_pressed = self.form_footer.press_main_button()
+            if was_pressed:
+                return
+        super().keyPressEvent(event)
 
     def set_subtitle(self, text: str) -> None:
         """Set the text below the title; an empty text hides it."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
 
 from PySide6.QtCore import QFileInfo
 from PySide6.QtGui import QAbstractFileIconProvider, QIcon
@@ -16,7 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.core.resources import resource_path
 from secretariat.core.user_dirs import documents_folder
 
-_last_folder: dict[str, str] = {}
+_last_folder: Path | None = None  # that of the last file chosen
 
 
 class NameOnlyIconProvider(QAbstractFileIconProvider):
@@ -33,7 +32,7 @@ class NameOnlyIconProvider(QAbstractFileIconProvider):
         self._folder = style.standardIcon(QStyle.StandardPixmap.SP_DirIcon)
         self._file = style.standardIcon(QStyle.StandardPixmap.SP_FileIcon)
 
-    def icon(self, subject: Any) -> QIcon:
+    def icon(self, subject: QFileInfo | QAbstractFileIconProvider.IconType) -> QIcon:
         """Return the generic icon for a ``QFileInfo`` or an ``IconType``, without reading the file."""
         if isinstance(subject, QFileInfo):
             return self._folder if subject.isDir() else self._file
@@ -145,11 +144,12 @@ def _ensure_extension(file: Path, name_filter: str, file_types: Sequence[tuple[s
 
 
 def _get_last_folder() -> str:
-    return str(find_start_folder(Path(_last_folder.get("last", documents_folder()))))
+    return str(find_start_folder(_last_folder or documents_folder()))
 
 
 def _remember_folder(chosen: str) -> Path | None:
+    global _last_folder
     if not chosen:
         return None
-    _last_folder["last"] = str(Path(chosen).parent)
+    _last_folder = Path(chosen).parent
     return Path(chosen)

@@ -11,8 +11,9 @@ from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.core.errors import DuplicatePaymentError, StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
+from secretariat.ui.actions import submit_form_command
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.duplicate_payment_question import confirm_duplicate_payment
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,

@@ -30,9 +30,10 @@ from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.payment_form_draft import read_draft, restore_draft
 from secretariat.features.dues.ui.payment_form_lines import ALIGN_TOP
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
-from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
+from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.dialogs.duplicate_payment_question import confirm_duplicate_payment
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import row
