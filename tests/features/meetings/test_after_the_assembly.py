@@ -8,7 +8,6 @@ from pathlib import Path
 
 import docx
 import pytest
-from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -19,6 +18,7 @@ from secretariat.features.association.models import StatuteText
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
 from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import MinutesState
@@ -51,7 +51,8 @@ def test_the_first_resolution_of_the_next_assembly_approves_signed_minutes(app: 
     following, resolution = open_next_assembly_vote(app, clock)
     waiting = app.minute_book.approval(meeting)
     assert waiting.approving is not None
-    assert (waiting.state, waiting.approving.id, waiting.approving.position) == (MinutesState.SEALED, following, 1)
+    assert waiting.state == MinutesState.SEALED
+    assert (waiting.approving.id, waiting.approving.position) == (following, 1)
 
     vote_all_for(app, resolution)
     assert_undoable(app, lambda: app.voting.proclaim(resolution))
@@ -121,7 +122,9 @@ def test_amended_article_leaves_tasks_until_it_is_declared_and_its_rule_is_updat
     app.minute_book.finish(meeting)
     tasks = app.minute_book.post_meeting_tasks(meeting)
     assert tasks.deadline is not None
-    assert (tasks.deadline.target, tasks.articles, tasks.declared_on) == (date(2027, 9, 17), ("12",), None)
+    assert tasks.deadline.target == date(2027, 9, 17)
+    assert tasks.articles == ("12",)
+    assert tasks.declared_on is None
 
     app.association.set_statute(
         SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/5", article="12", effective_on=app.today)
@@ -129,7 +132,8 @@ def test_amended_article_leaves_tasks_until_it_is_declared_and_its_rule_is_updat
     app.committees.record_declaration(RecordDeclaration(changed_on=app.today, declared_on=date(2027, 7, 1)))
 
     tasks = app.minute_book.post_meeting_tasks(meeting)
-    assert (tasks.articles, tasks.declared_on) == ((), date(2027, 7, 1))
+    assert tasks.articles == ()
+    assert tasks.declared_on == date(2027, 7, 1)
 
 
 def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, clock: FixedClock) -> None:
@@ -155,6 +159,8 @@ def test_filing_pack_holds_the_latest_signed_minutes_and_only_up_to_date_statute
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     meeting = held(app, clock)
+
+    # There is no pack before the minutes are finished.
     with pytest.raises(MinutesNotFinishedError):
         app.minute_book.build_filing_pack(meeting)
 
@@ -168,6 +174,7 @@ def test_filing_pack_holds_the_latest_signed_minutes_and_only_up_to_date_statute
             )
             unit.add(StatuteText(effective_on=on, file_name="statuts.pdf", digest=digest))
 
+    # Statutes older than the meeting, which amended them, are reported as missing.
     store_statutes(date(2020, 1, 1))
     assert "datent d’avant cette réunion" in app.minute_book.build_filing_pack(meeting).missing[-1]
 
@@ -184,12 +191,11 @@ def test_filing_pack_holds_the_latest_signed_minutes_and_only_up_to_date_statute
     ]
 
     guide, minutes, annex, extract, statutes = files.values()
-    assert (minutes, annex, statutes) == (
-        app.minute_book.signed_document_pdf(signed),
-        b"Poste;Montant",
-        b"%PDF-2027-06-17",
-    )
+    assert minutes == app.minute_book.signed_document_pdf(signed)
+    assert annex == b"Poste;Montant"
+    assert statutes == b"%PDF-2027-06-17"
 
+    # The guide gives the deadline, the number of the official form and the changes of officers.
     guide_text = flat(" ".join(texts(guide)))
     assert all(phrase in guide_text for phrase in ("17 septembre 2027", "13972", "Aucun dirigeant"))
 
@@ -203,7 +209,8 @@ def test_filing_pack_holds_the_latest_signed_minutes_and_only_up_to_date_statute
 
 
 def test_extract_of_draft_minutes_says_that_they_are_not_finished(app: Application, clock: FixedClock) -> None:
-    app.minute_book.print_extract(held(app, clock), (1,), file := io.BytesIO())
+    file = io.BytesIO()
+    app.minute_book.print_extract(held(app, clock), (1,), file)
     assert "pas encore terminé" in flat(" ".join(texts(file.getvalue())))
 
 
@@ -245,6 +252,7 @@ def test_each_version_of_the_minutes_is_sent_once_to_the_members_with_its_annexe
     }
     assert all(exclusion_reasons[message.party_id] for message in messages)
 
+    # A new version has not been sent to anybody.
     clock.instant += timedelta(minutes=5)
     finish_again(app, meeting)
     assert app.minute_book.post_meeting_tasks(meeting).sent_count == 0
@@ -277,12 +285,15 @@ def test_filing_pack_lists_the_vacant_offices(app: Application, clock: FixedCloc
     app.minute_book.finish(meeting)
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
 
-    notices = []
-    functions = MandateFunction.MEMBER, MandateFunction.CO_PRESIDENT, MandateFunction.TREASURER
-    for person, function in zip(app.committees.person_choices(), functions, strict=False):
+    # The offices are filled one after the other; a co-president fills the presidency.
+    steps = (
+        (MandateFunction.MEMBER, ["la présidence", "la trésorerie"]),
+        (MandateFunction.CO_PRESIDENT, ["la trésorerie"]),
+        (MandateFunction.TREASURER, []),
+    )
+    for person, (function, vacant) in zip(app.committees.person_choices()[:3], steps, strict=True):
         app.committees.save_mandate(
             SaveMandate(body_id=bureau, function=function, person_id=person.person_id, starts_on=date(2026, 1, 1))
         )
         missing = " ".join(app.minute_book.build_filing_pack(meeting).missing)
-        notices.append(("la présidence" in missing, "la trésorerie" in missing))
-    assert notices == [(True, True), (False, True), (False, False)]
+        assert [office for office in ("la présidence", "la trésorerie") if office in missing] == vacant

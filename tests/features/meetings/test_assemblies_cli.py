@@ -53,7 +53,7 @@ def test_roll_command_lists_the_roll_and_freezes_it_on_request(run: Run, demo: P
     assert "Liste électorale validée" in run("--db", demo, "roll", assembly).out
 
 
-def test_proxies_command_records_valid_proxies_and_rejects_invalid_ones(run: Run, demo: Path) -> None:
+def test_proxies_command_records_proxies_unless_the_holder_cannot_take_one(run: Run, demo: Path) -> None:
     assembly = draft_reference(run, demo)
     lines = json.loads(run("--db", demo, "roll", assembly, "--json").out)["lines"]
     giver, holder = [line["number"] for line in lines if line["may_vote"]][:2]
@@ -68,13 +68,34 @@ def test_proxies_command_records_valid_proxies_and_rejects_invalid_ones(run: Run
     assert run(*command, "add", "--giver", non_voter).code == 0  # a late payer is represented for the quorum
 
     refused = run(*command, "add", "--giver", holder, "--holder", non_voter)
-    assert (refused.code, len(refused.err.strip().splitlines())) == (1, 1)
-    unknown = run(*command, "add", "--giver", "9999")
-    assert unknown.code == 1
-    assert "9999" in unknown.err
-    assert run(*command, "add", "--giver", giver, "--dated", "demain?").code == 1
-    assert run(*command, "add").code == 2
-    assert run(*command, "share").code == 1
+    assert refused.code == 1
+    assert len(refused.err.strip().splitlines()) == 1
+
+
+def test_proxy_of_an_unknown_member_is_refused(run: Run, demo: Path) -> None:
+    refused = run("--db", demo, "proxies", draft_reference(run, demo), "add", "--giver", "9999")
+    assert refused.code == 1
+    assert "9999" in refused.err
+
+
+def test_proxy_with_an_unreadable_date_is_refused(run: Run, demo: Path) -> None:
+    assembly = draft_reference(run, demo)
+    lines = json.loads(run("--db", demo, "roll", assembly, "--json").out)["lines"]
+    giver = next(line["number"] for line in lines if line["may_vote"])
+
+    refused = run("--db", demo, "proxies", assembly, "add", "--giver", giver, "--dated", "demain?")
+    assert refused.code == 1
+    assert "n’est pas une date" in refused.err
+
+
+def test_proxy_without_a_giver_is_a_usage_error(run: Run, demo: Path) -> None:
+    assert run("--db", demo, "proxies", draft_reference(run, demo), "add").code == 2
+
+
+def test_sharing_proxies_is_refused_while_nobody_is_present(run: Run, demo: Path) -> None:
+    refused = run("--db", demo, "proxies", draft_reference(run, demo), "share")
+    assert refused.code == 1
+    assert "Aucun pouvoir n’a été réparti" in refused.err
 
 
 @pytest.mark.parametrize("text", ["", "a", "0", "1,-2"])
@@ -90,16 +111,22 @@ def test_extract_with_a_malformed_list_of_resolutions_is_a_usage_error(
 def test_extract_of_an_unknown_resolution_is_refused(run: Run, demo: Path, tmp_path: Path) -> None:
     target = tmp_path / "extrait.pdf"
     result = run("--db", demo, "extract", draft_reference(run, demo), "--resolutions", "99", target)
-    assert (result.code, target.exists()) == (1, False)
+    assert result.code == 1
+    assert not target.exists()
     assert "99" in result.err
 
 
-def test_minute_book_is_listed_printed_and_verified(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_minute_book_is_listed_with_its_fingerprints(run: Run, demo: Path) -> None:
     rows = json.loads(run("--db", demo, "register", "list", "--json").out)
     assert {len(row["fingerprint"]) for row in rows} == {64}
     assert run("--db", demo, "register", "list").code == 0
+
+
+def test_minute_book_of_the_demonstration_verifies(run: Run, demo: Path) -> None:
     assert run("--db", demo, "register", "verify").code == 0
 
+
+def test_minute_book_is_printed_as_a_pdf(run: Run, demo: Path, tmp_path: Path) -> None:
     target = tmp_path / "registre.pdf"
     printed = run("--db", demo, "register", "print", target)
     assert printed.code == 0, printed.err
@@ -112,17 +139,22 @@ def test_decisions_are_listed(run: Run, demo: Path) -> None:
     assert run("--db", demo, "decisions", "list").code == 0
 
 
-def test_minutes_command_starts_a_draft_but_never_replaces_existing_minutes(
-    run: Run, demo: Path, tmp_path: Path
-) -> None:
+def test_minutes_command_never_replaces_existing_minutes_with_a_draft(run: Run, demo: Path, tmp_path: Path) -> None:
     past = find_reference(run, demo, status="closed")
     refused = run("--db", demo, "minutes", past, tmp_path / "a.pdf", "--draft")
-    assert (refused.code, (tmp_path / "a.pdf").exists()) == (1, False)
+    assert refused.code == 1
+    assert "déjà commencé" in refused.err
+    assert not (tmp_path / "a.pdf").exists()
 
+
+def test_minutes_command_starts_a_draft(run: Run, demo: Path, tmp_path: Path) -> None:
     begun = run("--db", demo, "minutes", draft_reference(run, demo), tmp_path / "b.pdf", "--draft")
     assert begun.code == 0
     assert (tmp_path / "b.pdf").read_bytes().startswith(b"%PDF")
 
+
+def test_minutes_command_exports_a_word_document(run: Run, demo: Path, tmp_path: Path) -> None:
+    past = find_reference(run, demo, status="closed")
     assert run("--db", demo, "minutes", past, tmp_path / "c.docx").code == 0
     assert b"word/document.xml" in (tmp_path / "c.docx").read_bytes()
 
@@ -132,20 +164,38 @@ def test_minutes_command_starts_a_draft_but_never_replaces_existing_minutes(
 )
 def test_unknown_meeting_reference_fails_with_a_message(run: Run, demo: Path, command: tuple[str, ...]) -> None:
     result = run("--db", demo, *command)
-    assert (result.code, result.out) == (1, "")
+    assert result.code == 1
+    assert result.out == ""
     assert "référence" in result.err
 
 
-def test_voting_commands_list_results_set_the_method_and_print_ballots(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_results_of_a_past_assembly_are_listed(run: Run, demo: Path) -> None:
     past = find_reference(run, demo, status="closed")
     assert "Adoptée" in run("--db", demo, "resolutions", past, "list").out
     assert json.loads(run("--db", demo, "elections", past, "list", "--json").out)[0]["elected"]
-    assert run("--db", demo, "elections", past, "way", "1", "approval").code == 1
 
+
+def test_voting_method_of_a_past_election_cannot_change(run: Run, demo: Path) -> None:
+    past = find_reference(run, demo, status="closed")
+    refused = run("--db", demo, "elections", past, "way", "1", "approval")
+    assert refused.code == 1
+    assert refused.err
+
+
+def test_resolutions_of_a_coming_assembly_are_listed_as_pending(run: Run, demo: Path) -> None:
     assembly = draft_reference(run, demo)
     resolution = json.loads(run("--db", demo, "resolutions", assembly, "list", "--json").out)[0]
     assert (resolution["state"], resolution["rounds"]) == ("pending", [])
 
+
+def test_ballots_of_a_resolution_are_printed(run: Run, demo: Path, tmp_path: Path) -> None:
+    assembly = draft_reference(run, demo)
     assert run("--db", demo, "resolutions", assembly, "ballots", "--resolutions", "1", tmp_path / "a.pdf").code == 0
+    assert (tmp_path / "a.pdf").read_bytes().startswith(b"%PDF")
+
+
+def test_ballots_of_an_election_are_printed_once_its_method_is_set(run: Run, demo: Path, tmp_path: Path) -> None:
+    assembly = draft_reference(run, demo)
     assert run("--db", demo, "elections", assembly, "way", "1", "approval").code == 0
     assert run("--db", demo, "elections", assembly, "ballots", "1", tmp_path / "b.pdf").code == 0
+    assert (tmp_path / "b.pdf").read_bytes().startswith(b"%PDF")

@@ -1,4 +1,4 @@
-"""Test presence and quorum at a given moment of a meeting, on examples and on random arrivals and departures."""
+"""Test presence and quorum at a given moment of a meeting, and that no voting rule uses a float."""
 
 from __future__ import annotations
 
@@ -126,18 +126,21 @@ def test_an_assembly_of_184_reaches_its_quorum_then_loses_it() -> None:
     at_opening = compute_snapshot(entries, statutes, movements, proxies).quorum
     assert (at_opening.base, at_opening.threshold) == (178, 45)
     assert (at_opening.room, at_opening.remote, at_opening.represented) == (31, 12, 9)
-    assert (at_opening.counted, at_opening.is_reached) == (52, True)
+    assert at_opening.counted == 52
+    assert at_opening.is_reached
 
     present_only = usual_statutes(
         quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, quorum_counts_represented=False
     )
     without_proxies = compute_snapshot(entries, present_only, movements, proxies).quorum
-    assert (without_proxies.counted, without_proxies.is_reached) == (43, False)
+    assert without_proxies.counted == 43
+    assert not without_proxies.is_reached
 
     # Ten members leave, with three proxies.
     departures = [departure(party, 60) for party in range(10, 20)]
     later = compute_snapshot(entries, statutes, movements + departures, proxies, OPENING + timedelta(minutes=60)).quorum
-    assert (later.room + later.remote, later.represented, later.counted, later.is_reached) == (33, 6, 39, False)
+    assert (later.room + later.remote, later.represented, later.counted) == (33, 6, 39)
+    assert not later.is_reached
 
 
 def test_remote_members_do_not_count_for_the_quorum_if_the_statutes_exclude_them() -> None:
@@ -147,7 +150,9 @@ def test_remote_members_do_not_count_for_the_quorum_if_the_statutes_exclude_them
         arrival(party, ParticipationMode.REMOTE) for party in range(5, 8)
     ]
     snapshot = compute_snapshot(entries, statutes, movements, [])
-    assert (snapshot.quorum.counted, snapshot.quorum.is_reached, snapshot.votes) == (4, False, 7)
+    assert snapshot.quorum.counted == 4
+    assert not snapshot.quorum.is_reached
+    assert snapshot.votes == 7
 
 
 def test_attendance_equal_to_the_quorum_has_a_margin_of_zero() -> None:
@@ -197,7 +202,7 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
     snapshot = compute_snapshot(build_roll(12, without_vote=3), usual_statutes(quorum=quorum), movements, proxies, at)
     assert not set(snapshot.present) & set(snapshot.represented)
     assert set(snapshot.represented.values()) <= set(snapshot.present)
-    assert snapshot.votes <= 9
+    assert snapshot.votes <= 9  # three of the twelve members have no vote
     assert sum(snapshot.votes_of(party) for party in snapshot.present) == snapshot.votes
     room_votes = count_votes_by(snapshot, ParticipationMode.ROOM)
     remote_votes = count_votes_by(snapshot, ParticipationMode.REMOTE)

@@ -160,7 +160,7 @@ def test_the_blank_sheet_has_a_box_for_the_secretary_yet_to_be_chosen(app: Appli
 def test_sheet_marks_nobody_absent_while_the_meeting_is_open(app: Application, clock: FixedClock) -> None:
     rows = index_rows_by_first_name(app.minutes.attendance_sheet(hold_board_meeting(app, clock, until_closed=False)))
     assert row_texts(rows["Maud"]) == ("—", "", "", "")
-    assert row_texts(rows["Hugo"])[2] == "Représenté par Léa Guérin, 15 h – 15 h 20 ; en salle, 15 h 20 (1 voix)"
+    assert flat(rows["Hugo"].hours) == "Représenté par Léa Guérin, 15 h – 15 h 20 ; en salle, 15 h 20 (1 voix)"
 
 
 def test_proxy_counts_from_the_arrival_of_its_holder(app: Application, clock: FixedClock) -> None:
@@ -189,7 +189,7 @@ def test_proxy_counts_from_the_arrival_of_its_holder(app: Application, clock: Fi
         "En salle, 15 h 30 – 15 h 35 (2 voix) ; à distance, 15 h 35 – 16 h",
         "",
     )
-    assert row_texts(rows["Inès"])[3] == "représentée par Léa Guérin, 15 h 30 – 16 h (1 voix)"
+    assert flat(rows["Inès"].note) == "représentée par Léa Guérin, 15 h 30 – 16 h (1 voix)"
     assert [value for _label, value in sheet.totals] == ["1", "0", "0", "1", "1", "1"]
 
 

@@ -152,6 +152,7 @@ def test_totals_replace_ticked_names_and_give_the_same_quorum(
     assembly.mark_present(4)
     ticked = app.meetings.quorum(assembly.id)
 
+    # Answering that the ticked names are to be kept refuses the totals.
     with answering(lambda _question: True), pytest.raises(UserError, match="noms cochés sont conservés"):
         assembly.enter_totals(4, 1)
 
@@ -191,6 +192,7 @@ def test_votes_cannot_exceed_the_totals_whichever_is_typed_first(app: Applicatio
     with pytest.raises(UserError, match="28"):
         assembly.vote(25, 4)
 
+    # Totals lowered after the vote are accepted, but block the minutes.
     assembly.vote(25, 3)
     assembly.enter_totals(15, 12)
     assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
@@ -299,15 +301,15 @@ def test_every_page_of_the_attendance_sheet_is_dated(app: Application, assembly:
 @pytest.mark.parametrize(
     ("changes", "fields"),
     [
-        ({}, []),
-        ({"present": 0}, ["present"]),
-        ({"votes": None}, ["votes"]),
-        ({"votes": 10}, ["votes"]),
-        ({"proxy_votes": None}, ["proxy_votes"]),
-        ({"proxy_votes": 9}, ["proxy_votes"]),
-        ({"members": 2}, ["members"]),
-        ({"members": 50}, ["member_votes"]),
-        ({"members": 50, "member_votes": 8}, ["member_votes"]),
+        pytest.param({}, [], id="valid"),
+        pytest.param({"present": 0}, ["present"], id="nobody present"),
+        pytest.param({"votes": None}, ["votes"], id="weighted votes missing"),
+        pytest.param({"votes": 10}, ["votes"], id="more votes than three members hold"),
+        pytest.param({"proxy_votes": None}, ["proxy_votes"], id="proxy votes missing"),
+        pytest.param({"proxy_votes": 9}, ["proxy_votes"], id="every vote by proxy"),
+        pytest.param({"members": 2}, ["members"], id="fewer members than attendees"),
+        pytest.param({"members": 50}, ["member_votes"], id="votes of all members missing"),
+        pytest.param({"members": 50, "member_votes": 8}, ["member_votes"], id="too few votes for all members"),
     ],
 )
 def test_impossible_or_insufficient_totals_name_their_field(changes: dict[str, Any], fields: list[str]) -> None:
@@ -336,7 +338,7 @@ def test_attendance_requirement_removes_no_vote_after_an_assembly_with_only_tota
     assert app.meetings.roll(next_id).quorum.voter_count == 10
 
 
-@pytest.mark.parametrize("for_count", [0, 35])
+@pytest.mark.parametrize("for_count", [0, 35], ids=["unanimous", "counted"])
 def test_change_of_statutes_under_an_ordinary_item_requires_the_number_of_members(
     app: Application, assembly: Assembly, for_count: int
 ) -> None:
@@ -373,9 +375,12 @@ def test_one_figure_may_cover_those_present_and_represented(app: Application, as
     assembly.vote(7)
     assert "on compte 7 membres présents ou représentés." in assembly.read_minutes()
     assert "7 présents ou représentés sur 10" in assembly.read_minutes()
+
+    # The represented cannot then be given apart as well.
     with pytest.raises(ValidationError, match="déjà comptés"):
         app.meetings.record_totals(assembly.id, AttendanceTotals(present=7, represented=2, includes_represented=True))
 
+    # One figure is no longer enough once the quorum counts only those present.
     assembly.set_rules(quorum_counts_represented=False)
     assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]
 

@@ -38,9 +38,13 @@ def add_assembly(app: Application, days: int = 30) -> int:
     )
 
 
-def record_blank(app: Application, meeting_id: int, giver_id: int, *answers: bool) -> ProxyStatus:
-    """Record a blank proxy, expecting exactly one question for each answer."""
-    remaining = list(answers)
+def record_blank(app: Application, meeting_id: int, giver_id: int, **answers: bool) -> ProxyStatus:
+    """Record a blank proxy, expecting exactly one question for each answer, in order.
+
+    The questions are whether blank proxies are ``counted`` and, if so, whether they are ``shared`` among those present
+    instead of going to the president.
+    """
+    remaining = list(answers.values())
     with answering(lambda _question: remaining.pop(0)):
         row = app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=giver_id))
     assert not remaining
@@ -52,7 +56,7 @@ def test_blank_proxy_answer_is_remembered_for_a_convened_assembly_and_the_next(
 ) -> None:
     meeting_id = add_assembly(app)
     app.meetings.convene(meeting_id)
-    assert record_blank(app, meeting_id, people[0], True, True) is ProxyStatus.IN_POT
+    assert record_blank(app, meeting_id, people[0], counted=True, shared=True) is ProxyStatus.IN_POT
     assert record_blank(app, meeting_id, people[1]) is ProxyStatus.IN_POT
     assert record_blank(app, add_assembly(app, 400), people[0]) is ProxyStatus.IN_POT
     assert not app.statutes.is_interview_begun()
@@ -62,7 +66,7 @@ def test_proxy_form_warns_once_blank_proxies_are_declared_void(
     app: Application, people: list[int], tmp_path: Path
 ) -> None:
     meeting_id = add_assembly(app)
-    assert record_blank(app, meeting_id, people[0], False) is ProxyStatus.BLANK_VOID
+    assert record_blank(app, meeting_id, people[0], counted=False) is ProxyStatus.BLANK_VOID
     with pytest.raises(UserError, match="les pouvoirs en blanc ne sont pas comptés"):
         record_blank(app, meeting_id, people[1])
 
@@ -74,12 +78,12 @@ def test_proxy_form_warns_once_blank_proxies_are_declared_void(
 
 
 def test_a_blank_proxy_waits_while_no_president_is_recorded(app: Application, people: list[int]) -> None:
-    assert record_blank(app, add_assembly(app), people[0], True, False) is ProxyStatus.IN_POT
+    assert record_blank(app, add_assembly(app), people[0], counted=True, shared=False) is ProxyStatus.IN_POT
 
 
 def test_blank_proxy_answer_can_be_changed(app: Application, people: list[int]) -> None:
     meeting_id = add_assembly(app)
-    record_blank(app, meeting_id, people[0], False)
+    record_blank(app, meeting_id, people[0], counted=False)
     with answering(lambda _question: True):
         app.proxies.change_blank_policy(meeting_id)
     assert [row.standing for row in app.proxies.detail(meeting_id).rows] == [ProxyStatus.IN_POT]

@@ -64,6 +64,7 @@ def test_too_many_votes_are_refused_and_too_few_need_an_explanation(app: Applica
         counts = (GroupTally(tally=VoteTally(for_count=votes)),)
         app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=counts))
 
+    # Sixteen voters remain.
     count(17)
     with pytest.raises(TooManyVotesError):
         app.voting.proclaim(resolution)

@@ -237,16 +237,16 @@ def test_ctrl_home_and_end_move_through_the_letter_and_ctrl_i_opens_no_import(
     assert editors[0].hasFocus()
 
 
-def test_a_field_that_is_clicked_twice_is_inserted_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_the_mouse_inserts_a_double_clicked_field_once_then_switches_to_bold(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     editor = open_editor(demo_window, user, "welcome")
     before = editor.body_editor.template()
     fields = editor.fields
     user.double_click(fields.viewport(), fields.visualRect(fields.model().index(1, 0)).center())
     assert editor.body_editor.template().count("{{") == before.count("{{") + 1
 
-
-def test_text_typed_after_clicking_the_bold_button_is_bold(demo_window: MainWindow, user: SimulatedUser) -> None:
-    editor = open_editor(demo_window, user, "welcome")
+    # The button applies to the text typed next.
     user.click(editor.bold)
     user.type("Oh")
     assert "**Oh**" in editor.body_editor.template()
