@@ -70,6 +70,7 @@ def read_pdf(app: Application, page: ShortMinutesPage) -> str:
         ("Écrire à Yves avant le 31/02", ("Écrire à Yves avant le 31/02", "", None)),
         ("Louer un car pour 30 personnes", ("Louer un car pour 30 personnes", "", None)),
     ],
+    ids=["name first", "name in brackets", "two people", "somebody not listed", "impossible date", "number, no date"],
 )
 def test_a_todo_gets_a_person_and_a_date_only_when_they_are_certain(line: str, expected: tuple[Any, ...]) -> None:
     content = ShortMinutes(
@@ -99,18 +100,19 @@ def test_editing_and_deleting_lines_updates_their_decision_and_task(club: Applic
     assert [(row.id, row.assignee) for row in club.notes.tasks()] == [(task.id, NAMES[2])]
 
     edit(club, page, text="Rien.")
-    assert (len(club.decisions.decisions()), len(club.notes.tasks())) == (0, 0)
+    assert len(club.decisions.decisions()) == 0
+    assert len(club.notes.tasks()) == 0
 
 
 def test_the_next_meeting_proposes_place_and_hour_and_follows_up_a_todo_until_it_is_done(club: Application) -> None:
     finish(club, write(club, starts=time(18, 30), place="Salle des fêtes"))
-    page = club.short_minutes.propose(on=club.today - timedelta(days=1))
-    assert (page.content.starts, page.content.place, len(club.meetings.meetings())) == (
-        time(18, 30),
-        "Salle des fêtes",
-        1,
-    )
 
+    # The proposal repeats the hour and the place, and saves no second meeting.
+    page = club.short_minutes.propose(on=club.today - timedelta(days=1))
+    assert (page.content.starts, page.content.place) == (time(18, 30), "Salle des fêtes")
+    assert len(club.meetings.meetings()) == 1
+
+    # A to-do marked as done is printed, and not followed up again. The emptied hour and place are not printed.
     (task,) = page.content.followed
     page = edit(club, page, followed=(replace(task, is_done=True),), starts=None, place="")
     text = read_pdf(club, page)
@@ -122,22 +124,26 @@ def test_the_next_meeting_proposes_place_and_hour_and_follows_up_a_todo_until_it
 
 @pytest.mark.both_databases
 def test_correction_is_a_new_version_and_the_minute_book_verifies_throughout(club: Application, tmp_path: Path) -> None:
+    # Finished minutes change only through a correction.
     page = finish(club, write(club))
     assert "Françoise Allain (présidente)" in read_pdf(club, page)
     assert list(iter_minutes_todos(club.meetings.meetings(), club.today)) == []
     with pytest.raises(UserError, match="Corriger"):
         edit(club, page, text="Autre")
 
+    # A correction in progress does not break the minute book.
     people = (*page.content.people[:2], replace(page.content.people[2], presence=AttendanceStatus.EXCUSED))
     page = edit(club, page, is_correction=True, text=TEXT.replace("piano", "clavecin"), people=people)
     assert club.minute_book.verify_against().faults == ()
 
+    # Finishing it adds a second version and keeps the first.
     page = finish(club, page)
     first, second = club.minute_book.entries()
     assert "piano" in extract_text_and_stamps(club.minute_book.archived_pdf(first.id), None).pages[0]
     assert second.title == "Bureau (version 2)"
     assert all(words in read_pdf(club, page) for words in ("clavecin", "Version 2 du", "Excusés : Yves Briand"))
 
+    # Discarding a further correction restores the second version, which is also the one exported.
     edit(club, page, is_correction=True, text="Erreur", people=people[1:], place="Ailleurs")
     club.short_minutes.discard(page.meeting_id)
     assert club.short_minutes.page(page.meeting_id) == page
@@ -155,7 +161,7 @@ def test_change_made_outside_the_program_breaks_the_minute_book(club: Applicatio
     assert club.minute_book.verify() is not None
 
 
-def test_two_workstations_keep_each_others_changes(club: Application) -> None:
+def test_stale_save_is_refused_only_for_a_field_that_another_workstation_changed(club: Application) -> None:
     page = write(club)
     edit(club, page, text=TEXT.replace("Concert", "Concert de mai"), place="Mairie")
     conflicting = replace(page.content, text=TEXT.replace("Concert", "Concert de juin"), starts=time(20))
@@ -188,6 +194,7 @@ def test_a_quorum_set_by_the_statutes_is_printed_and_never_blocks(club: Applicat
     page = finish(club, edit(club, page, people=(first, second, third)))
     assert "pas atteint : 1 sur 3" in read_pdf(club, page)
 
+    # A correction adds a proxy, which makes the quorum.
     third = replace(third, presence=AttendanceStatus.REPRESENTED, represented_by=first.name)
     page = edit(club, page, is_correction=True, people=(first, second, third))
     assert page.allows_proxies
@@ -201,6 +208,7 @@ def test_a_planned_meeting_gives_its_agenda_and_formal_minutes_are_remembered(cl
     page = club.short_minutes.start()
     assert (page.meeting_id, page.content.text) == (meeting_id, "## 1. Concert\n")
 
+    # After formal minutes are chosen once, the next meeting has them too.
     club.short_minutes.choose_formal(meeting_id)
     assert not club.meetings.detail(club.meetings.save_meeting(planned)).has_short_minutes
 
@@ -227,6 +235,7 @@ def test_void_proxy_counts_in_short_minutes_only_once_overruled(club: Applicatio
     assert "3 sur 3" in read_pdf(club, page)
     assert "malgré une irrégularité" in read_pdf(club, page)
 
+    # Discarding a correction restores the overruled proxy.
     edit(club, page, is_correction=True, people=page.content.people[:2])
     club.short_minutes.discard(page.meeting_id)
     restored = club.short_minutes.page(page.meeting_id)

@@ -249,5 +249,7 @@ def test_actions_before_finishing_the_minutes_cannot_be_undone(app: Application,
         with pytest.raises(UserError) as refused:
             app.undo(entry_id)
         errors.append(type(refused.value))
+
+    # The finished minutes must be the reason for many of these refusals.
     assert errors.count(MinutesLockedError) > 15
     assert dump_tables(app.store) == before

@@ -46,6 +46,8 @@ def test_minutes_attach_every_vote_and_an_extract_only_its_own(app: Application,
     app.voting.open_vote(board.resolution)
     board.vote(13, 3, 1)
     app.voting.proclaim(board.resolution)
+
+    # This resolution is not voted on, and its title must not become a formula in a spreadsheet.
     add_resolution(app, board.meeting, "=SOMME(A1)")
 
     assert read_counted_rows(board) == [
@@ -57,7 +59,7 @@ def test_minutes_attach_every_vote_and_an_extract_only_its_own(app: Application,
 
     file = io.BytesIO()
     app.minute_book.print_extract(board.meeting, [1], file)
-    assert {line[0] for line in read_vote_rows(file.getvalue())} == {"1"}
+    assert {number for number, *_rest in read_vote_rows(file.getvalue())} == {"1"}
 
 
 def test_attached_votes_give_the_votes_for_and_against_each_candidate(app: Application, clock: FixedClock) -> None:
@@ -68,7 +70,9 @@ def test_attached_votes_give_the_votes_for_and_against_each_candidate(app: Appli
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 15}, against={hugo: 11}))
     app.voting.close_round(round_)
 
-    assert sorted(("Léa" in option, *rest) for _round, option, *rest in read_counted_rows(board)) == [
+    rows = [("Léa" in option, *rest) for _round, option, *rest in read_counted_rows(board)]
+    # The first value says whether the row is Léa's.
+    assert sorted(rows) == [
         (False, "Contre", "11", ""),
         (False, "Pour", "5", ""),
         (False, "Total des bulletins", "17", ""),

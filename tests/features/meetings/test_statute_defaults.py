@@ -77,6 +77,7 @@ def no_rules(app: Application) -> MeetingSample:
 
 
 def record_answers(app: Application, text: str, since: date = SINCE) -> None:
+    """Record the answers of a text in the format of ``parse_answers``, or of the real statutes of that name."""
     for command in parse_answers(TEXTS.get(text, text), since):
         if command.lines:
             app.statutes.record_answer(command)
@@ -109,6 +110,7 @@ def test_no_document_cites_a_rule_when_none_is_recorded(
     members = no_rules.members
     resolution = add_voted_item(app, meeting, "Budget")
 
+    # Collect the documents that precede the meeting.
     text = app.meetings.convocation_letters(meeting, is_erratum=False, with_candidates=False)
     documents = {"convocation and proxy form": read_convocation(app, meeting)}
     documents |= {
@@ -118,6 +120,7 @@ def test_no_document_cites_a_rule_when_none_is_recorded(
     }
     documents["roll"] = " ".join(str(entry.reasons) for entry in app.meetings.roll(meeting).entries)
 
+    # Hold the meeting in a way that customary rules would forbid.
     convoke(app, meeting, party_ids=[members[name] for name in ("Abeille", "Brume", "Tramontane", "Doyenne", "Amie")])
     mark_convocations_sent(app, meeting)
     for giver in ("Abeille", "Tramontane", "Doyenne", "Perdue"):
@@ -132,6 +135,7 @@ def test_no_document_cites_a_rule_when_none_is_recorded(
     assert app.voting.proclaim(resolution).is_adopted
     app.live_meeting.close_meeting(meeting)
 
+    # Collect the documents that follow it.
     printers = {
         "attendance sheet": lambda target: app.minutes.print_attendance_sheet(meeting, target),
         "minutes": lambda target: app.minute_book.print_minutes(meeting, target),
@@ -183,12 +187,15 @@ def test_minutes_call_the_statutes_silent_only_once_that_is_recorded(
     app.statutes.record_answer(AnswerQuestion(question="quorum", effective_on=SINCE))
     assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, no_rules.meeting_id)
 
+    # A quorum in force from today does not change the minutes of the meeting already opened.
     voted = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/2", effective_on=app.today)
     app.association.set_statute(voted)
     assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, no_rules.meeting_id)
 
 
-@pytest.mark.parametrize(("days", "expected"), [(30, []), (8, [False])])
+@pytest.mark.parametrize(
+    ("days", "expected"), [pytest.param(30, [], id="in time"), pytest.param(8, [False], id="late: optional check")]
+)
 def test_external_convocation_is_checked_against_the_notice_period(
     app: Application, clock: FixedClock, days: int, expected: list[bool]
 ) -> None:
@@ -238,9 +245,8 @@ def test_remote_arrival_can_be_added_from_the_minutes(
             at=at(19, 0),
         )
     )
-    assert [movement.mode for movement in app.live_meeting.detail(no_rules.meeting_id).movements].count(
-        ParticipationMode.REMOTE
-    ) == 1
+    modes = [movement.mode for movement in app.live_meeting.detail(no_rules.meeting_id).movements]
+    assert modes.count(ParticipationMode.REMOTE) == 1
 
 
 def test_convocation_states_the_recorded_rules(app: Application, no_rules: MeetingSample) -> None:
@@ -266,6 +272,8 @@ def test_a_dissolution_has_its_own_quorum_beside_a_change_of_the_statutes(
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
     change, dissolution = (add_voted_item(app, meeting, title) for title in ("Modification des statuts", "Dissolution"))
     open_meeting(app, clock, meeting, no_rules.members["Abeille"], no_rules.members["Tramontane"])
+
+    # Two members are present, and a dissolution needs three.
     with pytest.raises(NoQuorumError, match=r"2 .* 3"):
         app.voting.open_vote(dissolution)
     app.voting.open_vote(change)
@@ -289,15 +297,22 @@ def test_the_majority_of_a_dissolution_is_not_that_of_the_other_items(
     assert [str(resolution.rule.fraction) for resolution in app.voting.resolutions(meeting)] == ["3/4", "2/3"]
 
 
-def test_change_of_statutes_has_its_own_rules_and_a_reserved_subject_is_refused(
-    app: Application, no_rules: MeetingSample
-) -> None:
+def test_change_of_statutes_has_its_own_majority_and_procedure(app: Application, no_rules: MeetingSample) -> None:
     record_answers(app, "S-09")
     add_voted_item(app, no_rules.meeting_id, "Modification des statuts")
     (change,) = app.voting.resolutions(no_rules.meeting_id)
     assert (str(change.rule.fraction), change.method) == ("2/3", VoteProcedure.SECRET)
+
+
+def test_reserved_subject_is_kept_off_the_agenda_of_an_ordinary_assembly(
+    app: Application, no_rules: MeetingSample
+) -> None:
+    record_answers(app, "S-09")
+    add_voted_item(app, no_rules.meeting_id, "Modification des statuts")
     with pytest.raises(ReservedSubjectError):
         add_voted_item(app, no_rules.meeting_id, "Dissolution")
+
+    # The sample's three items and the change of statutes.
     assert len(app.meetings.detail(no_rules.meeting_id).agenda) == 4
 
 
@@ -343,30 +358,54 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
     assert "un tiers des membres inscrits, présents ou représentés (art. 2 des statuts), soit 2 sur 5" in printed
 
 
-def test_rules_on_date_votes_channel_age_and_unannounced_items_are_applied(
+# One answer for each of the five tests below.
+VARIOUS_RULES = (
+    "convener.unannounced | 1 | peut être voté\nconvener.within | 1 | 4 mois\nvotes | 1 | une voix\n"
+    "notice.channel | 1 | par lettre seulement\nboard.age | 1 | 16 ans"
+)
+
+
+def test_latest_date_of_the_assembly_follows_the_statutes(app: Application, no_rules: MeetingSample) -> None:
+    record_answers(app, VARIOUS_RULES)
+    assert app.meetings.detail(no_rules.meeting_id).latest_on == date(2027, 4, 30)
+
+
+def test_one_vote_per_member_overrides_the_votes_of_a_category(app: Application, no_rules: MeetingSample) -> None:
+    with app.store.write("Details") as unit:
+        unit.get(Category, COMPANIES).votes = 3
+    record_answers(app, VARIOUS_RULES)
+    assert app.meetings.roll(no_rules.meeting_id).quorum.vote_count == 5
+
+
+def test_nobody_is_convened_by_email_when_the_statutes_ask_for_a_letter(
     app: Application, no_rules: MeetingSample
 ) -> None:
+    record_answers(app, VARIOUS_RULES)
+    recipients = app.meetings.convocation_draft(no_rules.meeting_id).recipients
+    assert recipients
+    assert Channel.EMAIL not in {recipient.channel for recipient in recipients}
+
+
+def test_candidate_under_the_age_of_the_statutes_gets_a_warning(app: Application, no_rules: MeetingSample) -> None:
     meeting = no_rules.meeting_id
     board = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
     person = app.committees.person_choices()[0].person_id
     with app.store.write("Details") as unit:
-        unit.get(Category, COMPANIES).votes = 3
-        unit.get(Party, person).born_on = date(2011, 6, 18)
-    record_answers(
-        app,
-        "convener.unannounced | 1 | peut être voté\nconvener.within | 1 | 4 mois\nvotes | 1 | une voix\n"
-        "notice.channel | 1 | par lettre seulement\nboard.age | 1 | 16 ans",
-    )
-
-    assert app.meetings.detail(meeting).latest_on == date(2027, 4, 30)
-    assert app.meetings.roll(meeting).quorum.vote_count == 5
-    assert Channel.EMAIL not in {recipient.channel for recipient in app.meetings.convocation_draft(meeting).recipients}
+        unit.get(Party, person).born_on = date(2011, 6, 18)  # sixteen on the day after the assembly
+    record_answers(app, VARIOUS_RULES)
 
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=board, seats=1))
     app.voting.save_candidate(SaveCandidate(election_id=election, person_id=person))
     assert "not yet {age} years old" in dict(app.voting.elections(meeting)[0].candidates[0].warnings)
 
+
+def test_unannounced_item_is_not_late_when_the_statutes_allow_its_vote(
+    app: Application, no_rules: MeetingSample
+) -> None:
+    meeting = no_rules.meeting_id
+    record_answers(app, VARIOUS_RULES)
     app.meetings.convene(meeting)
+
     add_voted_item(app, meeting, "Achat d’un local")
     assert not any(row.is_late for row in (*app.meetings.detail(meeting).agenda, *app.voting.resolutions(meeting)))
 
@@ -381,8 +420,11 @@ def test_answer_is_undoable_and_applies_only_to_meetings_not_yet_convened(
 
     (command,) = (answer for answer in parse_answers("majority | 14 | la majorité des deux tiers") if answer.lines)
     assert_undoable(app, lambda: app.statutes.record_answer(command))
-    rules = [app.voting.resolutions(meeting_id)[0].rule for meeting_id in (no_rules.meeting_id, convened)]
-    assert [str(rule.fraction) for rule in rules] == ["2/3", "None"]
+    draft_rule, convened_rule = (
+        app.voting.resolutions(meeting_id)[0].rule for meeting_id in (no_rules.meeting_id, convened)
+    )
+    assert str(draft_rule.fraction) == "2/3"
+    assert convened_rule.fraction is None
 
 
 def test_votes_in_advance_may_be_for_elections_only(app: Application, clock: FixedClock) -> None:
@@ -407,6 +449,7 @@ def test_effective_date_of_an_answer_can_change_but_not_past_another_answer(
     assert_undoable(app, lambda: app.statutes.change_effective_date(date(2026, 1, 1), date(2024, 3, 14)))
     assert app.association.statutes(MeetingKind.ORDINARY, date(2025, 1, 1)).max_proxies == 3
 
+    # Deleting the moved answer brings the earlier one back.
     assert_undoable(app, lambda: app.statutes.delete_answer("cap", date(2024, 3, 14)))
     assert app.association.statutes(MeetingKind.ORDINARY, date(2025, 1, 1)).max_proxies == 1
 
@@ -421,4 +464,6 @@ def test_scanned_statutes_are_kept_without_text_and_a_non_pdf_is_refused(
     app.statutes.attach_pdf(statutes_pdf(is_scan=True), "Statuts.pdf", SINCE)
     text = app.statutes.text()
     assert text is not None
-    assert (text.has_text, text.passages, app.association.statute_rows()) == (False, {}, ())
+    assert not text.has_text
+    assert text.passages == {}
+    assert app.association.statute_rows() == ()

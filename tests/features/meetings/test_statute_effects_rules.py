@@ -44,4 +44,5 @@ def test_share_needed_to_request_an_assembly_is_taken_of_all_members_not_only_vo
         board_count=0,
     )
 
+    # A quarter of the 20 members, not of the 12 voters.
     assert compute_statute_effects(case)["convener"].detail.split()[0] == "5"

@@ -1,4 +1,4 @@
-"""Test the statute rules that a meeting applies: video, deadlines, the chair, and the parts of a mixed assembly."""
+"""Test the statute rules that a meeting applies: video, deadlines, the chair, mixed assemblies and absences."""
 
 from __future__ import annotations
 
@@ -54,6 +54,8 @@ def test_nobody_takes_part_by_video_where_the_statutes_do_not_provide_for_it(
         app.live_meeting.check_in(
             MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"], mode=ParticipationMode.REMOTE)
         )
+
+    # The same member may come in person.
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"]))
 
 
@@ -137,6 +139,7 @@ def test_candidacy_received_after_the_deadline_of_the_statutes_gets_a_warning(ap
             )
         )
 
+    # The warning about lateness is recognised by the date that it cites.
     late = [
         candidate.organisation
         for candidate in app.voting.election(election).candidates
@@ -159,6 +162,7 @@ def test_undated_proxy_takes_its_day_of_receipt_in_the_time_zone_of_the_meeting(
     )
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Inès"]))
 
+    # The undated proxy counts as of the 10th, so it replaces the other instead of contradicting it.
     statuses = [row.standing for row in app.proxies.detail(meeting).rows]
     assert sorted(statuses) == [ProxyStatus.EXPECTED, ProxyStatus.REPLACED]
 
@@ -207,10 +211,12 @@ def test_unexcused_absences_at_the_limit_give_a_warning_before_the_next_board_me
         " Nombre d’absences qui fait perdre le poste selon les statuts\u00a0: 1 (art. 9)."
     )
 
+    # The absence counts from the day of the meeting.
     assert app.meetings.absences(date(2027, 6, 16)) == ()
     (row,) = app.meetings.absences(date(2027, 6, 17))
     assert (row.person, row.missed_on, row.held_count, row.limit) == ("Hugo Delmas", (date(2027, 6, 17),), 1, 1)
 
+    # Under a higher limit, nothing is reported.
     set_rule(app, "absences_limit", 2)
     assert app.meetings.list_warnings(later) == ()
     assert app.meetings.absences(date(2027, 6, 17)) == ()

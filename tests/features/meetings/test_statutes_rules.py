@@ -94,6 +94,7 @@ def test_earliest_second_meeting_follows_the_gap_and_the_way_of_counting_days() 
 
 
 @pytest.mark.parametrize(
+    # The thresholds for 1/4, 1/3, 1/2, more than 1/2, 2/3 and 3/4.
     ("base", "thresholds"),
     [
         (184, (46, 62, 92, 93, 123, 138)),
@@ -130,14 +131,23 @@ def test_an_old_meeting_keeps_the_rules_of_its_date() -> None:
     assert resolve_statutes(rules, MeetingKind.ORDINARY, date(2019, 12, 31)).quorum is None
 
 
-def test_kinds_of_meetings_have_their_own_rules_and_defaults() -> None:
-    rules = [Rule("max_proxies", 5, date(2020, 1, 1), MeetingKind.EXTRAORDINARY)]
-    assert resolve_statutes(rules, MeetingKind.EXTRAORDINARY, date(2027, 1, 1)).max_proxies == 5
-    ordinary = resolve_statutes(rules, MeetingKind.ORDINARY, date(2027, 1, 1))
-    assert (ordinary.max_proxies, ordinary.notice_days, ordinary.notice_mode) == (None, 15, NoticeMode.CLEAR)
-    assert (ordinary.blank_proxies, ordinary.requires_up_to_date) == (BlankProxyPolicy.VOID, False)
-    board = resolve_statutes(rules, MeetingKind.BOARD, date(2027, 1, 1))
-    assert (board.notice_days, board.requires_up_to_date) == (8, False)
+EXTRAORDINARY_PROXY_LIMIT = [Rule("max_proxies", 5, date(2020, 1, 1), MeetingKind.EXTRAORDINARY)]
+
+
+def test_rule_applies_only_to_its_kind_of_meeting() -> None:
+    assert resolve_statutes(EXTRAORDINARY_PROXY_LIMIT, MeetingKind.EXTRAORDINARY, date(2027, 1, 1)).max_proxies == 5
+    assert resolve_statutes(EXTRAORDINARY_PROXY_LIMIT, MeetingKind.ORDINARY, date(2027, 1, 1)).max_proxies is None
+
+
+def test_kind_of_meeting_without_rules_has_its_own_defaults() -> None:
+    ordinary = resolve_statutes(EXTRAORDINARY_PROXY_LIMIT, MeetingKind.ORDINARY, date(2027, 1, 1))
+    assert (ordinary.notice_days, ordinary.notice_mode) == (15, NoticeMode.CLEAR)
+    assert ordinary.blank_proxies == BlankProxyPolicy.VOID
+    assert not ordinary.requires_up_to_date
+
+    board = resolve_statutes(EXTRAORDINARY_PROXY_LIMIT, MeetingKind.BOARD, date(2027, 1, 1))
+    assert board.notice_days == 8
+    assert not board.requires_up_to_date
 
 
 def test_mixed_assembly_falls_back_on_the_rules_of_the_ordinary_one() -> None:
@@ -171,6 +181,10 @@ def test_rules_copied_into_a_meeting_come_back_unchanged(statutes: Statutes) -> 
 def test_every_rule_of_the_statutes_is_declared_once() -> None:
     names = [parameter.name for parameter in PARAMETERS]
     assert sorted(names) == sorted(set(Statutes.__dataclass_fields__) - {"articles", "unsaid"})
+
+
+def test_rules_that_are_not_recorded_are_all_unsaid() -> None:
+    names = [parameter.name for parameter in PARAMETERS]
     assert resolve_statutes([], MeetingKind.ORDINARY, date(2027, 1, 1)) == Statutes(unsaid=frozenset(names))
 
 

@@ -56,6 +56,8 @@ def test_member_cannot_become_active_without_the_required_board_decision(app: Ap
     membership = app.members.member(sample.members["Bocage"]).membership
     assert membership is not None
     assert (membership.admitted_by, membership.admitted_on) == ("CA du 1er juin", TODAY)
+
+    # A new member is accepted with the decision, or as a mere candidate.
     app.members.add_member(newcomer(admitted_by="CA du 1er juin", admitted_on=TODAY))
     app.members.add_member(newcomer(name="Candidate", state=State.CANDIDATE))
 
@@ -66,6 +68,7 @@ def test_member_votes_only_if_admitted_by_the_day_of_the_assembly(app: Applicati
     set_rule(app, "admissions_by_board", True)
     assert lines(app, sample.meeting_id)["Abeille Data"].endswith("admission pas encore validée par le conseil")
 
+    # The assembly is on 17 June: an admission on the 18th is too late.
     version = app.members.member(abeille).version
     assert_undoable(
         app,
@@ -116,7 +119,12 @@ def test_college_weights_cannot_exceed_100_percent(app: Application) -> None:
     college = assert_undoable(app, lambda: app.members.save_college(SaveCollege(name="A", weight="0,6")))
     with pytest.raises(CollegeWeightsExceededError):
         app.members.save_college(SaveCollege(name="B", weight="1/2"))
+
+    # A college's former weight does not count against its new one.
     app.members.save_college(SaveCollege(id=college, name="A", weight="1"))
+
+
+def test_college_weight_that_is_not_a_fraction_is_refused() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveCollege(name="B", weight="3/0")
     assert set(refused.value.errors) == {"weight"}
@@ -169,6 +177,7 @@ def test_several_members_are_admitted_in_one_undoable_step(app: Application) -> 
             TODAY,
         )
 
+    # A second decision changes nothing, so that Undo takes back the first.
     later = AdmitMembers(party_ids=(first, abeille), admitted_on=TODAY, admitted_by="AG")
     assert app.members.preview_admission(later).known_count == 2
     assert app.members.admit_members(later) == 0
@@ -180,34 +189,54 @@ def test_several_members_are_admitted_in_one_undoable_step(app: Application) -> 
     ]
 
 
-def test_nobody_is_admitted_after_leaving_or_before_the_candidacy(app: Application) -> None:
-    sample = prepare(app)
-    resigned = sample.members["Abeille"]
+def test_nobody_is_admitted_when_one_of_the_selected_members_has_left(app: Application) -> None:
+    resigned = prepare(app).members["Abeille"]
     app.members.change_state(ChangeState(party_id=resigned, state=State.RESIGNED, since=date(2027, 5, 2)))
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
 
-    for party_ids, on, name in (((resigned, candidate), TODAY, "Abeille"), ((candidate,), date(2027, 5, 31), "Écume")):
-        command = AdmitMembers(party_ids=party_ids, admitted_on=on, admitted_by="CA")
-        assert [name in reason for reason in app.members.preview_admission(command).refused] == [True]
-        with pytest.raises(WrongStateError, match=name):
-            app.members.admit_members(command)
+    command = AdmitMembers(party_ids=(resigned, candidate), admitted_on=TODAY, admitted_by="CA")
+    (reason,) = app.members.preview_admission(command).refused
+    assert "Abeille" in reason
+    with pytest.raises(WrongStateError, match="Abeille"):
+        app.members.admit_members(command)
+
+
+def test_admission_dated_before_the_candidacy_is_refused(app: Application) -> None:
+    prepare(app)
+    candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
+
+    command = AdmitMembers(party_ids=(candidate,), admitted_on=date(2027, 5, 31), admitted_by="CA")
+    (reason,) = app.members.preview_admission(command).refused
+    assert "Écume" in reason
+    with pytest.raises(WrongStateError, match="Écume"):
+        app.members.admit_members(command)
+
+
+def test_admission_dated_in_the_future_is_refused(app: Application) -> None:
+    prepare(app)
+    candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
     with pytest.raises(WrongStateError):
         app.members.admit_members(AdmitMembers(party_ids=(candidate,), admitted_on=date(2027, 6, 2), admitted_by="CA"))
 
+
+def test_admission_needs_members_a_date_and_a_decision() -> None:
     with pytest.raises(ValidationError) as refused:
         AdmitMembers(party_ids=(), admitted_on=None, admitted_by=" ")
     assert set(refused.value.errors) == {"party_ids", "admitted_on", "admitted_by"}
 
 
-def test_bulk_change_and_readmission_also_need_the_board_decision(app: Application) -> None:
-    sample = prepare(app)
+def test_bulk_change_to_active_needs_the_board_decision(app: Application) -> None:
+    prepare(app)
     set_rule(app, "admissions_by_board", True)
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
     with pytest.raises(NotAdmittedError):
         app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY))
     app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY, decided_by="CA"))
 
-    resigned = sample.members["Abeille"]
+
+def test_readmission_needs_the_board_decision(app: Application) -> None:
+    resigned = prepare(app).members["Abeille"]
+    set_rule(app, "admissions_by_board", True)
     app.members.change_state(ChangeState(party_id=resigned, state=State.RESIGNED, since=date(2027, 5, 2)))
     with pytest.raises(NotAdmittedError):
         app.members.readmit(Readmit(party_id=resigned, category_id=COMPANIES, joined_on=TODAY))

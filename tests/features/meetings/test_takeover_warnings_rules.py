@@ -21,6 +21,10 @@ LONG_AGO = date(2020, 1, 1)
 
 
 def find_warnings(count: int, recent: int = 0, proxies: dict[int, int] | None = None, **rules: object) -> list[Reason]:
+    """Return the warnings for ``count`` voters, of whom ``recent`` joined lately.
+
+    By default, they start at a tenth of recent voters and at a twentieth of the votes held by proxy.
+    """
     voters = [voter(rank) for rank in range(1, count + 1)]
     statutes = usual_statutes(**rules)  # type: ignore[arg-type]
     roll = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
@@ -33,6 +37,9 @@ def test_surge_of_admissions_gives_a_warning_from_the_threshold_of_the_statutes(
     ((message, values),) = find_warnings(100, recent=10)
     assert message.startswith("Voters who joined since")
     assert values == {"date": "17/03/2027", "count": 10, "total": 100}
+
+
+def test_warning_about_admissions_can_be_switched_off() -> None:
     assert find_warnings(100, recent=100, admissions_watch=None) == []
 
 
@@ -44,12 +51,16 @@ def test_a_voter_is_recent_under_three_months_before_the_meeting(joined_on: date
 
 
 def test_warning_about_concentrated_proxies_gives_the_holder_and_the_votes() -> None:
+    # Voters 2 to 5 give their proxies to voter 1.
     proxies = dict.fromkeys(range(2, 6), 1)
     assert find_warnings(100, proxies=proxies) == []
     ((message, values),) = find_warnings(100, proxies={**proxies, 6: 1})
     assert message.startswith("Proxies in the hands of")
     assert values == {"name": "Société 1", "count": 5, "votes": 5, "total": 100}
-    assert find_warnings(100, proxies={**proxies, 6: 1}, proxies_watch=None) == []
+
+
+def test_warning_about_proxies_can_be_switched_off() -> None:
+    assert find_warnings(100, proxies=dict.fromkeys(range(2, 7), 1), proxies_watch=None) == []
 
 
 def test_proxy_of_a_non_voter_does_not_count_towards_the_warning() -> None:

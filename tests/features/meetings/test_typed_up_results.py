@@ -1,5 +1,6 @@
 """Test typing up the votes, elections and topics of a meeting that was not run live."""
 
+import csv
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, time, timedelta
 from typing import Any
@@ -130,7 +131,10 @@ def test_a_new_version_changes_a_count_the_attendance_and_the_elected(assembly: 
 
 def test_empty_boxes_are_unknown_and_give_no_unanimity(assembly: Assembly) -> None:
     fact = assembly.vote({"for_count": 8})
-    assert (fact.state, fact.is_partial, fact.method, fact.instant) == (ResolutionState.ADOPTED, True, None, None)
+    assert fact.state == ResolutionState.ADOPTED
+    assert fact.is_partial
+    assert fact.method is None
+    assert fact.instant is None
     assert "unanimité" not in assembly.text()
 
 
@@ -142,7 +146,9 @@ def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assem
     facts = assembly.app.minutes.facts(assembly.id)
     statement = build_votes_csv("AG", facts.held_on, list_vote_lines(facts.resolutions, ()))
     assert statement is not None
-    assert [line.split(";")[7] for line in statement.data.decode().splitlines()[1:]] == ["", "2", "", "", ""]
+    # The attached file leaves the unknown counts empty too.
+    rows = csv.DictReader(statement.data.decode().splitlines(), delimiter=";")
+    assert [row["Voix"] for row in rows] == ["", "2", "", "", ""]
 
 
 @pytest.mark.parametrize(
@@ -152,6 +158,7 @@ def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assem
         ({"abstention_count": 2}, {"unanimous": True}, "à l’unanimité (2 abstentions).", "adoptée à l’unanimité"),
         ({"for_count": 0, "against_count": 6}, {}, "aucune voix pour et 6", "rejetée (aucune voix pour et 6 contre)"),
     ],
+    ids=["only against", "only abstentions", "zero typed"],
 )
 def test_zero_votes_for_are_printed_only_if_zero_was_typed(
     assembly: Assembly, counts: dict[str, int], fields: dict[str, Any], sentence: str, summary: str
@@ -175,6 +182,7 @@ def test_zero_votes_for_are_printed_only_if_zero_was_typed(
         ),
         ({"for_count": 8}, {"outcome": ResolutionState.WITHDRAWN}, "pas eu lieu"),
     ],
+    ids=["empty", "too few votes", "more than present", "false unanimity", "contrary outcome", "votes but withdrawn"],
 )
 def test_an_unclear_result_is_refused(
     assembly: Assembly, counts: dict[str, int], fields: dict[str, Any], message: str
@@ -192,15 +200,18 @@ def test_correcting_an_election_corrects_the_mandates(assembly: Assembly) -> Non
     assembly.elect(first, replace(second, is_elected=False), StatedCandidate(person="Zoé Neuve"), election_id=election)
     assert {row.person for row in assembly.app.committees.mandates()} == {"Anne Aubert", "Zoé Neuve"}
 
+    # Removing the topic removes its mandates.
     assembly.app.minutes.remove_topic(assembly.election)
     assert not assembly.app.committees.mandates()
 
 
-def test_an_election_keeps_its_two_rounds_and_refuses_too_many_votes(assembly: Assembly) -> None:
-    first, second = assembly.people[:2]
+def test_an_election_with_more_votes_than_attendees_is_refused(assembly: Assembly) -> None:
     with pytest.raises(UserError, match="11 voix"):
-        assembly.elect(StatedCandidate(person=first, votes=(11,)))
+        assembly.elect(StatedCandidate(person=assembly.people[0], votes=(11,)))
 
+
+def test_an_election_keeps_its_two_rounds(assembly: Assembly) -> None:
+    first, second = assembly.people[:2]
     assembly.elect(
         StatedCandidate(person=first, votes=(5, 6)),
         StatedCandidate(person=second, votes=(5, 4), is_elected=False),
@@ -218,6 +229,8 @@ def test_topics_are_added_and_renamed_from_the_minutes(assembly: Assembly) -> No
     minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, title="Concert", position=2, ballot=Ballot.NONE))
     minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, title="Budget 2027", item_id=assembly.budget))
     minutes.drop_result(assembly.id, assembly.budget)
+
+    # Once the budget's result is dropped, only the election awaits one.
     assert [(item.title, item.awaited is not None) for item in minutes.facts(assembly.id).items] == [
         ("Budget 2027", False),
         ("Concert", False),
@@ -269,11 +282,13 @@ def test_a_vote_follows_a_later_correction_of_the_attendance(assembly: Assembly)
     )
     assert assembly.vote({"for_count": 5, "against_count": 4}).state is ResolutionState.REJECTED
 
+    # Five votes are a majority of nine present.
     absent = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
     app.meetings.record_presence(absent)
     assert app.voting.resolutions(assembly.id)[0].state is ResolutionState.ADOPTED
     assert not any("résolution" in text for text in assembly.list_required())
 
+    # Nine votes cannot come from eight present.
     app.meetings.record_presence(replace(absent, party_id=assembly.people[-2]))
     assert any("résolution" in text for text in assembly.list_required())
 
@@ -326,6 +341,8 @@ def test_a_rejected_list_is_a_result_until_the_attendance_reverses_it(assembly: 
 
 def test_a_mistyped_item_is_flagged_although_its_vote_has_another_title(assembly: Assembly) -> None:
     minutes = assembly.app.minutes
+
+    # True keeps the item's former type.
     with answering(lambda _question: True):
         minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Statuts"))
     assembly.vote({}, unanimous=True, title="Article 5")
