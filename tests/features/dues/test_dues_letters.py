@@ -80,7 +80,9 @@ def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Applicatio
         assert "ffectif" not in text
 
 
-def test_a_member_left_out_of_the_calls_has_a_reason(app: Application, members: dict[str, int]) -> None:
+def test_a_member_who_paid_or_is_late_is_left_out_of_the_calls_with_that_reason(
+    app: Application, members: dict[str, int]
+) -> None:
     pay(app, members["Yann"], "120")
     letters = app.dues_letters.prepare_calls(2027)
     assert read_exclusion(letters, members["Yann"]) == "il ne reste rien à payer"
@@ -88,6 +90,11 @@ def test_a_member_left_out_of_the_calls_has_a_reason(app: Application, members: 
         read_exclusion(letters, members["Nuage"]) == "en retard depuis le 28 février 2027 : envoyez plutôt une relance"
     )
 
+
+def test_a_member_whose_call_is_sent_or_queued_is_left_out_of_the_calls_with_that_reason(
+    app: Application, members: dict[str, int]
+) -> None:
+    letters = app.dues_letters.prepare_calls(2027)
     record_sent_letter(app, members["Awa"], kind="dues_call", about_table="campaign", about_id=letters.about_id)
     record_sent_letter(
         app,
@@ -103,6 +110,8 @@ def test_a_member_left_out_of_the_calls_has_a_reason(app: Application, members: 
     assert read_exclusion(letters, members["Awa"]) == "appel envoyé le 2 avril 2027"
     assert read_exclusion(letters, members["Écume"]) == "son appel de cotisation est en attente d’envoi"
 
+
+def test_calls_for_a_year_without_a_campaign_are_refused(app: Application, members: dict[str, int]) -> None:
     with pytest.raises(NotFoundError):
         app.dues_letters.prepare_calls(2031)
 
@@ -121,6 +130,7 @@ def test_a_campaign_counts_as_sent_once_every_debtor_was_sent_a_call(app: Applic
     everybody = [addressee.party_id for addressee in app.dues_letters.prepare_calls(2027).addressees]
     send(members["Awa"], members["Horizon"])
 
+    # Two calls sent already prevent undoing the campaign, but do not make it sent.
     call_entry = next(row for row in app.history() if row.message == "Dues {year} requested")
     with pytest.raises(UserError):
         app.undo(call_entry.id)
@@ -212,6 +222,8 @@ def test_the_associations_reminder_count_and_interval_decide_the_next_letter(
     app.association.update_association(
         UpdateAssociation(version=detail.version, territory=detail.territory, reminder_count=2, reminder_every_days=45)
     )
+
+    # Horizon was reminded 45 days ago and Nuage 44; Awa had both reminders.
     for name, days in (
         ("Horizon", [date(2027, 4, 17)]),
         ("Nuage", [date(2027, 4, 18)]),
@@ -249,6 +261,7 @@ def test_the_formal_notice_follows_the_reminders_and_cites_the_statutes_on_strik
         "observations."
     ) in text
 
+    # The statutes can set another time to pay, and the notice then cites their article.
     command = SetStatute(
         meeting_kind=MeetingKind.BOARD, name="days_to_pay", value=15, effective_on=date(2020, 1, 1), article="8"
     )
@@ -262,6 +275,8 @@ def test_two_workstations_cannot_queue_reminders_to_the_same_member(app: Applica
     stale_letters = app.dues_letters.prepare_reminders()
     other_letters = app.dues_letters.prepare_reminders()
     chosen = {members["Awa"]: (Channel.EMAIL,)}
+
+    # A withdrawn mailing does not count as a reminder.
     app.outbox.withdraw(queue_mailing(app, other_letters, chosen, enclosures=()))
     queue_mailing(app, other_letters, chosen, enclosures=())
 
@@ -300,15 +315,15 @@ def test_a_receipt_states_what_was_paid_how_and_when(app: Application, members: 
         assert "Il reste 400,00 € à régler." in text
 
 
-def test_a_receipt_printed_again_has_the_same_number(app: Application, members: dict[str, int]) -> None:
+def test_a_receipt_printed_again_is_identical(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Awa"], "60")
     ids = [row.id for row in app.dues.payments()]
-    assert read_letter_texts(app.dues_letters.prepare_receipts(ids), members["Awa"]) == read_letter_texts(
-        app.dues_letters.prepare_receipts(ids), members["Awa"]
-    )
+    first_print = read_letter_texts(app.dues_letters.prepare_receipts(ids), members["Awa"])
+    second_print = read_letter_texts(app.dues_letters.prepare_receipts(ids), members["Awa"])
+    assert first_print == second_print
 
 
-@pytest.mark.parametrize("with_others", [False, True])
+@pytest.mark.parametrize("with_others", [False, True], ids=["prepared alone", "prepared with all receipts"])
 def test_a_member_whose_receipt_is_queued_is_left_out_until_she_pays_again(
     app: Application, members: dict[str, int], with_others: bool
 ) -> None:
@@ -327,11 +342,10 @@ def test_a_member_whose_receipt_is_queued_is_left_out_until_she_pays_again(
     for letters in (prepare_all_receipts(), app.dues_letters.prepare_receipts([first])):
         assert read_exclusion(letters, awa) == "le même courrier est en attente d’envoi"
         assert addressee(letters, awa).may_be_included
-    assert (
-        read_exclusion(app.dues_letters.prepare_receipts([first], again=True), awa)
-        == read_exclusion(prepare_all_receipts(), members["Écume"])
-        == ""
-    )
+
+    # Neither a receipt asked for again nor another member's is left out.
+    assert read_exclusion(app.dues_letters.prepare_receipts([first], again=True), awa) == ""
+    assert read_exclusion(prepare_all_receipts(), members["Écume"]) == ""
 
     pay(app, awa, "60")
     assert read_exclusion(prepare_all_receipts(), awa) == ""
@@ -369,9 +383,17 @@ def test_a_reminder_in_francs_has_no_payment_code_to_scan(app: Application) -> N
     assert [part.code for part in parts if hasattr(part, "code")] == [""]
 
 
+def read_template(kind: TemplateType) -> str:
+    return resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
+
+
 @pytest.mark.parametrize("kind", BILLING_TEMPLATES, ids=lambda kind: kind.name)
-def test_templates_survive_parsing_unchanged_and_each_condition_has_a_description(kind: TemplateType) -> None:
-    text = resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
-    parsed = parse_paragraphs(text)
-    assert "".join(unparse_paragraph(paragraph) for paragraph in parsed) == text
-    assert all(describe_condition(paragraph.condition) for paragraph in parsed if paragraph.condition)
+def test_a_template_survives_parsing_unchanged(kind: TemplateType) -> None:
+    text = read_template(kind)
+    assert "".join(unparse_paragraph(paragraph) for paragraph in parse_paragraphs(text)) == text
+
+
+@pytest.mark.parametrize("kind", BILLING_TEMPLATES, ids=lambda kind: kind.name)
+def test_each_condition_of_a_template_has_a_description(kind: TemplateType) -> None:
+    paragraphs = parse_paragraphs(read_template(kind))
+    assert all(describe_condition(paragraph.condition) for paragraph in paragraphs if paragraph.condition)

@@ -85,25 +85,39 @@ def test_undoing_a_payment_cancels_it_and_restores_the_balances(app: Application
     assert app.dues.payments()[0].cancelled_on is None
 
 
-def test_a_cancelled_payment_keeps_its_number_and_its_reason(app: Application) -> None:
-    members = prepare_with_dues(app)
-    before = get_paid_and_balance(app)
-    payment = pay(app, members["Caillou"], "300.00")
-    command = CancelPayment(id=payment, version=1, reason="Chèque sans provision")
+def test_cancelling_a_payment_needs_a_reason() -> None:
     with pytest.raises(ValidationError):
-        CancelPayment(id=payment, version=1, reason=" ")
+        CancelPayment(id=1, version=1, reason=" ")
 
-    before_cancelling = dump_tables(app.store)
-    app.dues.cancel_payment(command)
-    assert get_paid_and_balance(app) == before
+
+def test_a_payment_cannot_be_cancelled_twice(app: Application) -> None:
+    payment = pay(app, prepare_with_dues(app)["Caillou"], "300.00")
+    app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Chèque sans provision"))
 
     with pytest.raises(PaymentCancelledError):
         app.dues.cancel_payment(CancelPayment(id=payment, version=2, reason="Encore"))
 
+
+def test_cancelling_a_payment_restores_the_balances_and_can_be_undone_and_redone(app: Application) -> None:
+    members = prepare_with_dues(app)
+    before = get_paid_and_balance(app)
+    payment = pay(app, members["Caillou"], "300.00")
+    before_cancelling = dump_tables(app.store)
+
+    app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Chèque sans provision"))
+    assert get_paid_and_balance(app) == before
+
     app.undo()
     assert dump_tables(app.store) == before_cancelling
+
     app.redo()
     assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
+
+
+def test_the_number_of_a_cancelled_payment_is_not_used_again(app: Application) -> None:
+    members = prepare_with_dues(app)
+    payment = pay(app, members["Caillou"], "300.00")
+    app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Chèque sans provision"))
 
     assert pay(app, members["Caillou"], "300.00") > payment
     assert app.dues.payments()[0].number == "PAI-2027-0002"
@@ -128,7 +142,7 @@ def test_a_payment_cancelled_by_hand_cannot_be_undone_too(app: Application) -> N
         app.undo(entry)
 
 
-def test_a_payment_goes_to_the_current_season_first_unless_allocated_by_hand(app: Application) -> None:
+def test_a_payment_goes_to_the_current_season_first(app: Application) -> None:
     members = prepare_with_dues(app)
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
     pay(app, members["Caillou"], "400.00")
@@ -137,6 +151,10 @@ def test_a_payment_goes_to_the_current_season_first_unless_allocated_by_hand(app
         (2027, Decimal("300.00")),
     ]
 
+
+def test_a_payment_allocated_by_hand_pays_the_chosen_dues_up_to_their_balance(app: Application) -> None:
+    members = prepare_with_dues(app)
+    app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
     newer, older = app.dues.member_dues(members["Brume"])
     pay(app, members["Brume"], "700.00", allocation={newer.id: Decimal(600), older.id: Decimal(100)})
     assert [row.paid for row in app.dues.member_dues(members["Brume"])] == [Decimal("600.00"), Decimal("100.00")]
@@ -146,7 +164,7 @@ def test_a_payment_goes_to_the_current_season_first_unless_allocated_by_hand(app
     assert "allocation" in refused.value.errors
 
 
-def test_an_overpayment_is_refused_or_kept_as_credit_for_the_next_dues(app: Application) -> None:
+def test_an_overpayment_is_refused_with_the_amount_owed_and_the_excess(app: Application) -> None:
     members = prepare_with_dues(app)
     with pytest.raises(OverpaidError) as refused:
         pay(app, members["Caillou"], "350.00")
@@ -155,6 +173,9 @@ def test_an_overpayment_is_refused_or_kept_as_credit_for_the_next_dues(app: Appl
         "ou conservez le trop-perçu comme avance."
     )
 
+
+def test_an_overpayment_kept_as_credit_pays_the_next_dues(app: Application) -> None:
+    members = prepare_with_dues(app)
     pay(app, members["Caillou"], "350.00", keep_credit=True)
     assert app.dues.payment_draft(members["Caillou"]).credit == Decimal("50.00")
 
@@ -179,11 +200,16 @@ def test_a_credit_reserved_for_a_refund_pays_dues_only_on_request(app: Applicati
     assert dump_tables(app.store) == before
 
 
-def test_a_future_date_a_zero_amount_and_a_fraction_of_a_franc_are_refused(app: Application) -> None:
+def test_a_future_date_and_a_fraction_of_a_franc_are_reported_together(app: Application) -> None:
     members = prepare_with_dues(app, currency="XPF")
     with pytest.raises(ValidationError) as refused:
         pay(app, members["Caillou"], "10.50", date(2027, 6, 2))
     assert set(refused.value.errors) == {"amount", "paid_on"}
+    assert app.dues.payments() == ()
+
+
+def test_a_payment_of_zero_is_refused(app: Application) -> None:
+    members = prepare_with_dues(app, currency="XPF")
     with pytest.raises(ValidationError) as refused:
         pay(app, members["Caillou"], "0")
     assert set(refused.value.errors) == {"amount"}
@@ -209,6 +235,7 @@ def test_many_payments_are_one_step_with_numbers_in_order(app: Application) -> N
     assert sorted(row.number for row in app.dues.payments()) == ["PAI-2027-0001", "PAI-2027-0002", "PAI-2027-0003"]
     assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.UP_TO_DATE
 
+    # A second batch that is refused leaves the first as the step to undo.
     with pytest.raises(OverpaidError):
         app.dues.record_payments(commands)
 
@@ -224,7 +251,7 @@ def test_loaded_dues_statuses_agree_with_the_pure_rule_on_every_day(app: Applica
     app.dues.cancel_payment(CancelPayment(id=late, version=1, reason="Chèque sans provision"))
 
     with app.store.read() as unit:
-        charges = queries.load_open_charges(unit.session) | {}
+        charges = queries.load_open_charges(unit.session)
         days = [date(2027, 1, 1), date(2027, 1, 4), date(2027, 2, 1), date(2027, 3, 1), date(2027, 4, 1), TODAY]
         statuses = [queries.load_dues_statuses(unit.session, day) for day in days]
 
@@ -247,6 +274,8 @@ def test_loaded_dues_statuses_agree_with_the_pure_rule_on_every_day(app: Applica
     assert [result[members["Brume"]] for result in statuses[1:]] == [
         compute_status_on([brume], receipts, day) for day in days[1:]
     ]
+
+    # Nacelle, whose payment was cancelled, owes again.
     assert members["Nacelle"] in charges
     assert statuses[-1][members["Nacelle"]].standing is DuesStatus.LATE
     assert set(statuses[0]) == set(members.values())
@@ -335,6 +364,8 @@ def test_the_same_cheque_for_another_member_is_a_possible_duplicate_that_names_t
     app.dues.record_payment(cheque)
     with pytest.raises(DuplicatePaymentError, match="Nacelle"):
         app.dues.record_payment(replace(cheque, party_id=members["Brume"]))
+
+    # Another amount is no duplicate.
     app.dues.record_payment(replace(cheque, party_id=members["Brume"], amount=Decimal(50)))
 
 
@@ -355,4 +386,4 @@ def test_the_same_transfer_typed_a_few_days_later_is_a_possible_duplicate(app: A
     record(9, "VIR CAILLOU")
     with pytest.raises(DuplicatePaymentError):
         record(14)
-    record(30)
+    record(30)  # three weeks later, it is another payment

@@ -48,7 +48,11 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
 
 @pytest.mark.parametrize(
     ("joined", "expected"),
-    [(date(2027, 9, 15), "142.03"), (date(2028, 2, 29), "402.62"), (date(2027, 12, 31), "1.32")],
+    [
+        pytest.param(date(2027, 9, 15), "142.03", id="108 days of 365"),
+        pytest.param(date(2028, 2, 29), "402.62", id="307 days of 366"),
+        pytest.param(date(2027, 12, 31), "1.32", id="1 day of 365"),
+    ],
 )
 def test_prorata_by_day_counts_the_first_and_the_last_day(joined: date, expected: str) -> None:
     start = date(joined.year, 1, 1)
@@ -63,10 +67,16 @@ def test_months_are_counted_from_the_start_of_the_period_and_not_of_the_calendar
     assert prorate_dues(Decimal(480), Prorata.QUARTER, date(2027, 1, 10), september, august, EUR) == Decimal("360.00")
 
 
-def test_without_prorata_and_for_older_members_the_amount_is_whole() -> None:
-    assert prorate_dues(Decimal(480), Prorata.NONE, date(2027, 12, 31), START, END, EUR) == 480
-    assert prorate_dues(Decimal(480), Prorata.MONTH, date(2019, 6, 1), START, END, EUR) == 480
-    assert prorate_dues(Decimal(480), Prorata.DAY, None, START, END, EUR) == 480
+@pytest.mark.parametrize(
+    ("method", "joined_on"),
+    [
+        pytest.param(Prorata.NONE, date(2027, 12, 31), id="no prorata"),
+        pytest.param(Prorata.MONTH, date(2019, 6, 1), id="joined in an earlier year"),
+        pytest.param(Prorata.DAY, None, id="unknown joining date"),
+    ],
+)
+def test_the_amount_is_whole_when_nothing_is_to_prorate(method: Prorata, joined_on: date | None) -> None:
+    assert prorate_dues(Decimal(480), method, joined_on, START, END, EUR) == 480
 
 
 @given(

@@ -74,6 +74,7 @@ def test_bracket_bounds_are_inclusive() -> None:
             "Dans {name}, les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
     ],
+    ids=["gap", "overlap", "first above zero", "last has a maximum", "reversed bounds", "two without a maximum"],
 )
 def test_a_faulty_bracket_is_named(lines: tuple[ScaleLineRow, ...], index: int, sentence: str) -> None:
     faults = find_bracket_errors(lines)
@@ -101,6 +102,9 @@ def test_a_flat_amount_needs_no_headcount_and_brackets_do() -> None:
     assert find_scale_line((build_line(0, None, 250),), None, "Écoles").amount == 250
     with pytest.raises(MissingHeadcountError):
         find_scale_line(VALID_LINES, None, "Entreprises")
+
+
+def test_a_category_without_a_line_has_no_amount() -> None:
     with pytest.raises(MissingScaleLineError):
         find_scale_line((), 3, "Écoles")
 

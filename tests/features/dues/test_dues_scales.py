@@ -40,7 +40,9 @@ def test_a_scale_is_added_changed_and_deleted_with_undo(app: Application) -> Non
 
     assert_undoable(app, change)
     (row,) = app.dues.scale_detail().scales
-    assert (row.name, len(row.lines), row.lines[0].is_flat) == ("Barème voté", 1, True)
+    assert row.name == "Barème voté"
+    assert len(row.lines) == 1
+    assert row.lines[0].is_flat
 
     assert_undoable(app, lambda: app.dues.delete_scale(DeleteScale(id=scale, version=row.version)))
     assert app.dues.scale_detail().scales == ()

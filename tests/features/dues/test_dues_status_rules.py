@@ -93,15 +93,20 @@ def test_next_year_called_in_advance_changes_nothing_before_it_begins() -> None:
     assert compute_status_on([early, OLDER], [], date(2026, 12, 31)).balance == Decimal("600.00")
 
     result = compute_status_on([early, OLDER], older_paid, date(2027, 1, 1))
-    assert (result.standing, result.year, result.is_up_to_date) == (DuesStatus.DUE, 2027, True)
+    assert result.standing == DuesStatus.DUE
+    assert result.year == 2027
+    assert result.is_up_to_date
     assert compute_status_on([early], [], date(2026, 12, 15)).standing is DuesStatus.DUE, "a newcomer for next year"
 
 
-def test_an_exempt_member_or_a_free_due_is_never_late() -> None:
+def test_an_exempt_member_is_never_late() -> None:
     for day in (date(2027, 1, 1), date(2027, 12, 31), date(2030, 1, 1)):
         result = compute_status_on([], [], day, is_exempt=True)
-        assert (result.standing, result.is_up_to_date) == (DuesStatus.EXEMPT, True)
+        assert result.standing == DuesStatus.EXEMPT
+        assert result.is_up_to_date
 
+
+def test_a_due_of_zero_makes_the_member_exempt() -> None:
     free = replace(DUE, amount=Decimal("0.00"))
     assert compute_status_on([free], [], date(2027, 6, 1)).standing is DuesStatus.EXEMPT
 

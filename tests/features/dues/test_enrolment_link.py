@@ -5,6 +5,7 @@ import io
 import pytest
 import zxingcpp
 
+from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
@@ -14,7 +15,7 @@ from tests.helpers.renewing_club import RenewingClub
 LINK = "https://www.example.org/associations/chorale-la-cle-des-champs/adhesions/adhesion-saison-2027-2028?a=1&b=2"
 
 
-def save_link(app, link):
+def save_link(app: Application, link: str) -> None:
     detail = app.association.detail()
     app.association.update_association(
         UpdateAssociation(
@@ -24,7 +25,7 @@ def save_link(app, link):
 
 
 @pytest.mark.parametrize("kind", ["renewal", "call", "reminder"])
-def test_a_letter_about_dues_gives_the_link_and_its_qr_code(app, kind):
+def test_a_letter_about_dues_gives_the_link_and_its_qr_code(app: Application, kind: str) -> None:
     club = RenewingClub(app)
     club.open_next_season()
     save_link(app, LINK.removeprefix("https://"))
@@ -43,11 +44,15 @@ def test_a_letter_about_dues_gives_the_link_and_its_qr_code(app, kind):
     letters.write_pages(pdf, letters.addressees, ())
     codes = [code.text for code in zxingcpp.read_barcodes(render_grey_page(pdf.getvalue()))]
     assert LINK in codes
-    assert len(codes) == 2
+    assert len(codes) == 2  # the other code is for a bank transfer
 
 
-@pytest.mark.parametrize("text", ["voir le site", "club@example.org", "file:///C:/fiche.pdf", LINK + "x" * 200])
-def test_a_text_that_is_no_usable_link_is_refused(app, text):
+@pytest.mark.parametrize(
+    "text",
+    ["voir le site", "club@example.org", "file:///C:/fiche.pdf", LINK + "x" * 200],
+    ids=["words", "e-mail address", "local file", "too long"],
+)
+def test_a_text_that_is_no_usable_link_is_refused(app: Application, text: str) -> None:
     RenewingClub(app)
     with pytest.raises(UserError):
         save_link(app, text)

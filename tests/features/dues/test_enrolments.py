@@ -125,13 +125,21 @@ def go_to_next_season(app: Application, clock: FixedClock) -> None:
     app.members.apply_scheduled_states()
 
 
-def test_a_member_is_late_from_joining_and_a_free_rate_owes_nothing(app: Application, rates: dict[str, int]) -> None:
+def test_a_member_is_late_from_the_day_of_joining(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy", joined_on=app.today)
-    guest = add_person(app, "Paul Fabre", category_id=rates["Gratuit"])
+
     assert get_debts_by_name(app) == {"Anne Roy": 40}
-    assert list_statuses(app, anne, guest) == [LATE, DuesStatus.EXEMPT]
-    assert app.dues.dues_status(anne).reason[1] == {"year": "2026-2027"}
+    assert list_statuses(app, anne) == [LATE]
+    _message, values = app.dues.dues_status(anne).reason
+    assert values == {"year": "2026-2027"}
     assert app.dues.debts(date(2027, 5, 31)) == ()
+
+
+def test_a_member_with_a_free_rate_owes_nothing(app: Application, rates: dict[str, int]) -> None:
+    guest = add_person(app, "Paul Fabre", category_id=rates["Gratuit"])
+
+    assert get_debts_by_name(app) == {}
+    assert list_statuses(app, guest) == [DuesStatus.EXEMPT]
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -142,16 +150,20 @@ def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
     mark_paid(app, anne)
 
     change_rate(app, anne, rates["Réduit"])
-    assert (get_debts_by_name(app), app.dues.payment_draft(anne).credit) == ({}, 15)
+    assert get_debts_by_name(app) == {}
+    assert app.dues.payment_draft(anne).credit == 15
 
     change_amount(app, "Réduit", 45)
-    assert (get_debts_by_name(app), app.dues.payment_draft(anne).credit) == ({"Anne Roy": 5}, 0)
+    assert get_debts_by_name(app) == {"Anne Roy": 5}
+    assert app.dues.payment_draft(anne).credit == 0
 
     change_rate(app, anne, rates["Gratuit"])
-    assert (get_debts_by_name(app), app.dues.payment_draft(anne).credit) == ({}, 40)
+    assert get_debts_by_name(app) == {}
+    assert app.dues.payment_draft(anne).credit == 40
 
     change_rate(app, anne, rates["Normal"])
-    assert (list_statuses(app, anne), app.dues.payment_draft(anne).credit) == ([UP_TO_DATE], 0)
+    assert list_statuses(app, anne) == [UP_TO_DATE]
+    assert app.dues.payment_draft(anne).credit == 0
 
     app.undo()
     assert app.dues.payment_draft(anne).credit == 40
@@ -201,6 +213,7 @@ def test_a_household_owes_its_rate_once_and_either_spouse_settles_it(app: Applic
     app.dues.record_payment(RecordPayment(party_id=annie, paid_on=app.today, amount=Decimal(65)))
     assert list_statuses(app, michel, annie, son) == [UP_TO_DATE, UP_TO_DATE, LATE]
 
+    # Annie paid, so the due stays with her when Michel leaves the household.
     app.members.remove_from_household(michel)
     assert get_debts_by_name(app) == {"Michel Duval": 65, "Luc Duval": 25}
 
@@ -249,7 +262,8 @@ def test_erasing_the_payer_leaves_the_spouse_paid_up(app: Application, rates: di
     mark_paid(app, michel)
     leave(app, michel)
     app.anonymise([michel])
-    assert (get_debts_by_name(app), list_statuses(app, annie)) == ({}, [UP_TO_DATE])
+    assert get_debts_by_name(app) == {}
+    assert list_statuses(app, annie) == [UP_TO_DATE]
     assert [due.names for due in app.dues.member_dues(annie)] == ["Annie Duval"]
 
 
@@ -262,7 +276,8 @@ def test_deleting_or_merging_a_spouse_leaves_one_due(app: Application, rates: di
     assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
 
     app.members.delete_members([michel])
-    assert (get_debts_by_name(app), list_statuses(app, annie)) == ({}, [UP_TO_DATE])
+    assert get_debts_by_name(app) == {}
+    assert list_statuses(app, annie) == [UP_TO_DATE]
 
 
 def test_a_new_season_carries_the_rates_over_without_an_undo_step_or_a_change_to_the_past(
@@ -276,14 +291,17 @@ def test_a_new_season_carries_the_rates_over_without_an_undo_step_or_a_change_to
     assert [due.label for due in app.dues.debts()] == ["2026-2027"]
     assert app.dues.dues_status(michel).renewal == 65
 
+    # Undo skips the change of season, and removes Anne.
     app.undo()
     assert get_debts_by_name(app) == {}
 
+    # Changes made in the new season leave the former one as it was.
     app.members.remove_from_household(annie)
     change_amount(app, "Couple", 70)
     assert list_statuses(app, michel, annie, on=date(2027, 8, 31)) == [UP_TO_DATE, UP_TO_DATE]
     assert [rate.amount for rate in app.dues.rates(date(2027, 8, 31)) if rate.name == "Couple"] == [65]
-    assert (app.dues.dues_status(michel).renewal, app.dues.unrenewed_ids()) == (70, {michel, annie})
+    assert app.dues.dues_status(michel).renewal == 70
+    assert app.dues.unrenewed_ids() == {michel, annie}
 
 
 def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dict[str, int]) -> None:
@@ -307,15 +325,18 @@ def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others
     michel, annie = add_couple(app, mixed_rates)
 
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(40)))
-    assert (list_statuses(app, anne, paul), get_debts_by_name(app)) == ([UP_TO_DATE, DuesStatus.TO_RENEW], {})
+    assert list_statuses(app, anne, paul) == [UP_TO_DATE, DuesStatus.TO_RENEW]
+    assert get_debts_by_name(app) == {}
     assert app.dues.campaign_detail().campaign is None
 
+    # The call takes only those who have not paid.
     call = copy_fields(CallDues, app.dues.campaign_draft())
     assert app.dues.preview_campaign(call).total == 105
     app.dues.call_dues(call)
     assert get_debts_by_name(app) == {"Paul Fabre": 40, "Michel Duval et Annie Duval": 65}
     assert app.dues.campaign_detail().uncalled_count == 0
 
+    # A called due that is paid still covers both spouses once they part.
     mark_paid(app, annie)
     assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
 
@@ -333,22 +354,34 @@ def test_undoing_a_payment_made_before_the_call_leaves_no_debt(app: Application,
     assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
 
     app.undo()
-    assert (list_statuses(app, annie), get_debts_by_name(app)) == ([DuesStatus.TO_RENEW], {})
+    assert list_statuses(app, annie) == [DuesStatus.TO_RENEW]
+    assert get_debts_by_name(app) == {}
 
     app.redo()
     assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
 
 
-def test_rates_are_added_renamed_and_removed_unless_a_member_has_them(app: Application, rates: dict[str, int]) -> None:
+def test_a_rate_that_a_member_has_cannot_be_removed(app: Application, rates: dict[str, int]) -> None:
     add_person(app, "Anne Roy")
-    normal, reduced, *_others = app.dues.rates()
+    _normal, reduced, *_others = app.dues.rates()
 
     with pytest.raises(UserError, match="Normal"):
         app.dues.save_rates([reduced])
 
+
+def test_rates_with_a_duplicate_name_or_no_name_are_refused(app: Application, rates: dict[str, int]) -> None:
+    normal, *_others = app.dues.rates()
+
     with pytest.raises(ValidationError) as error:
         app.dues.save_rates([normal, Rate(name="normal", amount=Decimal(1)), Rate(name=" ", amount=Decimal(1))])
     assert set(error.value.errors) == {"rates.1", "rates.2"}
+
+
+def test_one_save_swaps_the_names_of_rates_adds_one_and_removes_the_unused(
+    app: Application, rates: dict[str, int]
+) -> None:
+    add_person(app, "Anne Roy")
+    normal, reduced, *_others = app.dues.rates()
 
     app.dues.save_rates(
         [replace(normal, name="Réduit"), replace(reduced, name="Normal"), Rate(name="Enfant", amount=Decimal(10))]
@@ -364,7 +397,8 @@ def test_a_season_that_began_with_the_former_rates_can_still_be_changed(
     go_to_next_season(app, clock)
     app.dues.enrol()
     draft = app.dues.season_draft()
-    assert (draft.period.label, draft.has_begun) == ("2027-2028", True)
+    assert draft.period.label == "2027-2028"
+    assert draft.has_begun
 
     raised = tuple(replace(rate, amount=rate.amount + 2) for rate in draft.rates)
     app.dues.start_season(StartSeason(year=2027, rates=raised))
@@ -386,10 +420,12 @@ def test_a_credit_is_used_by_the_enrolment_and_not_by_the_start_of_the_season(
     anne = add_person(app, "Anne Roy", joined_on=date(2015, 1, 1))
     app.dues.record_payment(RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, keep_credit=True))
     go_to_next_season(app, clock)
-    assert (get_debts_by_name(app), app.dues.payments()[0].credit) == ({}, 10)
+    assert get_debts_by_name(app) == {}
+    assert app.dues.payments()[0].credit == 10
 
     app.dues.enrol([anne])
-    assert (get_debts_by_name(app), app.dues.payments()[0].credit) == ({"Anne Roy": 30}, 0)
+    assert get_debts_by_name(app) == {"Anne Roy": 30}
+    assert app.dues.payments()[0].credit == 0
 
 
 def test_a_rate_change_after_payment_asks_first_and_by_default_waits_for_the_next_season(
@@ -404,8 +440,10 @@ def test_a_rate_change_after_payment_asks_first_and_by_default_waits_for_the_nex
     assert question.proposed == "Garder le montant"
 
     app.dues.enrol([anne], 2027)
-    assert (get_amounts_by_year(app, anne), get_debts_by_name(app)) == ({2026: 25, 2027: 40}, {})
+    assert get_amounts_by_year(app, anne) == {2026: 25, 2027: 40}
+    assert get_debts_by_name(app) == {}
 
+    # A change that is agreed to reprices the paid season too.
     with answering(lambda _question: True):
         app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(piano,)))
     assert get_amounts_by_year(app, anne) == {2026: 175, 2027: 190}
@@ -417,7 +455,8 @@ def test_leaving_a_paid_household_costs_nothing_until_the_next_season(
     michel, annie = add_couple(app, rates)
     mark_paid(app, annie)
     app.members.remove_from_household(michel)
-    assert (len(questions), list_statuses(app, michel, annie)) == (1, [UP_TO_DATE, UP_TO_DATE])
+    assert len(questions) == 1
+    assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
     assert [due.owed for due in app.dues.enrol(year=2027).dues] == [65, 65]
 
 
@@ -428,10 +467,12 @@ def test_a_newcomer_to_a_paid_household_adds_only_her_activities_without_a_quest
     mark_paid(app, michel)
 
     luc = add_person(app, "Luc Duval", category_id=rates["Couple"], housemate_id=michel)
-    assert (questions, list_statuses(app, luc)) == ([], [UP_TO_DATE])
+    assert questions == []
+    assert list_statuses(app, luc) == [UP_TO_DATE]
 
     add_person(app, "Léa Duval", category_id=rates["Couple"], housemate_id=michel, activity_ids=(piano,))
-    assert (len(questions), get_amounts_by_year(app, michel)) == (0, {2026: 215})
+    assert len(questions) == 0
+    assert get_amounts_by_year(app, michel) == {2026: 215}
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -440,11 +481,9 @@ def test_a_widow_who_takes_a_personal_rate_keeps_what_the_couple_paid(app: Appli
     mark_paid(app, michel)
     leave(app, michel, State.DECEASED)
     change_rate(app, annie, rates["Normal"])
-    assert (get_amounts_by_year(app, annie), get_debts_by_name(app), app.dues.payments()[0].credit) == (
-        {2026: 40},
-        {},
-        25,
-    )
+    assert get_amounts_by_year(app, annie) == {2026: 40}
+    assert get_debts_by_name(app) == {}
+    assert app.dues.payments()[0].credit == 25
 
 
 def test_the_holders_discount_reduces_the_household_rate_and_each_members_discount_her_own_activities(
@@ -463,7 +502,9 @@ def test_the_holders_discount_reduces_the_household_rate_and_each_members_discou
     assert get_amounts_by_year(app, annie) == {2026: 172, 2027: 202}
 
 
-@pytest.mark.parametrize(("percent", "expected"), [(10, "76.00"), (33, "63.65")])
+@pytest.mark.parametrize(
+    ("percent", "expected"), [(10, "76.00"), (33, "63.65")], ids=["first-year reduction wins", "own discount wins"]
+)
 def test_the_better_reduction_applies_before_late_joining(
     app: Application, piano: int, percent: int, expected: str
 ) -> None:
@@ -493,16 +534,24 @@ def test_a_late_joining_reduction_applies_only_to_unpaid_newcomers_and_in_every_
     assert get_amounts_by_year(app, add_person(app, "Léa Petit", joined_on=app.today)) == {2027: 20}
 
 
-def test_a_member_to_renew_is_up_to_date_until_the_first_day_is_over_or_if_she_pays_nothing(
+def test_a_member_to_renew_whose_price_is_zero_stays_up_to_date(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    paul = add_person(app, "Paul Fabre", discount=Discount(percent=100))
+
+    clock.instant = datetime(2027, 9, 25, 10, tzinfo=UTC)
+    assert list_statuses(app, paul) == [DuesStatus.TO_RENEW]
+    assert app.dues.dues_status(paul).is_up_to_date
+
+
+def test_a_member_to_renew_is_up_to_date_on_the_first_day_and_again_once_she_pays(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
     anne = add_person(app, "Anne Roy")
-    paul = add_person(app, "Paul Fabre", discount=Discount(percent=100))
     mark_paid(app, anne)
 
     clock.instant = datetime(2027, 9, 25, 10, tzinfo=UTC)
-    assert list_statuses(app, anne, paul) == [DuesStatus.TO_RENEW] * 2
-    assert app.dues.dues_status(paul).is_up_to_date
+    assert list_statuses(app, anne) == [DuesStatus.TO_RENEW]
 
     mark_paid(app, anne)
     assert [app.dues.dues_status(anne, date(2027, 9, day)).is_up_to_date for day in (1, 2, 25)] == [True, False, True]
@@ -513,14 +562,18 @@ def test_a_newcomer_for_the_next_season_is_not_enrolled_in_the_current_one(
 ) -> None:
     app.dues.start_season(StartSeason(year=2027, rates=app.dues.rates()))
     anne = add_person(app, "Anne Roy", joined_on=app.today, season_year=2027)
-    assert (get_amounts_by_year(app, anne), get_debts_by_name(app), list_statuses(app, anne)) == (
-        {2027: 40},
-        {},
-        [DuesStatus.NEXT_SEASON],
-    )
+    assert get_amounts_by_year(app, anne) == {2027: 40}
+    assert get_debts_by_name(app) == {}
+    assert list_statuses(app, anne) == [DuesStatus.NEXT_SEASON]
 
     with pytest.raises(NobodyToEnrolError):
         app.dues.enrol()
+
+
+def test_nobody_is_enrolled_two_seasons_ahead(app: Application, rates: dict[str, int]) -> None:
+    app.dues.start_season(StartSeason(year=2027, rates=app.dues.rates()))
+    anne = add_person(app, "Anne Roy", joined_on=app.today, season_year=2027)
+
     with pytest.raises(UserError, match="2028-2029"):
         app.dues.enrol([anne], 2028)
 
@@ -534,14 +587,20 @@ def test_a_candidate_is_enrolled_only_once_admitted(app: Application, rates: dic
     assert get_debts_by_name(app) == {"Anne Roy": 40}
 
 
-def test_a_cancelled_due_cannot_be_adjusted_and_returns_only_if_its_member_is_enrolled_by_name(
-    app: Application, rates: dict[str, int]
-) -> None:
+def test_a_cancelled_due_cannot_be_adjusted(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy")
     app.dues.cancel_dues([copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade")])
 
     with pytest.raises(UserError, match="annulée"):
         app.dues.adjust_due(copy_fields(AdjustDue, app.dues.member_dues(anne)[0], amount=Decimal(50)))
+
+
+def test_a_cancelled_due_returns_only_if_its_member_is_enrolled_by_name(
+    app: Application, rates: dict[str, int]
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    app.dues.cancel_dues([copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade")])
+
     with pytest.raises(NobodyToEnrolError):
         app.dues.enrol()
 
@@ -556,7 +615,8 @@ def test_a_called_due_is_protected_and_a_later_member_is_enrolled_at_once(
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
     paul = add_person(app, "Paul Fabre")
     app.members.bulk_change(BulkChange(party_ids=(anne, paul), category_id=mixed_rates["Réduit"]))
-    assert (len(questions), get_debts_by_name(app)) == (1, {"Anne Roy": 40, "Paul Fabre": 25})
+    assert len(questions) == 1
+    assert get_debts_by_name(app) == {"Anne Roy": 40, "Paul Fabre": 25}
 
 
 def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock: FixedClock) -> None:
@@ -577,7 +637,8 @@ def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock
 def test_correcting_the_first_month_moves_the_season_with_its_enrolments(app: Application, piano: int) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(piano,))
     app.association.update_association(copy_fields(UpdateAssociation, app.association.detail(), year_start_month=2))
-    assert (get_amounts_by_year(app, anne), app.dues.unrenewed_ids()) == ({2027: 190}, set())
+    assert get_amounts_by_year(app, anne) == {2027: 190}
+    assert app.dues.unrenewed_ids() == set()
 
 
 def test_an_activity_can_be_dropped_for_the_next_season_but_not_while_somebody_is_enrolled_for_it(
@@ -587,6 +648,7 @@ def test_an_activity_can_be_dropped_for_the_next_season_but_not_while_somebody_i
     with pytest.raises(UserError, match="Piano"):
         app.dues.save_activities([])
 
+    # The same name in another case is the same activity, at a new price.
     app.dues.save_activities([PricedActivity(name="piano", amount=Decimal(160))])
     app.dues.save_activities([], 2027)
     app.dues.enrol(year=2027)

@@ -45,7 +45,7 @@ def test_a_joint_reminder_is_withdrawn_when_either_child_pays(app: Application) 
     lou, mia = club.add_sisters()
     channels = dict.fromkeys((lou, mia), (Channel.EMAIL,))
     queue_mailing(app, app.dues_letters.prepare_reminders(), channels, enclosures=(), sender=SENDER, held_s=0)
-    assert all(row.exclusion_reason for row in app.dues_letters.prepare_reminders().addressees)
+    assert {bool(row.exclusion_reason) for row in app.dues_letters.prepare_reminders().addressees} == {True}
 
     club.pay(mia, 370)
     assert not send_emails(app)
