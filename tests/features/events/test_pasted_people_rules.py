@@ -22,6 +22,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
     ParticipantImportContext,
+    ParticipantImportPlan,
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
 from secretariat.features.events.rules.tickets import TicketType
@@ -41,6 +42,11 @@ DIRECTORY = DirectoryIndex(
         IndexedFirm(12, "Corail", email="contact@corail.example"),
     ),
 )
+
+
+def plan_pasted_text(text: str) -> ParticipantImportPlan:
+    lines = match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY)
+    return plan_participant_import(ParticipantImportContext(lines=lines, today=TODAY), ParticipantImportAnswers())
 
 
 @pytest.mark.parametrize(
@@ -102,14 +108,9 @@ def test_parsing_a_text_finds_exactly_the_people_that_it_names(text: str, people
     ],
 )
 def test_people_described_as_not_coming_are_declined(text: str, coming: list[str]) -> None:
-    steps = plan_participant_import(
-        ParticipantImportContext(
-            lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
-        ),
-        ParticipantImportAnswers(),
-    ).steps
+    steps = plan_pasted_text(text).steps
+    assert steps, "those who decline are still found"
     assert [step.name for step in steps if step.action is not ParticipantImportAction.DECLINED] == coming
-    assert steps
 
 
 @pytest.mark.parametrize(
@@ -127,7 +128,9 @@ def test_people_described_as_not_coming_are_declined(text: str, coming: list[str
 )
 def test_an_unambiguous_line_is_a_sure_match(line: str, reason: ParticipantMatchReason, person_id: int | None) -> None:
     (recognised,) = match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY)
-    assert (recognised.reason, recognised.is_sure, recognised.choices[0].person_id) == (reason, True, person_id)
+    assert recognised.reason == reason
+    assert recognised.is_sure
+    assert recognised.choices[0].person_id == person_id
 
 
 @pytest.mark.parametrize(
@@ -141,18 +144,11 @@ def test_an_unambiguous_line_is_a_sure_match(line: str, reason: ParticipantMatch
     ],
 )
 def test_a_doubtful_match_offers_choices_and_is_not_ticked(line: str, reason: ParticipantMatchReason) -> None:
-    (step,) = plan_participant_import(
-        ParticipantImportContext(
-            lines=match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY), today=TODAY
-        ),
-        ParticipantImportAnswers(),
-    ).steps
-    assert (step.reason, step.action, step.is_ticked, len(step.choices) > 1) == (
-        reason,
-        ParticipantImportAction.CHOOSE,
-        False,
-        True,
-    )
+    (step,) = plan_pasted_text(line).steps
+    assert step.reason == reason
+    assert step.action == ParticipantImportAction.CHOOSE
+    assert not step.is_ticked
+    assert len(step.choices) > 1
 
 
 def test_a_dietary_wish_after_a_name_is_kept_as_a_note() -> None:
@@ -163,13 +159,7 @@ def test_a_dietary_wish_after_a_name_is_kept_as_a_note() -> None:
 
 def test_two_guests_of_one_name_are_not_merged_when_their_addresses_differ() -> None:
     text = "Paul Martin <a@a.example>\nPaul Martin <b@b.example>\nPaul Martin"
-    import_plan = plan_participant_import(
-        ParticipantImportContext(
-            lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
-        ),
-        ParticipantImportAnswers(),
-    )
-    assert [step.action for step in import_plan.steps] == [
+    assert [step.action for step in plan_pasted_text(text).steps] == [
         ParticipantImportAction.REGISTER,
         ParticipantImportAction.CHOOSE,
         ParticipantImportAction.TWICE,
@@ -190,11 +180,9 @@ def test_any_text_can_be_planned_and_never_exceeds_the_capacity(fragments: list[
         )
         assert len({step.id for step in import_plan.steps}) == len(lines)
         assert all(step.name == " ".join(step.name.split()) != "" for step in import_plan.steps)
-        assert (
-            sum(step.registration.state is RegistrationState.REGISTERED for step in import_plan.ticked)
-            == import_plan.added
-            <= capacity
-        )
+        registered = [step for step in import_plan.ticked if step.registration.state is RegistrationState.REGISTERED]
+        assert len(registered) == import_plan.added
+        assert import_plan.added <= capacity
 
 
 def test_catering_counts_include_meals_and_options_but_no_other_answers() -> None:

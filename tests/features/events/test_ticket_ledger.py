@@ -55,12 +55,14 @@ def test_a_place_is_owed_by_its_company_on_the_day_of_the_event(app: Application
     assert debt.description == "Atelier Facture électronique – Nadia Nasri"
 
 
-def test_a_training_is_a_service_and_a_free_event_owes_nothing(app: Application) -> None:
-    for event_id in (
-        create_event(app, TODAY, kind=EventKind.TRAINING, guest_price=Decimal(450)),
-        create_event(app, TODAY),
-    ):
-        app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
+def test_a_place_at_a_free_event_owes_nothing(app: Application) -> None:
+    app.events.register(RegisterParticipant(event_id=create_event(app, TODAY), name="Luc Roy"))
+    assert not app.ledger.receivables(ReceivableFilter(is_open=False))
+
+
+def test_a_place_at_a_training_is_owed_as_a_service(app: Application) -> None:
+    event_id = create_event(app, TODAY, kind=EventKind.TRAINING, guest_price=Decimal(450))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     (debt,) = app.ledger.receivables(ReceivableFilter(is_open=False))
     assert (debt.name, debt.category, debt.amount) == ("Luc Roy", "Formations et prestations", 450)
 
@@ -75,15 +77,18 @@ def test_the_debt_follows_the_waiting_list_the_price_and_the_event(app: Applicat
     luc, zoe = app.events.registrations(event_id)
     assert list_debts() == [("Luc Roy", 90)]
 
+    # The debt passes to whoever gets the place.
     assert_undoable(app, lambda: app.events.cancel_registration(luc.id))
     assert list_debts() == [("Zoé Lenoir", 90)]
 
+    # It takes a corrected name and price.
     edit = EditRegistration(
         registration_id=zoe.id, version=again(app, zoe).version, name="Zoé Lenoire", price=Decimal(30)
     )
     assert_undoable(app, lambda: app.tickets.edit_registration(edit))
     assert list_debts() == [("Zoé Lenoire", 30)]
 
+    # It falls due on the new date of the event, and goes when the event is cancelled.
     day = date(2027, 9, 1)
     app.events.postpone(
         PostponeEvent(
@@ -114,14 +119,19 @@ def test_a_ticket_payment_is_numbered_and_goes_to_the_account_of_its_method(app:
     row = listed(app, "Luc Roy")[1]
     pay(app, row, 30, "cash")
     paid = pay(app, row, 60, "cheque", cheque_number="123")
+
+    # The first number went to the dues of the sample.
     assert [payment.number for payment in paid.payments] == ["PAI-2027-0002", "PAI-2027-0003"]
     assert load_balances(app) == {AccountKind.CASH: 30, AccountKind.CHEQUES: 60}
 
+    # Undoing the cheque and refunding cash each change their own account only.
     app.undo()
-    assert (again(app, row).left, load_balances(app)) == (60, {AccountKind.CASH: 30})
+    assert again(app, row).left == 60
+    assert load_balances(app) == {AccountKind.CASH: 30}
 
     refund(app, row, 10, "cash")
-    assert (again(app, row).left, load_balances(app)) == (70, {AccountKind.CASH: 20})
+    assert again(app, row).left == 70
+    assert load_balances(app) == {AccountKind.CASH: 20}
 
 
 def test_a_kept_overpayment_is_not_owed_once_refunded_or_registered_again(app: Application) -> None:
@@ -177,6 +187,7 @@ def test_the_money_of_an_event_equals_the_ledger_filtered_on_that_event(app: App
             account_id = load_default_account_id(unit.session)
             add_transaction(unit, Transaction(account_id=account_id, paid_on=TODAY, amount=split.amount), [split])
 
+    # Received: the ticket of 90 € and 55 € of sales. Still owed: the other ticket. Spent: 420 €.
     assert app.events.detail(event_id).money == EventMoney(Decimal(145), Decimal(90), Decimal(420))
     text = " ".join(format_prices(app.events.detail(event_id)).replace("−", "-").split())
     assert "90,00 € à recevoir" in text
@@ -187,7 +198,10 @@ def test_the_money_of_an_event_equals_the_ledger_filtered_on_that_event(app: App
 def test_held_cheques_are_not_asked_for_again(app: Application) -> None:
     event_id = listed(app, "Luc Roy")[0]
     (row,) = app.events.registrations(event_id)
-    for amount, text in ((40, "50,00\xa0€ à "), (50, "Chèques remis")):
-        row = pay(app, row, amount, "cheque", deposit_from=date(2027, 9, 1))
-        assert text in format_participant_subtitle(row, app.events.detail(event_id))
+
+    row = pay(app, row, 40, "cheque", deposit_from=date(2027, 9, 1))
+    assert "50,00\xa0€ à " in format_participant_subtitle(row, app.events.detail(event_id))
+
+    row = pay(app, row, 50, "cheque", deposit_from=date(2027, 9, 1))
+    assert "Chèques remis" in format_participant_subtitle(row, app.events.detail(event_id))
     assert (row.paid, row.uncovered) == (0, 0)

@@ -63,7 +63,7 @@ def dinner(app: Application) -> Dinner:
     return Dinner(app)
 
 
-@pytest.mark.parametrize("is_locked", [False, True])
+@pytest.mark.parametrize("is_locked", [False, True], ids=["open", "locked"])
 @pytest.mark.parametrize("files", ["pt", "tp"])
 def test_tickets_and_their_payments_are_counted_once(dinner: Dinner, files: str, is_locked: bool) -> None:
     dinner.import_files(files[0], COUPLE, DONOR)
@@ -73,20 +73,23 @@ def test_tickets_and_their_payments_are_counted_once(dinner: Dinner, files: str,
     dinner.import_files(files, COUPLE, DONOR)
 
     assert dinner.figures() == {"HelloAsso": 90, "Événements": 75, "Dons": 15}
-    assert (dinner.list_paid(), dinner.bank.unmatched_lines()) == ([25, 25, 25], ())
+    assert dinner.list_paid() == [25, 25, 25]
+    assert dinner.bank.unmatched_lines() == ()
 
 
 @pytest.mark.parametrize("files", ["tpP", "tpPt", "tpTP", "tpPT", "ptTP", "tTP", "tTpP", "Pt", "pPt", "pPT"])
 def test_refunded_order_leaves_no_money(dinner: Dinner, files: str) -> None:
     dinner.import_files(files, COUPLE, DONOR)
-    assert (dinner.figures(), dinner.bank.unmatched_lines()) == ({}, ())
+    assert dinner.figures() == {}
+    assert dinner.bank.unmatched_lines() == ()
 
 
 def test_refund_noted_on_a_place_is_not_made_again(dinner: Dinner) -> None:
     dinner.import_files("tp", COUPLE)
     refund(dinner.app, dinner.app.events.registrations(dinner.event_id)[0], 25, "card")
     dinner.import_files("P", COUPLE)
-    assert (dinner.figures(), dinner.list_paid()) == ({}, [0, 0])
+    assert dinner.figures() == {}
+    assert dinner.list_paid() == [0, 0]
 
 
 @pytest.mark.parametrize("files", ["ptt", "tpt"])
@@ -95,14 +98,16 @@ def test_tickets_paid_in_instalments_are_owed_until_the_last(dinner: Dinner, fil
     assert dinner.list_paid() == [20, 0]
 
     dinner.import_files("p", COUPLE._replace(instalments=[(DAY, 20), (date(2026, 11, 2), 30)]))
-    assert (dinner.list_paid(), dinner.figures()) == ([25, 25], {"HelloAsso": 50, "Événements": 50})
+    assert dinner.list_paid() == [25, 25]
+    assert dinner.figures() == {"HelloAsso": 50, "Événements": 50}
 
 
 @pytest.mark.parametrize("files", ["pt", "tp"])
 def test_ticket_imported_after_the_rest_of_its_order_adds_no_money(dinner: Dinner, files: str) -> None:
     dinner.import_files(files, COUPLE._replace(members=COUPLE.members[:1], instalments=[(DAY, 50)]))
     dinner.import_files("t", COUPLE)
-    assert (dinner.list_paid(), dinner.figures()) == ([25, 25], {"HelloAsso": 50, "Événements": 50})
+    assert dinner.list_paid() == [25, 25]
+    assert dinner.figures() == {"HelloAsso": 50, "Événements": 50}
 
 
 def test_ticket_of_an_erased_guest_is_left_out(dinner: Dinner) -> None:
@@ -146,5 +151,6 @@ def test_instalments_first_seen_after_the_erasure_of_a_guest_are_counted_once(di
     dinner.app.anonymise([find_person(dinner.app, "Rémi Salle").id])
 
     dinner.import_files("pp", order)
-    assert (dinner.figures(), dinner.bank.unmatched_lines()) == ({"HelloAsso": 25, "Événements": 25}, ())
+    assert dinner.figures() == {"HelloAsso": 25, "Événements": 25}
+    assert dinner.bank.unmatched_lines() == ()
     assert not find_values_in_tables(dinner.app, ("Salle", "@example.org"))

@@ -32,6 +32,7 @@ def test_the_dashboard_asks_for_a_refund_whatever_its_cause_until_it_is_settled(
     app.events.cancel_event(event_id)
     assert list_refund_todos() == [f"Rembourser 180,00 € pour « {TITLE} »"]
 
+    # One is refunded by transfer, and the association keeps the other's money.
     accept_first_proposals(app, *import_bank_lines(app, f"28/05/2027;VIR EMIS {first.name};90,00;"))
     app.tickets.keep_overpaid(second.id)
     assert list_refund_todos() == []

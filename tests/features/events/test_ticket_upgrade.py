@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 import sqlalchemy as sa
@@ -22,17 +22,31 @@ pytestmark = pytest.mark.gate
 LOCKED_UNTIL = date(2026, 12, 31)
 LOCKED_DAY = date(2026, 11, 5)
 OPEN_DAY = date(2027, 3, 5)
-# name: (event, state, kept, typed payments as (cents, method), bank lines as (cents, text), paid, left)
+
+
+class OldPlace(NamedTuple):
+    """Describe a place of the old file, in cents, and what it must show after the upgrade, in euros."""
+
+    event_id: int
+    state: str
+    kept: int
+    typed_payments: list[tuple[int, str]]  # amount and method
+    bank_lines: list[tuple[int, str]]  # amount and text
+    paid: int
+    left: int
+
+
+# Each place costs 35 €. Event 1 is in the locked period, and event 2 after it.
 PLACES = {
-    "typed and banked": (2, "present", 0, [(3500, "transfer")], [(3500, "VIR LUC")], 35, 0),
-    "cash beside a transfer": (2, "present", 0, [(1000, "cash")], [(2000, "VIR ZOE")], 30, 5),
-    "cheque partly banked": (2, "present", 0, [(3500, "cheque")], [(2000, "REMISE CHÈQUES")], 35, 0),
-    "kept": (2, "cancelled", 2000, [(3500, "cash"), (-1000, "cash")], [], 25, -5),
-    "waiting": (2, "waiting", 0, [(3500, "cash")], [], 35, -35),
-    "unpaid": (2, "absent", 0, [], [], 0, 35),
-    "locked and banked": (1, "present", 0, [], [(3500, "VIR ANA")], 35, 0),
-    "locked cash": (1, "present", 0, [(3500, "cash")], [], 35, 0),
-}  # fmt: skip
+    "typed and banked": OldPlace(2, "present", 0, [(3500, "transfer")], [(3500, "VIR LUC")], paid=35, left=0),
+    "cash beside a transfer": OldPlace(2, "present", 0, [(1000, "cash")], [(2000, "VIR ZOE")], paid=30, left=5),
+    "cheque partly banked": OldPlace(2, "present", 0, [(3500, "cheque")], [(2000, "REMISE CHÈQUES")], paid=35, left=0),
+    "kept": OldPlace(2, "cancelled", 2000, [(3500, "cash"), (-1000, "cash")], [], paid=25, left=-5),
+    "waiting": OldPlace(2, "waiting", 0, [(3500, "cash")], [], paid=35, left=-35),
+    "unpaid": OldPlace(2, "absent", 0, [], [], paid=0, left=35),
+    "locked and banked": OldPlace(1, "present", 0, [], [(3500, "VIR ANA")], paid=35, left=0),
+    "locked cash": OldPlace(1, "present", 0, [(3500, "cash")], [], paid=35, left=0),
+}
 
 
 def insert(connection: sa.Connection, table_name: str, **values: Any) -> int:
@@ -66,12 +80,18 @@ def fill_old_file(connection: sa.Connection) -> None:
         fields = {"kind": "training", "mode": "on_site", "state": "open", "time_zone": "Europe/Paris"}
         insert(connection, "event", uid=str(day), title="Stage", **fields, **hours)
 
-    for name, (event_id, state, kept, typed, lines, *_expected) in PLACES.items():
-        day = LOCKED_DAY if event_id == 1 else OPEN_DAY
+    for name, place in PLACES.items():
+        day = LOCKED_DAY if place.event_id == 1 else OPEN_DAY
         registration_id = insert(
-            connection, "registration", event_id=event_id, name=name, state=state, price=3500, kept=kept
+            connection,
+            "registration",
+            event_id=place.event_id,
+            name=name,
+            state=place.state,
+            price=3500,
+            kept=place.kept,
         )
-        for amount, method in typed:
+        for amount, method in place.typed_payments:
             insert(
                 connection,
                 "registration_payment",
@@ -80,7 +100,7 @@ def fill_old_file(connection: sa.Connection) -> None:
                 method=method,
                 paid_on=day,
             )
-        for amount, text in lines:
+        for amount, text in place.bank_lines:
             line = {
                 "account_id": account_id,
                 "statement_id": statement_id,
@@ -105,18 +125,22 @@ def test_upgrade_keeps_what_places_paid_and_owe_and_the_locked_income(
 
     app = Application(Store.open(target, clock=clock))
     rows = [row for event_id in (1, 2) for row in app.events.registrations(event_id)]
-    assert {row.name: (row.paid, row.left) for row in rows} == {name: place[-2:] for name, place in PLACES.items()}
+    assert {row.name: (row.paid, row.left) for row in rows} == {
+        name: (place.paid, place.left) for name, place in PLACES.items()
+    }
     assert {account.kind: account.balance for account in app.ledger.accounts()} == {
         "bank": 125,
         "cash": 70,
         "cheques": 0,
     }
 
+    # The income of the locked period stays that of its one bank line.
     with app.store.read() as unit:
         for basis in AccountingBasis:
             locked = load_entries(unit.session, basis, LOCKED_UNTIL)
             assert sum(entry.sum_postings(TargetKind.CATEGORY) for entry in locked) == -35
 
+    # Upgraded places can be refunded like new ones.
     app.events.cancel_event(1)
     assert [row.left for row in app.events.registrations(1)] == [-35, -35]
     app.close_without_backup()

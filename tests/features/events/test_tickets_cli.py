@@ -9,45 +9,66 @@ from tests.helpers.cli.scales import run_json
 from tests.helpers.services.tickets_sample import HELLOASSO, ticket, write_ticket_file
 
 
-def test_tickets_are_imported_once_after_a_dry_run_and_unsuitable_input_is_refused(
-    run: Run, demo: Path, tmp_path: Path
-) -> None:
-    event = next(row["id"] for row in run_json(run, demo, "events", "list") if row["state"] != "cancelled")
+@pytest.fixture
+def event_id(run: Run, demo: Path) -> int:
+    """Return an event of the demonstration that is not cancelled."""
+    return next(row["id"] for row in run_json(run, demo, "events", "list") if row["state"] != "cancelled")
+
+
+def test_tickets_are_imported_once_after_a_dry_run(run: Run, demo: Path, event_id: int, tmp_path: Path) -> None:
     file = write_ticket_file(tmp_path, HELLOASSO, ticket(1, "Xiu Zwingli", "xiu@courriel.example"))
 
-    dry_run, imported, again = (
-        run_json(run, demo, "events", "import", event, file, *more) for more in (["--dry-run"], [], [])
-    )
-    assert [(output["lines"][0]["is_done"], output["lines"][0]["paid"]) for output in (dry_run, imported, again)] == [
-        (True, "45.00"),
-        (True, "45.00"),
-        (False, "45.00"),
-    ]
-    assert "Rien de nouveau" in run("--db", demo, "events", "import", event, "--text", "Xiu Zwingli").out
+    planned = run_json(run, demo, "events", "import", event_id, file, "--dry-run")["lines"][0]
+    assert planned["is_done"]
+    assert planned["paid"] == "45.00"
 
-    nameless = write_ticket_file(tmp_path, "1;2", "3;4", name="a.csv")
-    for arguments, message in (
-        (("members", "import", file), "events import"),
-        (("events", "import", event, nameless), "pas de colonne de noms"),
-        (("events", "import", event, "--text", "Bonjour"), "Aucun nom n’a été trouvé"),
-    ):
-        result = run("--db", demo, *arguments)
-        assert (result.code, message in result.err) == (1, True), result.err
+    imported = run_json(run, demo, "events", "import", event_id, file)["lines"][0]
+    assert imported["is_done"]
+    assert imported["paid"] == "45.00"
+
+    # Neither the same file nor the bare name adds anything.
+    repeated = run_json(run, demo, "events", "import", event_id, file)["lines"][0]
+    assert not repeated["is_done"]
+    assert repeated["paid"] == "45.00"
+    assert "Rien de nouveau" in run("--db", demo, "events", "import", event_id, "--text", "Xiu Zwingli").out
 
 
-def test_doubtful_column_and_unknown_value_are_answered_by_options(run: Run, demo: Path, tmp_path: Path) -> None:
-    event = next(row["id"] for row in run_json(run, demo, "events", "list") if row["state"] != "cancelled")
+def test_the_member_import_refuses_tickets_and_names_the_right_command(run: Run, demo: Path, tmp_path: Path) -> None:
+    file = write_ticket_file(tmp_path, HELLOASSO, ticket(1, "Xiu Zwingli", "xiu@courriel.example"))
+    refused = run("--db", demo, "members", "import", file)
+    assert refused.code == 1
+    assert "events import" in refused.err
+
+
+def test_a_file_without_a_column_of_names_is_refused(run: Run, demo: Path, event_id: int, tmp_path: Path) -> None:
+    refused = run("--db", demo, "events", "import", event_id, write_ticket_file(tmp_path, "1;2", "3;4", name="a.csv"))
+    assert refused.code == 1
+    assert "pas de colonne de noms" in refused.err
+
+
+def test_a_text_without_a_name_is_refused(run: Run, demo: Path, event_id: int) -> None:
+    refused = run("--db", demo, "events", "import", event_id, "--text", "Bonjour")
+    assert refused.code == 1
+    assert "Aucun nom n’a été trouvé" in refused.err
+
+
+def test_doubtful_column_and_unknown_value_are_answered_by_options(
+    run: Run, demo: Path, event_id: int, tmp_path: Path
+) -> None:
     lines = ("Nom;Présence au repas;Présence à la réunion", "Xiu Zwingli;Non;Oui", "Ugo Wolff;Non;À voir")
-    command = ["events", "import", event, write_ticket_file(tmp_path, *lines), "--dry-run"]
+    command = ["events", "import", event_id, write_ticket_file(tmp_path, *lines), "--dry-run"]
 
-    for hint, option in (
-        ("--map", ("--map", "Présence à la réunion=attends")),
-        ('--value "3:À voir=', ("--value", "3:à voir=declined")),
-    ):
-        result = run("--db", demo, *command)
-        assert (result.code, hint in result.err) == (1, True), result.err
-        command += option
+    # Each refusal names the option that answers it.
+    refused = run("--db", demo, *command)
+    assert refused.code == 1
+    assert "--map" in refused.err
 
+    command += ["--map", "Présence à la réunion=attends"]
+    refused = run("--db", demo, *command)
+    assert refused.code == 1
+    assert '--value "3:À voir=' in refused.err
+
+    command += ["--value", "3:à voir=declined"]
     assert [(line["answer"], line["is_done"]) for line in run_json(run, demo, *command)["lines"]] == [
         ("Oui", True),
         ("À voir", False),

@@ -76,7 +76,7 @@ def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
     dialog = screen.page.findChild(EventAttendanceDialog)
 
     user.click(dialog.tick_all)
-    user.click(dialog.table.viewport(), QPoint(150, 10))
+    user.click(dialog.table.viewport(), QPoint(150, 10))  # the first row, Françoise Allain, is unticked
     assert dialog.count_label.text() == "3 présents sur 4"
 
     user.type("bert", into=dialog.search)
@@ -120,13 +120,16 @@ def test_a_completer_lists_the_start_of_a_name_first(qtbot: QtBot, app_theme: Th
     assert [model.index(line, 0).data() for line in range(model.rowCount())] == ["Catherine Bertin", "Camille Robert"]
 
 
-@pytest.mark.parametrize(("charges_price", "owed"), [(False, 15), (True, 60)])
+@pytest.mark.parametrize(
+    ("charges_price", "owed"), [(False, 15), (True, 60)], ids=["only the registered member pays", "all four pay"]
+)
 def test_ticking_charges_unregistered_members_only_on_request(app: Application, charges_price: bool, owed: int) -> None:
     concert = add_concert(app, member_price=Decimal(15))
     app.events.register(RegisterParticipant(event_id=concert, person_id=app.events.search_people("yves")[0].person_id))
     tick_everybody(app, concert, charges_price=charges_price)
     registrations = app.events.registrations(concert)
-    assert (len(registrations), sum(row.left for row in registrations)) == (4, owed)
+    assert len(registrations) == 4
+    assert sum(row.left for row in registrations) == owed
 
 
 def test_unticking_keeps_a_registration_and_ticking_again_adds_no_line(app: Application) -> None:
@@ -154,19 +157,29 @@ def test_attendance_at_a_coming_event_is_refused(app: Application) -> None:
         tick_everybody(app, add_concert(app, date(2027, 6, 2)))
 
 
-def test_a_club_has_its_own_kinds_and_counts_events_by_season(app: Application) -> None:
+def test_a_club_counts_its_events_by_season(app: Application) -> None:
     for on in (date(2026, 8, 31), date(2026, 9, 1), date(2027, 8, 31), date(2027, 9, 1)):
         add_concert(app, on)
     counts = app.events.counts(2026)
     assert (counts.label, counts.held, counts.total, len(app.events.year_rows(2026))) == ("2026-2027", 1, 2, 2)
+
+
+def test_a_club_has_its_own_event_kinds(app: Application) -> None:
     assert {kind.kind for kind in app.events.kinds()} - {EventKind.COMMISSION} == {*CLUB_KINDS, EventKind.OTHER}
 
 
-def test_a_clubs_report_offers_only_known_years_and_uses_no_business_vocabulary(app: Application) -> None:
+def test_a_clubs_report_covers_its_known_season(app: Application) -> None:
     tick_everybody(app, add_concert(app))
     detail = app.reports.detail()
     report = detail.report
-    assert (detail.years, report.value("participations"), report.value("up_to_date")) == (((2026, "2026-2027"),), 4, 0)
+    assert detail.years == ((2026, "2026-2027"),)
+    assert report.value("participations") == 4
+    assert report.value("up_to_date") == 0
+
+
+def test_a_clubs_report_uses_no_business_vocabulary(app: Application) -> None:
+    tick_everybody(app, add_concert(app))
+    report = app.reports.detail().report
 
     texts = [sentence.text for sentence in report.sentences.values()]
     for figure in report.figures:
@@ -191,6 +204,7 @@ def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
         unit.add(MemberActivity(party_id=player, activity_id=team))
     concert = add_concert(app, activity_id=team)
 
+    # Editing the event must not lose its activity.
     screen = show_event(qtbot, app_theme, app, concert)
     screen.page.edit_record()
     user.type("Entraînement", into=screen.page.editor.form.fields["title"].control)
@@ -201,10 +215,13 @@ def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
     user.click(screen.page.panel.tick)
     screen.settle()
     dialog = screen.page.findChild(EventAttendanceDialog)
+
+    # A search finds any member, by activity, custom field or name; without one, the list is the team's.
     for text, name in (("u11", "Maël Roux"), ("poussines", "Zoé Blanc"), ("yves", "Yves Briand"), ("", "Maël Roux")):
         dialog.search.setText(text)
         assert [person.name for person in dialog.model.shown_rows()] == [name]
 
+    # Return on a search that finds nobody ticks nobody.
     user.type("clermont", into=dialog.search)
     user.press("Return")
     assert dialog.count_label.text() == "0 présent sur 1"
@@ -223,7 +240,8 @@ def test_an_events_menu_is_short_and_a_practice_has_no_badges_or_caterer(
     _title, menu = show_event(qtbot, app_theme, app, event_id).page.build_current_record_menu()
     assert sum(not action.isSeparator() for action in menu.actions()) <= 8
     texts = " ".join(collect_menu_actions(menu))
-    assert ("Badges" in texts, "traiteur" in texts) == (has_guests, has_guests)
+    assert ("Badges" in texts) == has_guests
+    assert ("traiteur" in texts) == has_guests
 
 
 @pytest.mark.parametrize(("size", "row_count"), [((1366, 680), 14), ((911, 430), 5)])
@@ -246,4 +264,6 @@ def test_an_enlarged_event_takes_the_page_until_escape(
 
     user.press("Esc")
     screen.settle()
-    assert (page.month.isVisible(), page.panel.isVisible(), page.panel.width()) == (True, True, side_width)
+    assert page.month.isVisible()
+    assert page.panel.isVisible()
+    assert page.panel.width() == side_width

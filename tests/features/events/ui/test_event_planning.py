@@ -86,6 +86,8 @@ def test_a_weekly_rehearsal_is_created_from_the_form_of_an_empty_file(
 
     form.focus("frequency")
     assert form.frequency.itemText(4) == "Le 2e jeudi du mois"
+
+    # The first frequency is weekly; Tab leads to the end date.
     user.press("Down", "Tab")
     user.type("18/11/2027")
     assert form.series.count_label.text() == "6 événements, du 14/10/2027 au 18/11/2027."
@@ -131,6 +133,7 @@ def test_several_selected_events_are_duplicated_assigned_to_a_club_or_cancelled_
     page: Any = window.current_page()
     window.show_page("event_list")
 
+    # The first two events are selected and duplicated to the next season.
     page.list.setFocus()
     user.press("Home", "Shift+Down", "Ctrl+D", "Ctrl+Return")
     assert [(row.title, row.starts_on) for row in list_coming_events(app)] == [
@@ -138,6 +141,7 @@ def test_several_selected_events_are_duplicated_assigned_to_a_club_or_cancelled_
         ("Congés", date(2028, 6, 20)),
     ]
 
+    # The copies are assigned to the club from the context menu, then cancelled with Del.
     page.list.setFocus()
     user.press("Ctrl+A")
     menu = page.list.create_context_menu(page.list.selected_rows())
@@ -156,6 +160,7 @@ def test_the_event_form_offers_a_kind_added_in_the_settings_and_completes_a_know
     )
     page.new_record()
 
+    # The kind is added while the form is open.
     window.go_to(EventSettingsRoute())
     user.wait()
     settings: Any = QApplication.activeModalWidget()
@@ -214,15 +219,18 @@ def test_switched_off_clubs_and_mobile_check_in_are_hidden_and_an_event_keeps_it
 ) -> None:
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
     (event_id,) = add_events(app, build_event(NOW.date(), "Paie", at=time(18), body_id=club))
-    for name in ("volunteering", "mobile_checkin"):
+    for name in ("volunteering", "mobile_checkin"):  # clubs belong to the volunteering feature
         app.association.set_feature_enabled(name, False)
     user.wait()
 
     page = open_event(window, user, event_id)
     entries = " ".join(collect_menu_actions(page.build_current_record_menu()[1]))
-    assert ("Club RH" in entries, "téléphones" in entries, page.panel.check_in.tools) == (False, False, [])
+    assert "Club RH" not in entries
+    assert "téléphones" not in entries
+    assert page.panel.check_in.tools == []
     assert [entry.second for entry in page.model.filtered_rows()] == [""]
 
+    # The form hides the club, and saving keeps it.
     page.edit_record()
     assert "body_id" not in page.editor.form.fields
     user.type("Congés")
@@ -238,6 +246,7 @@ def test_the_list_shows_a_whole_year_to_duplicate(window: MainWindow, app: Appli
     window.show_page("event_list")
     assert page.bar.span.isVisible()
 
+    # The whole of 2027 is duplicated, and the list moves to the copies.
     page.bar.span.choose("season")
     page.list.setFocus()
     user.press("Ctrl+A", "Ctrl+D", "Ctrl+Return")

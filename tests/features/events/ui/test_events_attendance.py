@@ -72,14 +72,17 @@ def test_the_check_in_server_listens_until_its_close_button_is_clicked(
     panel = screen.page.panel
     server = window.server
 
+    # The QR code holds the server's link.
     picture = window.code.grab().toImage().convertToFormat(QImage.Format.Format_RGBA8888)
     image = Image.frombytes("RGBA", (picture.width(), picture.height()), bytes(picture.constBits())).convert("L")
     assert [code.text for code in zxingcpp.read_barcodes(image)] == [server.link]
 
+    # A phone checks somebody in, then falls silent.
     exchange(server, gesture("in", person=panel.detail.registrations[0].id))
     screen.settle()
     window.refresh()
-    assert (panel.detail.row.counts.present, window.phones.text()) == (1, "1 téléphone connecté")
+    assert panel.detail.row.counts.present == 1
+    assert window.phones.text() == "1 téléphone connecté"
 
     clock.instant += timedelta(minutes=1)
     window.refresh()
@@ -90,7 +93,8 @@ def test_the_check_in_server_listens_until_its_close_button_is_clicked(
 
     # Escape leaves the server running.
     user.press("Esc")
-    assert (server.is_open, panel.check_in.tools[0].button.text()) == (True, "Pointage sur téléphone actif")
+    assert server.is_open
+    assert panel.check_in.tools[0].button.text() == "Pointage sur téléphone actif"
     assert panel.check_in.field.hasFocus()
     assert open_mobile_check_in(screen, user) is window
 
@@ -108,12 +112,15 @@ def test_a_promotion_caused_by_a_phone_is_shown_on_the_phone_and_once_on_the_com
     window = MobileCheckInWindow(screen.context, app.events.detail(event_id).row, screen.page)
     screen.settle()
 
+    # The phone sends the same check-out twice.
     check_out = gesture("out", person=wrong.registration_id, version=wrong.version)
     reply = exchange(window.server, check_out, check_out)["answers"][check_out["id"]]
     window.refresh()
     window.close()
 
-    assert (reply["tone"], "Zoé Attend" in reply["detail"], "@" in reply["detail"]) == ("warn", True, False)
+    assert reply["tone"] == "warn"
+    assert "Zoé Attend" in reply["detail"]
+    assert "@" not in reply["detail"]
     (notice,) = screen.notices
     assert (notice.kind, notice.action) == ("warning", "Écrire")
     assert notice.text.endswith("Zoé Attend · zoe@quai.example")
@@ -124,11 +131,9 @@ def test_without_a_network_the_window_shows_a_message_and_starts_the_server_once
 ) -> None:
     wifi = networks.pop()
     window = open_mobile_check_in(screen, user)
-    assert (window.server, window.code.isVisible(), "connecté à aucun réseau" in window.trouble.text()) == (
-        None,
-        False,
-        True,
-    )
+    assert window.server is None
+    assert not window.code.isVisible()
+    assert "connecté à aucun réseau" in window.trouble.text()
 
     networks.append(wifi)
     window.refresh()
@@ -136,9 +141,11 @@ def test_without_a_network_the_window_shows_a_message_and_starts_the_server_once
     server = window.server
     assert urlsplit(window.code.link).hostname == "127.0.0.1"
 
+    # Losing the network again keeps the server.
     networks.clear()
     window.refresh()
-    assert (window.server, "déconnecté du réseau" in window.trouble.text()) == (server, True)
+    assert window.server == server
+    assert "déconnecté du réseau" in window.trouble.text()
 
 
 def test_a_finished_event_fits_its_panel_during_phone_check_in(
@@ -212,10 +219,13 @@ def test_the_firewall_is_explained_when_no_phone_has_connected_after_a_minute(
     screen: Screen, user: SimulatedUser, clock: FixedClock
 ) -> None:
     window = open_mobile_check_in(screen, user)
-    for seconds, is_explained in ((59, False), (1, True)):
-        clock.instant += timedelta(seconds=seconds)
-        window.refresh()
-        assert window.firewall.isVisible() is is_explained
+    clock.instant += timedelta(seconds=59)
+    window.refresh()
+    assert not window.firewall.isVisible()
+
+    clock.instant += timedelta(seconds=1)
+    window.refresh()
+    assert window.firewall.isVisible()
     assert "pare-feu" in window.firewall.text()
     assert_no_cut_text(window)
 

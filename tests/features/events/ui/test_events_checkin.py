@@ -27,6 +27,9 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 __all__ = ["app", "clock"]  # fixtures
 
 DAY = date(2027, 6, 1)
+# The events of the ``screen`` fixture.
+BREAKFAST_ID = 1
+DINNER_ID = 2
 
 
 @pytest.fixture
@@ -139,9 +142,10 @@ def test_two_cards_scanned_in_a_row_on_a_slow_computer_check_in_two_people(
 ) -> None:
     check_in = screen.page.panel.check_in
     key = app.association.detail().card_key
-    person = app.events.search_people("Delmas")[0].person_id
-    company = app.events.search_people("Delmas")[0].organisation_id
-    app.events.register(RegisterParticipant(event_id=1, person_id=person, organisation_id=company))
+    hugo = app.events.search_people("Delmas")[0]
+    app.events.register(
+        RegisterParticipant(event_id=BREAKFAST_ID, person_id=hugo.person_id, organisation_id=hugo.organisation_id)
+    )
 
     user.click(check_in.field)
     with user.slow_computer():
@@ -150,7 +154,7 @@ def test_two_cards_scanned_in_a_row_on_a_slow_computer_check_in_two_people(
         user.type("ma")
     user.wait()
 
-    assert [row.state for row in app.events.registrations(1)] == [RegistrationState.PRESENT] * 2
+    assert [row.state for row in app.events.registrations(BREAKFAST_ID)] == [RegistrationState.PRESENT] * 2
     assert check_in.field.text() == "ma"
 
 
@@ -164,7 +168,7 @@ def test_a_typed_number_is_read_as_a_member_number_and_never_as_a_guest(screen: 
 
 
 def test_opening_an_event_puts_the_focus_in_the_name_field(screen: Screen, user: SimulatedUser) -> None:
-    screen.page.show_record(2)
+    screen.page.show_record(DINNER_ID)
     user.wait()
     user.type("Inès")
     assert screen.page.panel.check_in.field.text() == "Inès"
@@ -176,7 +180,7 @@ def test_a_withdrawal_shows_the_promoted_participant_and_offers_to_write_to_him(
     opened: list[object] = []
     monkeypatch.setattr(screen.context, "go_to", opened.append)
 
-    screen.page.show_record(2)
+    screen.page.show_record(DINNER_ID)
     user.wait()
     check_in = screen.page.panel.check_in
     user.click(check_in.field)
@@ -188,13 +192,13 @@ def test_a_withdrawal_shows_the_promoted_participant_and_offers_to_write_to_him(
 
     user.click(check_in.result.next)
     (hugo,) = (row.id for row in check_in.model.rows if row.name == "Hugo Delmas")
-    assert opened == [WriteToParticipantsRoute(2, "registration", (hugo,))]
+    assert opened == [WriteToParticipantsRoute(DINNER_ID, "registration", (hugo,))]
 
 
 def test_undoing_a_withdrawal_hides_the_promotion_message(
     screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
-    screen.page.show_record(2)
+    screen.page.show_record(DINNER_ID)
     user.wait()
     check_in = screen.page.panel.check_in
     user.click(check_in.field)
@@ -268,10 +272,13 @@ def test_the_menu_for_a_mistyped_name_selects_the_guest_and_lists_the_near_name_
     guest, heading, near = (action for action in menu.actions() if not action.isSeparator())
     assert "hugo delmass" in guest.text()
     assert menu.activeAction() is guest
-    assert (heading.isEnabled(), near.text()) == (False, "Hugo Delmas · Abeille IA")
+    assert not heading.isEnabled()
+    assert near.text() == "Hugo Delmas · Abeille IA"
 
 
-@pytest.mark.parametrize("first", ["hugo delmass", "elmas", "abeille"])
+@pytest.mark.parametrize(
+    "first", ["hugo delmass", "elmas", "abeille"], ids=["mistyped name", "middle of a name", "company"]
+)
 def test_typing_the_next_name_does_not_choose_from_the_menu_of_the_previous_one(
     screen: Screen, user: SimulatedUser, app: Application, first: str
 ) -> None:
@@ -295,8 +302,8 @@ def test_typing_the_next_name_does_not_choose_from_the_menu_of_the_previous_one(
 def test_a_name_that_is_already_checked_in_can_be_added_as_another_guest(screen: Screen, user: SimulatedUser) -> None:
     check_in = screen.page.panel.check_in
     user.click(check_in.field)
-    for _twice in range(2):
-        scan(user, "toumi")
+    scan(user, "toumi")  # checks her in
+    scan(user, "toumi")
     assert "déjà pointée" in result_text(check_in)
 
     user.click(check_in.result.next)
@@ -353,6 +360,8 @@ def test_the_space_bar_marks_people_present_in_the_order_of_the_attendance_sheet
     user.wait(300)
 
     user.click(page.panel.check_in.field)
+
+    # Space moves to the next row, so Down skips Bruno.
     user.press("Down", "Space", "Down", "Space")
     assert [
         (registration.name, registration.state is RegistrationState.PRESENT)
@@ -399,10 +408,13 @@ def test_a_short_panel_still_shows_its_list_and_selects_the_requested_participan
     user.wait(300)
     people = page.panel.check_in.people
     bar = page.panel.scroller.verticalScrollBar()
-    assert (people.current_row().id, bar.maximum()) == (ids[-1], 0)
+    assert people.current_row().id == ids[-1]
+    assert bar.maximum() == 0
     assert people.viewport().rect().contains(people.visualRect(people.currentIndex()).center())
-    assert (list_height := people.height()) >= 88
+    list_height = people.height()
+    assert list_height >= 88
 
+    # The details take room from the list, until a name is typed.
     user.click(page.panel.details)
     assert people.height() < list_height
     user.type("luc", page.panel.check_in.field)

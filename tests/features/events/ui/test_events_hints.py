@@ -90,8 +90,10 @@ def test_the_month_view_keeps_the_distinctive_part_of_titles_and_numbers_the_day
         drawn_text = " ".join(written)
         assert "Mark" in drawn_text
         assert "Comp" in drawn_text
-        assert [part in drawn_text for part in ("1/3", "2/3", "3/3")] == [True] * 3
+        for day_number in ("1/3", "2/3", "3/3"):
+            assert day_number in drawn_text
 
+    # The list gives the same three days as a range.
     screen.page.show_subtab("event_list")
     (entry,) = (entry for entry in screen.page.model.shown_rows() if entry.title == "Formation")
     (when,) = (column.text for column in screen.page.model.columns if column.key == "date")
