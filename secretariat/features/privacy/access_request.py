@@ -21,9 +21,7 @@ from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.privacy.documents import build_dossier_json, build_personal_data_pdf
 from secretariat.features.privacy.dossier import load_dossier
 from secretariat.features.privacy.models import DataRequest
-from secretariat.features.privacy.queries.data_subjects import (
-    load_selected_subjects,
-)
+from secretariat.features.privacy.queries.selected_subjects import load_selected_subjects
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.tasks.models import PartyFile
 from secretariat.pdf.atomic_file_output import PdfWriteError

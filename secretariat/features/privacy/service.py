@@ -121,7 +121,7 @@ class PrivacyService(BaseService):
     def dossier(self, person_id: int) -> PersonalDataDossier:
         """Return all data held on a person or organisation. Raises ``NotFoundError`` if the id is unknown."""
         from secretariat.features.privacy.dossier import load_dossier
-        from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
+        from secretariat.features.privacy.queries.selected_subjects import load_selected_subjects
 
         with self._store.read() as unit:
             today = self._today(unit)
@@ -194,7 +194,7 @@ class PrivacyService(BaseService):
 
         Raises ``UserError`` if no id is given, and ``NotFoundError`` if one is unknown.
         """
-        from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
+        from secretariat.features.privacy.queries.selected_subjects import load_selected_subjects
 
         with self._store.write() as unit:
             today = self._today(unit)

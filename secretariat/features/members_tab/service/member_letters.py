@@ -307,7 +307,7 @@ class MemberLettersService(LetterServiceBase):
             load_subject_files,
         )
         from secretariat.features.privacy.dossier import load_dossier
-        from secretariat.features.privacy.queries.data_subjects import load_subjects_by_id
+        from secretariat.features.privacy.queries.selected_subjects import load_subjects_by_id
 
         people = load_subjects_by_id(session, ids, on)
 

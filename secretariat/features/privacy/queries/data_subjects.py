@@ -9,16 +9,15 @@ keep these ids distinct.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import func, select
+from sqlalchemy import Row, Select, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.name_comparison import NamesakeGroups, has_same_words
 from secretariat.core.text_normalization import normalize
@@ -40,7 +39,6 @@ from secretariat.features.ledger.rules.kinds import LATEST, ReceivableKind
 from secretariat.features.members.models import Consent, Contact, Erasure, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.queries.members import select_current_memberships
-from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 from secretariat.features.members.rules.members import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.features.members.rules.name_parsing import split_full_name
@@ -55,6 +53,10 @@ _GOVERNING_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
 _EXTERNAL_ID_BASE = -(2**30)  # below the ids of guests and deleted records
 _UPCOMING_STATES = EXPECTED | {RegistrationState.WAITING}
 _IS_NAMED = Registration.folded_name != ""  # anonymised registrations have no name
+_UNKNOWN_END = date.min  # of a role that is over; any known date wins over it
+_NOT_ENDED = date.max
+
+_ResultRow = Row[*tuple[Any, ...]]
 
 
 @dataclass(slots=True, kw_only=True)
@@ -78,8 +80,8 @@ class _PersonAccumulator:
     extension: RetentionExtension | None = None
 
     def add_past_role(self, category: RetentionCategory, until: date | None) -> None:
-        """Record that a role ended on ``until``, unless a later end is known; ``date.min`` stands for unknown."""
-        self.last_dates[category] = max(self.last_dates.get(category, date.min), until or date.min)
+        """Record that a role ended on ``until`` (None if unknown), unless a later end is known."""
+        self.last_dates[category] = max(self.last_dates.get(category, _UNKNOWN_END), until or _UNKNOWN_END)
 
     def add_active_role(self, role: str, obstacle: str = "", **values: str) -> None:
         """Record a role that the person still has; ``obstacle`` is the message that forbids erasure."""
@@ -91,31 +93,6 @@ class _PersonAccumulator:
 def load_data_subjects(session: Session, today: date) -> tuple[DataSubjectRow, ...]:
     """Load persons, sole traders, guests and deleted records by name, except anonymised ones."""
     return _DataSubjectLoader(session, today).load_rows()
-
-
-def load_organisation_subject(session: Session, party_id: int) -> DataSubjectRow | None:
-    """Load an organisation or anonymised party as a subject that can be exported but not erased.
-
-    Returns None if the party does not exist.
-    """
-    party = session.get(Party, party_id)
-    if party is None:
-        return None
-
-    absorbed_ids = session.scalars(select(PartyMerge.absorbed_id).where(PartyMerge.kept_id == party_id))
-    if session.scalar(select(Erasure.id).where(Erasure.party_id == party_id)):
-        message = N_("“{name}” is anonymous already.")
-    else:
-        message = N_("“{name}” is an organisation. Only its contacts can be anonymised, one at a time.")
-
-    return DataSubjectRow(
-        id=party.id,
-        name=party.name,
-        sort_key=party.sort_key,
-        email=party.email,
-        party_ids=frozenset((party.id, *absorbed_ids)),
-        obstacles=((message, {"name": party.name}),),
-    )
 
 
 class _DataSubjectLoader:
@@ -159,7 +136,7 @@ class _DataSubjectLoader:
     def _fill_missing_dates(self, people: list[_PersonAccumulator]) -> None:
         """Start the retention of the people without a known date at the creation of their record, else today."""
         undated = [
-            person for person in people if not person.active_role and set(person.last_dates.values()) <= {date.min}
+            person for person in people if not person.active_role and set(person.last_dates.values()) <= {_UNKNOWN_END}
         ]
         creation_times = load_insertion_times(self._session, Party.__tablename__, [person.id for person in undated])
 
@@ -168,15 +145,15 @@ class _DataSubjectLoader:
             since = self._to_local_date(creation_times[person.id]) if person.id in creation_times else self._today
             person.add_past_role(category, since)
 
-    def _iter_person_rows(self, query: Any) -> Iterator[tuple[_PersonAccumulator, Any]]:
+    def _iter_person_rows(self, query: Select[*tuple[Any, ...]]) -> Iterator[tuple[_PersonAccumulator, _ResultRow]]:
         """Yield (person, row) for each result row whose first column is a known person's party id."""
         for row in self._session.execute(query):
             party_id = row[0]
             if party_id in self._by_party:
                 yield self._by_party[party_id], row
 
-    def _to_local_date(self, value: Any) -> date:
-        return value if type(value) is date else value.astimezone(self._zone).date()
+    def _to_local_date(self, value: date | datetime) -> date:
+        return value.astimezone(self._zone).date() if isinstance(value, datetime) else value
 
     def _collect_parties(self) -> None:
         survivors = {row.absorbed_id: row.kept_id for row in self._session.scalars(select(PartyMerge))}
@@ -195,7 +172,7 @@ class _DataSubjectLoader:
                 self._by_party[absorbed_id] = self._by_party[kept_id]
                 self._by_party[kept_id].party_ids.add(absorbed_id)
 
-    def _load_memberships(self) -> dict[int, Any]:
+    def _load_memberships(self) -> dict[int, _ResultRow]:
         """Load the current membership of each party, by party id."""
         query = select_current_memberships(
             Membership.party_id,
@@ -207,7 +184,7 @@ class _DataSubjectLoader:
         )
         return {row.party_id: row for row in self._session.execute(query)}
 
-    def _collect_members(self, memberships: dict[int, Any]) -> None:
+    def _collect_members(self, memberships: dict[int, _ResultRow]) -> None:
         for party_id in memberships.keys() & self._by_party.keys():
             person = self._by_party[party_id]
             membership = memberships[party_id]
@@ -221,12 +198,12 @@ class _DataSubjectLoader:
                 message = N_("{name} is still a member or a candidate: record the departure first.")
                 person.add_active_role(N_("Member"), message)
 
-    def _collect_contacts(self, memberships: dict[int, Any]) -> None:
+    def _collect_contacts(self, memberships: dict[int, _ResultRow]) -> None:
         """Give each contact the role that follows from the end of the job, else from the organisation's membership."""
         query = select(Contact.person_id, Contact.organisation_id, Contact.email, Contact.since, Contact.until)
         contacts = list(self._iter_person_rows(query.order_by(Contact.id)))
         current_addresses = {
-            (person.id, row.email.casefold()) for person, row in contacts if (row.until or date.max) >= self._today
+            (person.id, row.email.casefold()) for person, row in contacts if (row.until or _NOT_ENDED) >= self._today
         }
 
         for person, row in contacts:
@@ -257,7 +234,7 @@ class _DataSubjectLoader:
         """Keep a guardian or a housemate as long as the member for whose sake they are known."""
         query = select_current_memberships(Membership.party_id, Membership.state, Membership.left_on)
         membership_ends = {
-            row.party_id: (row.left_on or self._today) if row.state in ENDED else date.max
+            row.party_id: (row.left_on or self._today) if row.state in ENDED else _NOT_ENDED
             for row in self._session.execute(query)
         }
         self._collect_guardians(membership_ends)
@@ -267,7 +244,7 @@ class _DataSubjectLoader:
         query = select(Guardianship.guardian_id, Party.id, Party.name, Party.born_on)
         for guardian, child in self._iter_person_rows(query.join(Party, Party.id == Guardianship.minor_id)):
             adult_on = years_after(child.born_on, AGE_OF_MAJORITY) if child.born_on else date.max
-            ended_on = min(adult_on, membership_ends.get(child.id, date.max))
+            ended_on = min(adult_on, membership_ends.get(child.id, _NOT_ENDED))
             if ended_on > self._today:
                 message = N_("{name} is still the legal guardian of {child}. Name another guardian first.")
                 guardian.add_active_role(N_("Legal guardian"), message, child=child.name)
@@ -284,7 +261,7 @@ class _DataSubjectLoader:
         non_member_ids = self._by_party.keys() - membership_ends.keys()
         for party_id in household_ids.keys() & non_member_ids:
             last_day = last_days.get(household_ids[party_id])
-            if last_day == date.max:
+            if last_day == _NOT_ENDED:
                 self._by_party[party_id].add_active_role(N_("Lives with a member"))
             else:
                 self._by_party[party_id].add_past_role(RetentionCategory.CONTACT, last_day)
@@ -340,7 +317,7 @@ class _DataSubjectLoader:
                 message = N_("{name} is registered for “{title}”. Cancel the registration first.")
                 person.add_active_role(N_("Upcoming registration"), message, title=row.title)
 
-    def _load_registrations(self) -> Iterable[Any]:
+    def _load_registrations(self) -> Iterable[_ResultRow]:
         """Load the guests' registrations, and all those of the events that are to come or that have companions."""
         guests = select(Registration.event_id, Registration.name).where(Registration.person_id.is_(None))
         with_companions = {event_id for event_id, name in self._session.execute(guests) if parse_companion_host(name)}
@@ -534,7 +511,7 @@ def _build_row(person: _PersonAccumulator, years: dict[RetentionCategory, int]) 
     ends = {
         category: years_after(since, years[category])
         for category, since in person.last_dates.items()
-        if since != date.min
+        if since != _UNKNOWN_END
     }
     category = None if person.active_role else max(ends, key=lambda candidate: ends[candidate])
     until = ends[category] if category else None
@@ -565,28 +542,3 @@ def _build_row(person: _PersonAccumulator, years: dict[RetentionCategory, int]) 
         is_officer=person.is_officer,
         other_rows=frozenset(person.other_rows),
     )
-
-
-def load_subjects_by_id(session: Session, person_ids: Collection[int], today: date) -> dict[int, DataSubjectRow]:
-    """Map ids to people or organisations, following merges. Raises ``NotFoundError`` if an id is unknown."""
-    all_subjects = {subject.id: subject for subject in load_data_subjects(session, today)}
-
-    subjects = {}
-    for requested_id in person_ids:
-        current_id = resolve_merged_party_id(session, requested_id) if is_party_id(requested_id) else requested_id
-        subject = all_subjects.get(current_id) or load_organisation_subject(session, current_id)
-        if subject is None:
-            raise NotFoundError(N_("This person is no longer in the file."))
-        subjects[requested_id] = subject
-    return subjects
-
-
-def load_selected_subjects(session: Session, person_ids: Collection[int], today: date) -> list[DataSubjectRow]:
-    """Load the distinct people with these ids.
-
-    Raises ``UserError`` if no id is given, and ``NotFoundError`` if one is unknown.
-    """
-    if not person_ids:
-        raise UserError(N_("Choose at least one person."))
-    subjects = load_subjects_by_id(session, person_ids, today).values()
-    return list({subject.id: subject for subject in subjects}.values())

@@ -1,37 +1,34 @@
-"""Describe beforehand what the anonymisation of people would erase and keep, and what prevents it."""
+"""Describe beforehand what the anonymisation of people would erase and keep."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from sqlalchemy import select
 
-from secretariat.core.i18n import Reason, _, ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_phone, format_short_date
 from secretariat.db.journal_reading import Values
-from secretariat.db.model_base import Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.features.ledger.models import Invoice, Transaction
-from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import NamedVote
-from secretariat.features.privacy.models import DataRequest
-from secretariat.features.privacy.queries.files_mentioning_people import (
-    FileMentions,
-    TableRow,
-    iter_voucher_files,
-    list_file_titles,
-    load_retained_invoice_copies,
-)
+from secretariat.features.privacy.queries.erasure_obstacles import iter_erasure_obstacles
+from secretariat.features.privacy.queries.files_mentioning_people import FileMentions
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,
     PersonalDataScan,
     get_data_spec,
 )
+from secretariat.features.privacy.queries.stored_files import (
+    TableRow,
+    iter_voucher_files,
+    list_file_titles,
+    load_retained_invoice_copies,
+)
 from secretariat.features.privacy.rows import ErasurePlan
-from secretariat.features.privacy.rules.data_rights import VOUCHER_YEARS, DataSubjectRight, years_after
+from secretariat.features.privacy.rules.data_rights import VOUCHER_YEARS, years_after
 from secretariat.features.privacy.rules.personal_traces import TraceKind
 
 _MAX_LISTED_NAMES = 4
@@ -76,33 +73,6 @@ def _loses_data(spec: PersonalDataSpec) -> bool:
 
 def _count_erasable(scan: PersonalDataScan, spec: PersonalDataSpec, rows: Iterable[Values]) -> int:
     return sum(not scan.is_retained_by_law(spec, row) for row in rows)
-
-
-def iter_erasure_obstacles(scan: PersonalDataScan) -> Iterator[str]:
-    """Yield a message for each issue to resolve before the people can be anonymised."""
-    yield from dict.fromkeys(_(message, **values) for message, values in iter_people_obstacles(scan))
-
-    names = {person.id: person.name for person in scan.people}
-    for person_id in _find_owners(scan, Message, lambda row: row["state"] in IN_PROGRESS_STATES):
-        yield _("An e-mail to {name} is waiting to be sent. Send it or cancel it first.", name=names[person_id])
-    for person_id in _find_owners(scan, DataRequest, _is_open_access_request):
-        yield _("{name} asked for a copy of the data: send it first.", name=names[person_id])
-
-
-def iter_people_obstacles(scan: PersonalDataScan) -> Iterator[Reason]:
-    """Yield the untranslated obstacles that the people's rows carry, such as a membership or a mandate."""
-    for person in scan.people:
-        yield from person.obstacles
-
-
-def _is_open_access_request(row: Values) -> bool:
-    return row["kind"] is DataSubjectRight.ACCESS and not row["answered_on"]
-
-
-def _find_owners(scan: PersonalDataScan, kind: type[Record], predicate: Callable[[Values], bool]) -> list[int]:
-    """Return the ids of the people who own a row of this model for which ``predicate`` is true."""
-    table_name = get_data_spec(kind).name
-    return sorted({scan.owners[table_name][id_] for id_, row in scan.rows[table_name].items() if predicate(row)})
 
 
 def _describe_legal_retention(scan: PersonalDataScan, kept_files: Iterable[TableRow]) -> Iterator[str]:

@@ -1,13 +1,13 @@
-"""Find the stored files and sent messages that mention given people, and the vouchers that concern them."""
+"""Find the stored files and sent messages that mention given people."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
@@ -15,35 +15,38 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import attachment, load_attachment_content
-from secretariat.db.journal_reading import Values, load_deleted_rows
-from secretariat.db.model_base import Base
-from secretariat.db.personal_data import PersonalDataSpec
+from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.closing.models import AccountantExport
-from secretariat.features.ledger.bank_models import BankLine, BankStatement
-from secretariat.features.ledger.models import Account, Invoice, Receivable, Transaction
-from secretariat.features.ledger.rules.kinds import AccountKind
+from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries.contents import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
-from secretariat.features.members.models import ImportMapping, MemberPhoto
+from secretariat.features.members.models import MemberPhoto
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,
     PersonalDataScan,
     contains_trace,
-    find_row_label,
     get_data_spec,
-    load_rows_by_column,
+)
+from secretariat.features.privacy.queries.stored_files import (
+    TableRow,
+    get_file_digest,
+    get_row_file_name,
+    is_saved_email,
+    list_file_titles,
+    load_digests_in_use,
+    load_online_statements_with_files,
 )
 from secretariat.formats.text_extraction import FileText
 
 TextExtractor = Callable[[bytes, str], FileText]
 """Callable returning the text of (content, file name)."""
-TableRow = tuple[PersonalDataSpec, Values]
-"""The declaration of a table, and one of its rows."""
 
 _FILE_SPECS = tuple(spec for spec in PERSONAL_DATA_SPECS if spec.file is not None)
 _MESSAGES_PER_STEP = 500  # bodies read between two updates of the progress
 _IS_WHOLE = attachment.c.file_name != ""  # excludes the deduplicated chunks of sent messages
+
+_PartRow = Row[*tuple[Any, ...]]  # the columns of ``MessageFile``, and its message's ``mailing_id``
 
 
 @dataclass(slots=True, kw_only=True)
@@ -99,14 +102,14 @@ class _MentionFinder:
 
         for spec, row in files:
             digest = get_file_digest(spec, row)
-            if not self._has_mention_in_file(digest):
+            if not self._search_file(digest):
                 if digest in self._unread_digests:
                     self.mentions.unread += list_file_titles(self._session, [(spec, row)])
             elif digest in retained_digests:
                 self.mentions.kept.append((spec, row))
             elif spec.kind in (AccountantExport, BankStatement):
                 self.mentions.outdated.append((spec, row))
-            elif is_saved_email(_get_file_name(spec, row)):
+            elif is_saved_email(get_row_file_name(spec, row)):
                 self.mentions.saved_emails.append((spec, row))
             else:
                 self.mentions.documents.append((spec, row))
@@ -122,7 +125,7 @@ class _MentionFinder:
         unused_digests = self._names_by_digest.keys() - load_digests_in_use(self._session)
 
         for digest in sorted(unused_digests - own_digests - photo_digests):
-            if self._has_mention_in_file(digest):
+            if self._search_file(digest):
                 self.mentions.removed.add(digest)
             elif digest in self._unread_digests:
                 self.mentions.unread.append(" · ".join((self._names_by_digest[digest], _("History"))))
@@ -139,7 +142,7 @@ class _MentionFinder:
             [part for part in parts if part.name or part.media_type not in (TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE)]
         )
 
-    def _search_bodies(self, parts: list[Any]) -> None:
+    def _search_bodies(self, parts: list[_PartRow]) -> None:
         for start in range(0, len(parts), _MESSAGES_PER_STEP):
             self._progress.update(start, len(parts), _("Looking through what was sent"))
             batch = parts[start : start + _MESSAGES_PER_STEP]
@@ -148,7 +151,7 @@ class _MentionFinder:
                 if contains_trace(self._scan.traces, content.decode()):
                     self.mentions.messages.add(part.message_id)
 
-    def _search_attachments(self, parts: list[Any]) -> None:
+    def _search_attachments(self, parts: list[_PartRow]) -> None:
         """Search the attachments, grouped by their mailing and their place in its messages."""
         groups = defaultdict(list)
         for part in parts:
@@ -158,11 +161,11 @@ class _MentionFinder:
         for group in groups.values():
             first = group[0]
             # The first and last stand for the whole group. Otherwise, only those of messages with a mention are read.
-            if self._has_mention_in_part(first) and self._has_mention_in_part(group[-1]):
+            if self._search_part(first) and self._search_part(group[-1]):
                 part_ids = [part.id for part in group]
             else:
                 candidates = [part for part in group if part.message_id in mentioning_message_ids]
-                part_ids = [part.id for part in candidates if self._has_mention_in_part(part)]
+                part_ids = [part.id for part in candidates if self._search_part(part)]
 
             if part_ids:
                 title = _("Attachments of “{title}”", title=self._session.get_one(Mailing, first.mailing_id).title)
@@ -170,8 +173,8 @@ class _MentionFinder:
             elif first.id in self._unread_part_ids:
                 self.mentions.unread.append(f"{first.name} · {self._session.get_one(Mailing, first.mailing_id).title}")
 
-    def _has_mention_in_file(self, digest: str) -> bool:
-        """Read a stored file, and note it if it cannot be read in full."""
+    def _search_file(self, digest: str) -> bool:
+        """Return whether a stored file mentions the people, and note it if it cannot be read in full."""
         if digest not in self._has_mention_by_digest:
             self._progress.update(0, 0, _("Looking through the documents"))
             name = self._names_by_digest[digest]
@@ -181,8 +184,8 @@ class _MentionFinder:
             self._has_mention_by_digest[digest] = contains_trace(self._scan.traces, [name, text])
         return self._has_mention_by_digest[digest]
 
-    def _has_mention_in_part(self, part: Any) -> bool:
-        """Read a message's attachment, and note it if it cannot be read in full."""
+    def _search_part(self, part: _PartRow) -> bool:
+        """Return whether a message's attachment mentions the people, and note it if it cannot be read in full."""
         self._progress.update(0, 0, _("Looking through what was sent"))
         (content,) = _load_contents(self._session, [part.pieces])
         text, is_complete = self._extract_text(content, part.name)
@@ -212,94 +215,3 @@ def _iter_files_of_others(scan: PersonalDataScan) -> Iterator[TableRow]:
             row = dict(mapping)
             if row["id"] not in skipped_ids and get_file_digest(spec, row):
                 yield spec, row
-
-
-def get_file_digest(spec: PersonalDataSpec, row: Values) -> str:
-    """Return the digest of a row's file, or an empty string if it has none."""
-    assert spec.file is not None
-    return str(row.get(spec.file.key) or "")
-
-
-def _get_file_name(spec: PersonalDataSpec, row: Values) -> str:
-    return next((str(row[column.key]) for column in spec.file_named_by if row.get(column.key)), "")
-
-
-def list_file_titles(session: Session, files: Iterable[TableRow]) -> list[str]:
-    """Return the name and place of each file that is still stored."""
-    titles = []
-    for spec, row in files:
-        stored_name = session.scalar(select(attachment.c.file_name).filter_by(digest=get_file_digest(spec, row)))
-        if not stored_name:
-            continue
-
-        name = _get_file_name(spec, row) or stored_name
-        place = find_row_label(session, spec.table, row) or _(spec.title)
-        titles.append(name if name == place else f"{name} · {place}")
-    return titles
-
-
-def is_saved_email(name: str) -> bool:
-    """Return whether a file name is that of a saved e-mail (.eml or .msg)."""
-    return name.lower().endswith((".eml", ".msg"))
-
-
-def load_digests_in_use(session: Session) -> set[str]:
-    """Load the attachment digests referenced by any column whose name ends in ``digest``."""
-    digests: set[str] = set()
-    for table in Base.metadata.tables.values():
-        # An import remembers the digest of its source only to recognise it.
-        if table is ImportMapping.__table__ or "id" not in table.c:
-            continue
-        for column in table.columns:
-            if column.name.endswith("digest"):
-                digests.update(session.scalars(select(column)))
-    return digests
-
-
-def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Values]:
-    """Load the payment-site statements whose source file an earlier version stored.
-
-    These files contain form answers, and no law requires keeping them.
-    """
-    query = (
-        select(BankStatement.id)
-        .join(Account)
-        .where((Account.kind == AccountKind.ONLINE).label("is_online"), BankStatement.digest.is_not(None))
-    )
-    return load_rows_by_column(scan.session, get_data_spec(BankStatement).table, set(scan.session.scalars(query)))
-
-
-def load_retained_invoice_copies(scan: PersonalDataScan) -> dict[int, Values]:
-    """Load the invoices under legal retention that were sent to the people, by id of the message attachment."""
-    spec = get_data_spec(Invoice)
-    messages = scan.rows[Message.__tablename__]
-    invoices = load_rows_by_column(scan.session, spec.table, {row["paper"] for row in messages.values()}, "number")
-    retained_by_number = {row["number"]: row for row in invoices.values() if scan.is_retained_by_law(spec, row)}
-
-    copies = {}
-    for part_id, part in scan.rows[MessageFile.__tablename__].items():
-        if not part["name"]:  # the body of the message
-            continue
-        number = messages[part["message_id"]]["paper"]
-        if number in retained_by_number:
-            copies[part_id] = retained_by_number[number]
-    return copies
-
-
-def iter_voucher_files(scan: PersonalDataScan) -> Iterator[TableRow]:
-    """Yield the people's supporting documents, and the statements and accountant's exports that cover them."""
-    statement_spec = get_data_spec(BankStatement)
-    bank_lines = scan.get_affected_rows(get_data_spec(BankLine)).values()
-    statement_ids = {row["statement_id"] for row in bank_lines} - load_online_statements_with_files(scan).keys()
-    statements = load_rows_by_column(scan.session, statement_spec.table, statement_ids)
-    yield from ((statement_spec, row) for row in statements.values() if row["digest"])
-
-    for spec in (get_data_spec(Transaction), get_data_spec(Receivable)):
-        yield from ((spec, row) for row in scan.rows[spec.name].values() if row["receipt_digest"])
-
-    days = [row["booked_on"] for row in bank_lines]
-    days += [row["called_on"] for row in scan.rows[Receivable.__tablename__].values()]
-    days += [row["paid_on"] for row in scan.rows[Transaction.__tablename__].values()]
-    for export in scan.session.execute(select(AccountantExport.__table__)).mappings().all():
-        if any(export["first_on"] <= day <= export["last_on"] for day in days):
-            yield get_data_spec(AccountantExport), dict(export)
