@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pypdfium2
 import pytest
@@ -44,6 +45,12 @@ from tests.helpers.services.voting_sample import VotingSample, add_resolution, s
 
 EVENING = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
 REMOTE = ParticipationMode.REMOTE
+
+
+def read_pdf(file: io.BytesIO) -> str:
+    """Return the text of all pages, with single ordinary spaces."""
+    pages = [page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)]
+    return " ".join(" ".join(pages).split())
 
 
 class Assembly:
@@ -118,12 +125,14 @@ class Assembly:
 
     def read_with_names(self) -> str:
         self.app.meetings.set_attendees_listed(self.id, True)
-        self.app.minute_book.print_minutes(self.id, file := io.BytesIO())
-        return " ".join(" ".join(page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)).split())
+        file = io.BytesIO()
+        self.app.minute_book.print_minutes(self.id, file)
+        return read_pdf(file)
 
     def read_extract(self, *numbers: int) -> str:
-        self.app.minute_book.print_extract(self.id, numbers, file := io.BytesIO())
-        return " ".join(" ".join(page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)).split())
+        file = io.BytesIO()
+        self.app.minute_book.print_extract(self.id, numbers, file)
+        return read_pdf(file)
 
     def count_for_quorum(self) -> int:
         return self.app.live_meeting.snapshot(self.id).quorum.counted
@@ -149,7 +158,8 @@ def test_proxy_does_not_count_for_the_quorum_when_its_remote_holder_does_not(ass
     assembly.arrive("Abeille", mode=REMOTE)
     assembly.arrive("Tramontane")
     assert assembly.count_for_quorum() == 1
-    assert load_assembly_figure(assembly.app, HELD_ON).sentence.split()[2] == "1"
+    figure_words = load_assembly_figure(assembly.app, HELD_ON).sentence.split()
+    assert figure_words[2] == "1"  # the dashboard's sentence gives the same count
 
     assembly.open("Urgence")
     assert "1 présent ou représenté sur 5" in assembly.close_and_read()
@@ -207,6 +217,8 @@ def test_void_proxies_count_only_once_overruled(app: Application, assembly: Asse
     assembly.mark_attendance("Abeille")
     assembly.mark_attendance("Tramontane", AttendanceStatus.REPRESENTED, "Abeille")
     assembly.mark_attendance("Doyenne", AttendanceStatus.REPRESENTED, "Perdue")
+
+    # The last proxy must survive an undo and a redo.
     app.undo()
     app.redo()
 
@@ -245,10 +257,12 @@ def test_missed_quorum_needs_a_decision_and_typed_proxies_carry_over_to_the_seco
     assert "quand même" not in assembly.read_minutes()
     assert "report ou le maintien" in assembly.describe_unmet_checks()
 
+    # The chair first holds the meeting anyway.
     with answering(lambda _question: True):
         assert not app.meetings.settle_quorum(assembly.id)
     assert "se tient quand même" in assembly.read_minutes()
 
+    # Asked again, the chair postpones it; the second meeting counts Perdue's proxy.
     assert app.meetings.settle_quorum(assembly.id)
     assembly.id = app.planning.call_second_meeting(
         CallSecondMeeting(meeting_id=assembly.id, held_on=HELD_ON + timedelta(days=40))
@@ -316,6 +330,7 @@ def test_attendance_list_from_an_earlier_version_keeps_its_count_until_corrected
 
     assert app.meetings.quorum(assembly.id).counted == 2
 
+    # Any correction applies the current rules, under which this proxy counts only if overruled.
     assembly.mark_attendance("Doyenne", AttendanceStatus.EXCUSED)
     assert app.meetings.quorum(assembly.id).counted == 1
 
@@ -357,7 +372,7 @@ def test_each_loss_of_the_quorum_needs_its_own_reason(app: Application, assembly
     # The quorum is regained, so the reason given above does not cover the next loss.
     assembly.arrive("Doyenne")
     assembly.adopt(second, 3)
-    app.undo()
+    app.undo()  # the proclamation is undone and made again
     app.voting.proclaim(second)
 
     assembly.leave("Doyenne")
@@ -376,6 +391,7 @@ def test_member_admitted_after_a_vote_counts_only_for_later_votes(app: Applicati
     before = app.voting.vote_detail(first)
     totals = app.minutes.attendance_sheet(assembly.id).totals
 
+    # The admission can be undone and made again.
     assembly.admit("Brume")
     app.undo()
     assembly.admit("Brume")
@@ -384,9 +400,12 @@ def test_member_admitted_after_a_vote_counts_only_for_later_votes(app: Applicati
 
     minutes = assembly.close_and_read()
     after = app.voting.vote_detail(first)
-    assert (after.quorum, after.votes_present) == (before.quorum, 2)
-    assert app.minutes.attendance_sheet(assembly.id).totals[3] == totals[3]
-    assert (app.meetings.quorum(assembly.id).counted, app.meetings.quorum(assembly.id).base) == (2, 4)
+    assert after.quorum == before.quorum
+    assert after.votes_present == 2
+    _present, _remote, _represented, opening_votes, *_later = totals
+    assert app.minutes.attendance_sheet(assembly.id).totals[3] == opening_votes
+    opening_quorum = app.meetings.quorum(assembly.id)
+    assert (opening_quorum.counted, opening_quorum.base) == (2, 4)
     assert minutes.index("sur 4, pour 2 requis") < minutes.index("droit de vote. Motif : Chèque remis.")
     assert minutes.index("Motif : Chèque remis.") < minutes.index("4 présents ou représentés sur 5")
 
@@ -419,7 +438,7 @@ def test_minutes_report_a_roll_correction_made_before_the_opening(assembly: Asse
 
 @pytest.mark.parametrize("is_forbidden", [False, True])
 def test_proxy_carries_over_to_the_second_meeting_only_if_its_form_says_so(
-    app: Application, assembly: Assembly, tmp_path, is_forbidden
+    app: Application, assembly: Assembly, tmp_path: Path, is_forbidden: bool
 ) -> None:
     assembly.set_rules(proxies_members_only=True, proxies_carry_over=False, second_gap_days=0)
     if not is_forbidden:
@@ -481,15 +500,18 @@ def test_proxies_of_a_closed_meeting_can_be_corrected(app: Application, assembly
     assembly.close_and_read()
     assembly.wait()
 
+    # The proxy over the limit is counted after all.
     used, void = app.proxies.detail(assembly.id).rows
     app.proxies.overrule(void.id)
     assert "quorum est atteint : 4" in assembly.read_minutes()
     assert "malgré une irrégularité" in assembly.read_minutes()
 
+    # It can be removed, unlike the one whose vote was counted.
     app.proxies.remove(void.id)
     with pytest.raises(UserError, match="3 voix"):
         app.proxies.remove(used.id)
 
+    # A forgotten proxy can be added.
     assembly.give_proxy("Doyenne", "Tramontane")
     assert "quorum est atteint : 4" in assembly.read_minutes()
     assert sum(row.presence is AttendanceStatus.REPRESENTED for row in app.meetings.attendance(assembly.id)) == 2

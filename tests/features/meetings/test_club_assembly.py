@@ -89,6 +89,7 @@ def test_guardian_votes_before_sixteen_when_the_statutes_are_silent(app: Applica
     assert entries[families.lea].reasons == ()
 
 
+# Léa turns eighteen on 1 July 2027.
 @pytest.mark.parametrize(("held_on", "voters"), [(date(2027, 6, 30), 2), (date(2027, 7, 1), 3)])
 def test_age_is_taken_on_the_day_of_the_meeting(
     app: Application, families: Families, held_on: date, voters: int
@@ -138,7 +139,8 @@ def test_guardian_is_named_on_the_attendance_sheet_and_holds_no_proxy(app: Appli
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chaired_by="Monique Barbier"))
 
     snapshot = app.live_meeting.snapshot(meeting_id)
-    assert (snapshot.votes, dict(snapshot.all_represented)) == (2, {})
+    assert snapshot.votes == 2
+    assert dict(snapshot.all_represented) == {}
     details = {row.name: row.detail for row in app.minutes.attendance_sheet(meeting_id).rows}
     assert details["Hugo Chevalier"] == REPRESENTED
 
@@ -176,7 +178,8 @@ def test_household_rate_gives_both_spouses_a_vote(app: Application) -> None:
 
     meeting_id = plan_assembly(app, date(2027, 8, 20))
     unpaid = load_entries(app, meeting_id).values()
-    assert [(entry.votes, "2026-2027" in format_reasons(entry.reasons)) for entry in unpaid] == [(0, True), (0, True)]
+    assert [entry.votes for entry in unpaid] == [0, 0]
+    assert all("2026-2027" in format_reasons(entry.reasons) for entry in unpaid)
 
     app.dues.mark_paid(couple[:1], PaymentMethod.CHEQUE, app.today)
     assert [entry.votes for entry in load_entries(app, meeting_id).values()] == [1, 1]
@@ -235,7 +238,8 @@ def test_attendee_list_of_the_minutes_does_not_repeat_the_guardian_note(app: App
     )
 
     app.minutes.begin_minutes(meeting_id)
-    app.minute_book.print_minutes(meeting_id, file := io.BytesIO())
+    file = io.BytesIO()
+    app.minute_book.print_minutes(meeting_id, file)
     text = " ".join(extract_pdf_text(file.getvalue()).split())
     assert "Hugo Chevalier" in text
     assert text.count("responsable légal") == 1
@@ -261,5 +265,6 @@ def test_copy_to_the_second_parent_has_no_proxy_form_and_convenes_nobody(app: Ap
 
     assert "jeton" in original.text
     assert "jeton" not in copy.text + copy.page
-    assert (copy.address, [file.media_type for file in copy.files]) == ("papa@example.org", ["text/calendar"])
+    assert copy.address == "papa@example.org"
+    assert [file.media_type for file in copy.files] == ["text/calendar"]
     assert len(list_convocations(app, meeting_id)) == app.outbox.mailing(mailing_id).reader_count == 1

@@ -136,7 +136,7 @@ def test_unreadable_enclosure_is_refused_by_its_title(app: Application, tmp_path
     )
     with pytest.raises(UnreadablePdfError, match="Budget"):
         issue_without_then_with_enclosures(app, sample, tmp_path)
-    assert [path.name for path in tmp_path.glob("*.pdf")] == ["a.pdf"]
+    assert [path.name for path in tmp_path.glob("*.pdf")] == ["a.pdf"]  # only the run without enclosures wrote a file
 
 
 def test_enclosure_is_read_again_after_a_failure_of_the_sandbox(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -160,7 +160,8 @@ def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application
     first = next(row for row in list_convocations(app, sample.meeting_id) if row.party_id == sample.members["Abeille"])
     app.outbox.record_return(first.id, "Boîte pleine")
 
-    convoke(app, sample.meeting_id, file := tmp_path / "b.pdf", party_ids=[first.party_id], is_erratum=True)
+    file = tmp_path / "b.pdf"
+    convoke(app, sample.meeting_id, file, party_ids=[first.party_id], is_erratum=True)
     assert "Convocation rectificative, qui annule et remplace la précédente" in text_of(file)
     member_rows = [row for row in list_convocations(app, sample.meeting_id) if row.party_id == first.party_id]
     assert {(row.is_erratum, row.channel, row.return_reason) for row in member_rows} == {

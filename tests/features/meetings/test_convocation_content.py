@@ -74,7 +74,7 @@ def test_letter_mentions_forbidden_proxies_only_to_say_that_they_are_forbidden(a
         assert word not in rest
 
 
-def test_video_link_is_unbroken_and_clickable_in_the_pdf_and_unbroken_in_the_email(app: Application) -> None:
+def test_video_link_is_unbroken_and_clickable_in_the_pdf(app: Application) -> None:
     meeting = create_assembly(app, MeetingKind.ORDINARY, video_link=LINK)
     data = print_convocation(app, meeting)
 
@@ -84,6 +84,9 @@ def test_video_link_is_unbroken_and_clickable_in_the_pdf_and_unbroken_in_the_ema
     assert click["/A"]["/URI"] == LINK
     assert LINK in [element.text for element in read_tagged_elements(data) if element.kind == "Link"]
 
+
+def test_video_link_is_unbroken_in_the_email(app: Application) -> None:
+    meeting = create_assembly(app, MeetingKind.ORDINARY, video_link=LINK)
     letters = app.meetings.convocation_letters(meeting)
     assert LINK in render_letter_text(letters.build_letter(letters.addressees[0], by_email=True)).splitlines()
 

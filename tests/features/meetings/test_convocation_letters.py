@@ -146,7 +146,7 @@ def test_each_email_attaches_the_personal_convocation_the_documents_and_a_calend
         "Carte d’adhérent 2027",
     ]
 
-    keys = [enclosure.key for enclosure in letters.enclosures[:-1]]
+    keys = [enclosure.key for enclosure in letters.enclosures[:-1]]  # all but the membership card
     for name, other in (("Abeille", "Tramontane"), ("Tramontane", "Abeille")):
         convocation, accounts, calendar_file = letters.build_attachments(find_addressee(letters, name), keys)
         text = text_of(BytesIO(convocation.content))
@@ -191,19 +191,22 @@ def test_status_warns_once_the_notice_period_is_missed(app: Application, clock: 
     sample = prepare(app)
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == ("Dans les délais", "ok")
 
-    clock.instant = clock.instant.replace(day=3)
+    clock.instant = clock.instant.replace(day=3)  # 1 June was the last day for sending
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
         "Délai d’envoi dépassé de 2 jours",
         "warn",
     )
 
 
-def test_edited_body_must_keep_the_day_and_is_used_in_the_email_and_the_pdf(app: Application) -> None:
+def test_edited_body_must_keep_the_day(app: Application) -> None:
     sample = prepare(app)
     letters = app.meetings.convocation_letters(sample.meeting_id)
     with pytest.raises(InvalidTemplateError, match="jour de la réunion"):
         letters.with_body(letters.body.replace("{{ day }}", ""))
 
+
+def test_edited_body_is_used_in_the_email_and_the_pdf(app: Application) -> None:
+    letters = app.meetings.convocation_letters(prepare(app).meeting_id)
     changed = letters.with_body(letters.body.replace("Vous êtes", "Voici : vous êtes"))
     assert "Voici" in letter_text(changed.build_letter(find_addressee(changed, "Abeille"), by_email=True))
     assert "Voici" in text_of(

@@ -1,4 +1,4 @@
-"""Test the layout of printed convocations: the address window, the agenda and the proxy form."""
+"""Test the PDF of printed convocations: its layout (address window, agenda, proxy form) and how it is written."""
 
 from __future__ import annotations
 
@@ -33,12 +33,33 @@ from tests.helpers.pdf.pdf_samples import (
 )
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 
-ADDRESSES = [
-    ("ABEILLE DATA", "63170 CLAIRVENT CEDEX"),
-    ("ÉCOLE DU PIXEL", "Madame Inès ÇAĞLAYAN", "5 RUE DES TISSERANDS", "BP 40012", "ZI", "63170 CLAIRVENT gjpqy"),
-    ("ÉTABLISSEMENT", "Madame Ångström", "Service", "Bâtiment", "5 RUE", "BP 40012", "63170 CLAIRVENT Qgjpqy"),
-    ("ÉTABLISSEMENT PUBLIC DE COOPÉRATION INTERCOMMUNALE DU HAUT-PAYS D’ARVENNE", "W" * 38, "63170 CLAIRVENT"),
-]
+# The area searched for ink around the envelope's window: left, top, right and bottom, in millimetres.
+AROUND_WINDOW = (90, 35, 205, 95)
+ADDRESSES = {
+    "two lines": ("ABEILLE DATA", "63170 CLAIRVENT CEDEX"),
+    "six lines": (
+        "ÉCOLE DU PIXEL",
+        "Madame Inès ÇAĞLAYAN",
+        "5 RUE DES TISSERANDS",
+        "BP 40012",
+        "ZI",
+        "63170 CLAIRVENT gjpqy",
+    ),
+    "seven lines": (
+        "ÉTABLISSEMENT",
+        "Madame Ångström",
+        "Service",
+        "Bâtiment",
+        "5 RUE",
+        "BP 40012",
+        "63170 CLAIRVENT Qgjpqy",
+    ),
+    "long lines": (
+        "ÉTABLISSEMENT PUBLIC DE COOPÉRATION INTERCOMMUNALE DU HAUT-PAYS D’ARVENNE",
+        "W" * 38,
+        "63170 CLAIRVENT",
+    ),
+}
 
 
 def _build_pdf(
@@ -49,13 +70,15 @@ def _build_pdf(
     return file.getvalue()
 
 
-@pytest.mark.parametrize("lines", ADDRESSES)
+@pytest.mark.parametrize("lines", list(ADDRESSES.values()), ids=list(ADDRESSES))
 def test_address_fits_in_the_envelope_window(lines: tuple[str, ...]) -> None:
     data = _build_pdf(
         [recipient(address_lines=lines)], content=convocation(letterhead=replace(HEAD, is_demonstration=True))
     )
-    box = find_printed_bounds(render_grey_page(data), 90, 35, 205, 95)
+    box = find_printed_bounds(render_grey_page(data), *AROUND_WINDOW)
     assert box is not None
+
+    # The address must stay between 110 and 190 mm from the left and 55 and 79 mm from the top, within rounding.
     left, top, right, bottom = box
     assert left >= 109.9
     assert top >= 54.95
@@ -68,16 +91,14 @@ def test_address_fits_in_the_envelope_window(lines: tuple[str, ...]) -> None:
 def test_long_letterhead_stays_out_of_the_envelope_window() -> None:
     long = tuple("Une très longue ligne d’adresse de l’expéditeur, qui doit passer à la ligne" for _ in range(2))
     content = convocation(letterhead=replace(HEAD, address_lines=long), case_line="Dossier suivi par " + "X" * 60)
-    assert (
-        find_printed_bounds(
-            render_grey_page(_build_pdf([recipient(address_lines=())], content=content)), 90, 35, 205, 95
-        )
-        is None
-    )
+    page = render_grey_page(_build_pdf([recipient(address_lines=())], content=content))
+    assert find_printed_bounds(page, *AROUND_WINDOW) is None
 
 
 def test_six_address_lines_are_printed_four_millimetres_apart() -> None:
     page = render_grey_page(_build_pdf([recipient(address_lines=("HHH",) * 6)]))
+
+    # Each line is searched for in its own strip; « H » has no descender, so its bottom is the baseline.
     line_boxes = [find_printed_bounds(page, 105, 55 + 4 * rank, 200, 58.3 + 4 * rank) for rank in range(6)]
     assert [box and box[3] for box in line_boxes] == pytest.approx([58 + 4 * rank for rank in range(6)], abs=0.2)
 
@@ -150,6 +171,8 @@ def test_proxy_form_carries_the_barcode_of_its_member() -> None:
         assert [code.text for code in zxingcpp.read_barcodes(render_grey_page(data, 2 * rank + 1))] == [
             person.proxy_token
         ]
+
+    # The code is a square of 16 mm in the bottom left corner.
     assert find_printed_bounds(render_grey_page(data, 1), 19, 255.5, 37, 273) == pytest.approx(
         (20, 256, 36, 272), abs=0.25
     )
@@ -183,6 +206,8 @@ def test_long_agenda_is_printed_in_full_over_several_pages() -> None:
         assert f"Fin{n}." in whole
 
     assert f"Page {count - 1} sur {count}" in pages[-2]
+
+    # The text of every continuation page stops above the footer (figures in millimetres).
     for page in range(1, count - 1):
         box = find_printed_bounds(render_grey_page(file.getvalue(), page), 19, 21, 191, 278)
         assert box is not None
@@ -240,9 +265,13 @@ def test_each_letter_and_each_proxy_form_starts_a_sheet() -> None:
     assert read_front_pages(file.getvalue(), 6) == [1, 3, 4, 6]
 
 
-def test_fonts_are_embedded_and_amounts_keep_their_narrow_space() -> None:
+def test_amounts_keep_their_narrow_space() -> None:
     data = _build_pdf([recipient(opening=("Soit 1\u202f250,00\u00a0€ ; œuvre.",))])
     assert "1\u202f250,00" in texts(data)[0]
+
+
+def test_fonts_are_embedded_even_for_special_characters() -> None:
+    data = _build_pdf([recipient(opening=("Soit 1\u202f250,00\u00a0€ ; œuvre.",))])
     used_fonts = list(fonts(data))
     assert used_fonts
     assert all(is_embedded and "Inter" in name for name, is_embedded in used_fonts)
@@ -258,7 +287,9 @@ def test_pdf_metadata_has_the_title_language_and_author() -> None:
 
 def test_demonstration_is_marked_on_every_page() -> None:
     content = convocation(letterhead=replace(HEAD, is_demonstration=True))
-    assert all("DÉMONSTRATION" in page and "sans valeur" in page for page in texts(_build_pdf(content=content)))
+    pages = texts(_build_pdf(content=content))
+    assert len(pages) == 2
+    assert all("DÉMONSTRATION" in page and "sans valeur" in page for page in pages)
 
 
 def test_the_same_letters_give_the_same_bytes() -> None:
@@ -338,7 +369,8 @@ def test_proxy_form_stays_on_the_second_page_with_an_online_vote_and_two_electio
 
 
 def test_a_long_address_line_is_wrapped() -> None:
-    lines = texts(_build_pdf([recipient(address_lines=ADDRESSES[3])]))[0].splitlines()
-    name = ADDRESSES[3][0]
+    address = ADDRESSES["long lines"]
+    lines = texts(_build_pdf([recipient(address_lines=address)]))[0].splitlines()
+    name = address[0]
     assert name not in lines
     assert name in " ".join(lines)

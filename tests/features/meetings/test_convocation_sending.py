@@ -76,7 +76,7 @@ def test_email_recipients_get_a_draft_message_with_the_letter_attached(app: Appl
     assert set(addresses.values()) == {row.address for row in emails}
 
 
-def test_meeting_is_convened_only_once_its_convocations_are_marked_as_sent(app: Application, tmp_path: Path) -> None:
+def test_meeting_is_convened_only_once_its_convocations_are_marked_as_sent(app: Application) -> None:
     sample = prepare(app)
     convoke_by_default_channels(app, sample)
     count = len(list_convocations(app, sample.meeting_id))
@@ -91,7 +91,7 @@ def test_meeting_is_convened_only_once_its_convocations_are_marked_as_sent(app: 
     assert "envoyée le 1er juin 2027" in generate_minutes(app, sample.meeting_id)
 
 
-def test_meeting_stays_a_draft_while_some_convocations_are_unsent(app: Application, tmp_path: Path) -> None:
+def test_meeting_stays_a_draft_while_some_convocations_are_unsent(app: Application) -> None:
     sample = prepare(app)
     convoke_by_default_channels(app, sample)
     rows = list_convocations(app, sample.meeting_id)
@@ -131,7 +131,7 @@ def test_refused_email_is_replaced_by_a_hand_delivered_letter(app: Application) 
 def test_preparing_unsent_convocations_again_replaces_them(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
-    count = load_state_and_unsent_count(app, sample)[1]
+    _state, count = load_state_and_unsent_count(app, sample)
     convoke(app, sample.meeting_id, tmp_path / "b.pdf")
     assert load_state_and_unsent_count(app, sample) == (MeetingState.DRAFT, count)
     assert sum(row.state in MANUAL_SEND_STATES for row in list_convocations(app, sample.meeting_id)) == count
@@ -144,7 +144,7 @@ def test_sending_date_cannot_precede_the_preparation_or_be_in_the_future(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     sample = prepare(app)
-    assert mark_convocations_sent(app, sample.meeting_id) == 0
+    assert mark_convocations_sent(app, sample.meeting_id) == 0  # nothing is prepared yet
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
 
     for day in (TODAY - timedelta(days=1), TODAY + timedelta(days=1)):
@@ -169,7 +169,7 @@ def test_sent_convocations_cannot_be_undone_until_their_sending_is_undone(app: A
     sample = prepare(app)
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
     undo_entry = app.undo_log.next_undo()
-    count = load_state_and_unsent_count(app, sample)[1]
+    _state, count = load_state_and_unsent_count(app, sample)
     mark_convocations_sent(app, sample.meeting_id)
 
     before = dump_tables(app.store)
