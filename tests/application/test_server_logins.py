@@ -70,8 +70,8 @@ def is_allowed(office: OfficeServer, app: Application, login: str, statement: st
     return True
 
 
-def test_the_server_refuses_a_raw_update_to_a_reader(office: OfficeServer, app: Application) -> None:
-    login = 'lé"a; %s {0} --'
+def test_a_reader_can_only_read_both_in_raw_sql_and_in_the_program(office: OfficeServer, app: Application) -> None:
+    login = 'lé"a; %s {0} --'  # needs quoting in SQL
     add_user(app, login, Role.READ_ONLY)
     assert is_allowed(office, app, login, "SELECT * FROM party")
     for statement in ("UPDATE party SET version = 1", "DELETE FROM journal_entry", "SELECT nextval('party_id_seq')"):
@@ -92,12 +92,14 @@ def test_a_working_role_writes_everything_but_the_users(office: OfficeServer, ap
     treasurer.close_without_backup()
 
     assert not is_allowed(office, app, "tresor", "UPDATE user_account SET role = 'full'")
+
+    # The rights cover tables that are created later.
     with app.store.engine.begin() as connection:  # as a later migration would
         connection.exec_driver_sql("CREATE TABLE later (id bigserial)")
     assert is_allowed(office, app, "tresor", "INSERT INTO later DEFAULT VALUES")
 
 
-def test_rights_follow_a_change_a_removal_and_their_undo(office: OfficeServer, app: Application) -> None:
+def test_rights_follow_a_change_of_role_its_undo_and_a_removal(office: OfficeServer, app: Application) -> None:
     user_id = add_user(app, "paul", Role.SECRETARIAT)
     change_user(app, user_id, role=Role.READ_ONLY)
     assert not is_allowed(office, app, "paul", "UPDATE party SET version = 1")
@@ -122,11 +124,11 @@ def test_a_password_can_be_replaced_and_is_written_nowhere(office: OfficeServer,
 @pytest.mark.parametrize(
     ("login", "role", "password", "words"),
     [
-        ("public", Role.MONEY, PASSWORD, "accepte pas"),
-        ("x" * 64, Role.MONEY, PASSWORD, "accepte pas"),
-        ("new", Role.MONEY, "", "au moins 8"),
-        ("postgres", Role.FULL, PASSWORD, "existe déjà"),
-        ("postgres", Role.READ_ONLY, "", "ne peut pas limiter"),
+        pytest.param("public", Role.MONEY, PASSWORD, "accepte pas", id="reserved name"),
+        pytest.param("x" * 64, Role.MONEY, PASSWORD, "accepte pas", id="name too long"),
+        pytest.param("new", Role.MONEY, "", "au moins 8", id="no password"),
+        pytest.param("postgres", Role.FULL, PASSWORD, "existe déjà", id="password for an existing login"),
+        pytest.param("postgres", Role.READ_ONLY, "", "ne peut pas limiter", id="superuser as a reader"),
     ],
 )
 def test_an_unusable_login_saves_nothing(app: Application, login: str, role: Role, password: str, words: str) -> None:
@@ -144,7 +146,9 @@ def test_creating_a_login_needs_createrole(office: OfficeServer, app: Applicatio
         office.execute("ALTER ROLE gestion CREATEROLE")
 
 
-def test_only_the_owner_of_the_tables_can_remove_a_user(office: OfficeServer, app: Application) -> None:
+def test_a_full_user_who_does_not_own_the_tables_can_rename_a_user_but_not_remove_one(
+    office: OfficeServer, app: Application
+) -> None:
     reader_id = add_user(app, "lecteur", Role.READ_ONLY)
     add_user(app, "adjoint", Role.FULL)
     deputy = open_as(office, app, "adjoint")

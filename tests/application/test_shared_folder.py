@@ -55,7 +55,8 @@ def test_volunteers_who_take_turns_see_each_others_payments(
 
     app = marie.open()
     assert list_amounts(app) == [1, 2, 3, 4]
-    assert (app.store.check_integrity(), list_missing_actions(app.store.file)) == ("ok", [])
+    assert app.store.check_integrity() == "ok"
+    assert list_missing_actions(app.store.file) == []
 
 
 def test_second_volunteer_can_only_read_and_sees_who_is_working(marie: Volunteer, paul: Volunteer) -> None:
@@ -70,9 +71,10 @@ def test_second_volunteer_can_only_read_and_sees_who_is_working(marie: Volunteer
 def test_busy_message_gives_the_date_unless_it_is_today() -> None:
     set_language("fr")
     since = datetime(2026, 9, 3, 9, 12).astimezone()
-    today, later = (str(build_busy_error("Marie", since, since + timedelta(hours=hours))) for hours in (1, 30))
+    today = str(build_busy_error("Marie", since, since + timedelta(hours=1)))
+    next_day = str(build_busy_error("Marie", since, since + timedelta(hours=30)))
     assert " ".join(today.split()) == "Marie travaille dans ce fichier depuis 9 h 12."
-    assert later.split()[-7:] == ["le", "3", "septembre", "à", "9", "h", "12."]
+    assert next_day.split()[-7:] == ["le", "3", "septembre", "à", "9", "h", "12."]
 
 
 def test_a_take_over_stops_the_first_writer_whose_last_payment_still_arrives(marie: Volunteer, paul: Volunteer) -> None:
@@ -83,6 +85,7 @@ def test_a_take_over_stops_the_first_writer_whose_last_payment_still_arrives(mar
     with pytest.raises(ReadOnlyError, match="Paul travaille"):
         pay(marie.app, 2)
 
+    # Marie's payment has arrived since Paul opened the file, so he has to open it again.
     paul.refresh()
     with pytest.raises(ReadOnlyError, match="plus récente"):
         pay(paul.app, 3)
@@ -180,7 +183,8 @@ def test_a_conflicted_copy_is_reported_as_soon_as_it_appears(
 
     marie.refresh()
     (report,) = list_missing_actions(marie.file)
-    assert (report.origin, [action.actor for action in report.actions]) == ("Club-PC-PAUL", ["Paul"])
+    assert report.origin == "Club-PC-PAUL"
+    assert [action.actor for action in report.actions] == ["Paul"]
     assert find_shared_original(conflicted) == shared_file
     assert not find_shared_original(shared_file)
 
@@ -281,6 +285,7 @@ def test_a_repaired_file_is_never_published_over_a_sound_copy(marie: Volunteer, 
     marie.close()
     paul.close()
 
+    # Damage Marie's file: zero the root page of the payments.
     with raw_connection(marie.file) as connection:
         (page,) = connection.execute("SELECT rootpage FROM sqlite_master WHERE name = 'payment'").fetchone()
     with marie.file.open("rb+") as stream:
@@ -306,10 +311,13 @@ def test_a_fork_does_not_undo_the_password(marie: Volunteer, paul: Volunteer, sh
     paul.close()
     with answering(lambda _question: True):
         assert list_amounts(marie.open()) == [1]
-    assert (read_file_key(marie.file), read_file_key(shared_file), list_missing_actions(marie.file)) == (key, key, [])
+    assert read_file_key(marie.file) == read_file_key(shared_file) == key
+    assert list_missing_actions(marie.file) == []
 
 
-def test_note_under_an_unknown_key_is_reported_as_a_copy_not_yet_arrived(paul: Volunteer, shared_file: Path) -> None:
+def test_note_under_an_unknown_key_is_reported_as_a_copy_not_yet_arrived_until_a_take_over(
+    paul: Volunteer, shared_file: Path
+) -> None:
     (get_notes_folder(shared_file) / "Marie.json").write_bytes(encrypt_bytes(b"{}", EncryptionKey.generate()))
     assert "pas encore arrivée" in str(paul.open().store.read_only_error)
     paul.open(takes_over=True)

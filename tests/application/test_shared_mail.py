@@ -57,12 +57,15 @@ def test_a_computer_sends_only_what_it_queued_or_took_over(marie: Volunteer, pau
     mailing = _queue(marie.open(), "Aube", "Brume")
     _send_next(marie.app, MessageState.REFUSED)
     marie.close()
+    # Paul's computer leaves Marie's queue alone, but sends the message that he resends.
 
     app = paul.open()
-    assert (_send_next(app), app.outbox.find_next_due_time([USER])) == (None, None)
+    assert _send_next(app) is None
+    assert app.outbox.find_next_due_time([USER]) is None
     app.outbox.resend([app.outbox.messages(mailing)[0].id], held_s=0)
     assert [_send_next(app), _send_next(app)] == ["Aube", None]
 
+    # He takes over the rest, which Marie's computer then no longer sends.
     assert app.outbox.mailing(mailing).hold == "elsewhere"
     assert app.outbox.release(mailing) == 1
     paul.close()
@@ -92,6 +95,7 @@ def test_lost_mailing_is_recovered_once_and_not_filed_under_another_member(marie
     queue_messages(app, *emails)
     assert [_send_next(app), _send_next(app)] == ["Atelier", "Brume"]
 
+    # The winning version gives Brume's id to somebody else. A second opening must not recover the mailing again.
     _lose_version(marie, paul)
     app = marie.open()
     (mailing,) = app.outbox.mailings()
@@ -144,12 +148,15 @@ def test_recovered_convocations_convene_the_meeting(app: Application, tmp_path: 
 
 
 @pytest.mark.parametrize("days", [-400, 400])
-def test_a_wrong_clock_neither_sends_nor_drops_queued_mail(app: Application, clock: FixedClock, days: int) -> None:
+def test_a_wrong_clock_holds_queued_mail_until_it_is_corrected_or_the_mail_is_released(
+    app: Application, clock: FixedClock, days: int
+) -> None:
     add_association(app)
     mailing = _queue(app, "Aube", "Brume")
 
     clock.instant += timedelta(days=days)
-    assert (_send_next(app), app.outbox.find_next_due_time([USER])) == (None, None)
+    assert _send_next(app) is None
+    assert app.outbox.find_next_due_time([USER]) is None
     assert app.outbox.mailing(mailing).hold == "date"
 
     clock.instant -= timedelta(days=days)
@@ -165,6 +172,8 @@ def test_mail_is_recovered_from_a_version_in_an_older_format(
 ) -> None:
     awa = create_debtors(app)["Awa"]
     version = _send_from_copy(app, tmp_path, lambda other: other.dues_letters.prepare_reminders(), awa)
+
+    # Make the version look older: give it a former column name, and the program a migration that renames it.
     with raw_connection(version, mode="rw") as connection:
         connection.execute("ALTER TABLE message RENAME COLUMN reply TO answer")
         connection.commit()

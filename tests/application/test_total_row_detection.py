@@ -47,6 +47,7 @@ def test_supplier_named_total_stays_an_expense_unless_its_amount_sums_the_others
 
 
 def parse_expense_labels(app: Application, table: str) -> list[str]:
+    """Return the labels of the expenses in a table whose rows are separated by ``|`` and cells by ``;``."""
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     lines = [line.split(";") for line in table.split("|")]
     return [
@@ -56,13 +57,22 @@ def parse_expense_labels(app: Application, table: str) -> list[str]:
 
 @pytest.mark.parametrize(
     "footer",
-    ["6132;Total compte 6132;300", ";Coût total;300", ";Dépenses totales;300", "74;Région;900|;Total subventions;900"],
+    [
+        pytest.param("6132;Total compte 6132;300", id="total of an account"),
+        pytest.param(";Coût total;300", id="total as the last word"),
+        pytest.param(";Dépenses totales;300", id="total in the plural"),
+        pytest.param("74;Région;900|;Total subventions;900", id="an income and its total"),
+    ],
 )
 def test_total_row_is_not_an_expense_whatever_its_label(app: Application, footer: str) -> None:
     assert parse_expense_labels(app, f"6132;Loyer;200|6132;Salle;100|{footer}") == ["Loyer", "Salle"]
 
 
-@pytest.mark.parametrize("table", [";Total locaux;300|;Loyer;200|;Salle;100", ";Loyer;200|;Salle;99|;Total locaux;300"])
+@pytest.mark.parametrize(
+    "table",
+    [";Total locaux;300|;Loyer;200|;Salle;100", ";Loyer;200|;Salle;99|;Total locaux;300"],
+    ids=["total above its rows", "wrong sum"],
+)
 def test_total_that_does_not_sum_the_rows_above_is_refused(app: Application, table: str) -> None:
     with pytest.raises(UserError, match="Total locaux"):
         parse_expense_labels(app, table)

@@ -123,8 +123,9 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
     ):
         assert phrase in minutes, phrase
 
-    closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
-    assert (closing.count(typed), names.count(typed)) == (2, 1)
+    decisions, _heading, attendees = minutes.partition("Décisions N°")[2].partition("Présents (")
+    assert decisions.count(typed) == 2  # the decision's text, and who is responsible
+    assert attendees.count(typed) == 1
     assert minutes.index("quitte la séance") < minutes.rindex("n’étant plus atteint") < minutes.index("Décisions N°")
     assert f"{typed} Résolution. Texte." in print_to_text(writers["extract"])
 

@@ -1,4 +1,4 @@
-"""Test undo and redo on both databases."""
+"""Test the journal on both databases: undo and redo, version checks, numbering, and commits seen by polling."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ def test_undo_is_refused_after_another_workstation_changed_the_row(app: Applicat
         app.undo()
 
 
-def test_there_is_nothing_to_undo_in_a_new_file(app: Application) -> None:
+def test_there_is_nothing_to_undo_or_redo_in_a_new_file(app: Application) -> None:
     with pytest.raises(NothingToUndoError):
         app.undo()
     with pytest.raises(NothingToUndoError):
@@ -145,7 +145,7 @@ def test_another_workstation_receives_each_commit_once_by_polling(app: Applicati
     ]
 
 
-def test_numbers_of_a_series_have_no_gap_and_never_run_backwards(app: Application) -> None:
+def test_a_number_taken_by_a_failed_action_leaves_no_gap_in_its_series(app: Application) -> None:
     taken = []
     for _ in range(3):
         with app.store.write("Number") as unit:

@@ -86,7 +86,8 @@ def test_a_refused_undo_leaves_everything_as_it_was_and_the_next_action_works(ap
     for entry in (added, created):
         with pytest.raises(UndoDependencyError):
             app.undo(entry)
-        assert (dump_tables(app.store), app.history()) == (before, history)
+        assert dump_tables(app.store) == before
+        assert app.history() == history
 
     app.members.save_category(SaveCategory(name="Écoles"))
 

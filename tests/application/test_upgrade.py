@@ -60,7 +60,7 @@ def test_an_older_file_is_copied_before_it_is_upgraded(old_file: Path, newer_pro
     assert "remark" not in list_college_columns(copy)
 
 
-@pytest.mark.parametrize("newer_program", [FAILING_MIGRATION], indirect=True)
+@pytest.mark.parametrize("newer_program", [FAILING_MIGRATION], ids=["failing migration"], indirect=True)
 def test_an_upgrade_that_fails_leaves_the_file_as_it_was(old_file: Path, newer_program: None) -> None:
     before = old_file.read_bytes()
     with pytest.raises(Exception, match="nowhere"):
@@ -92,7 +92,9 @@ def test_two_windows_upgrade_once_and_the_backup_keeps_the_old_format(old_file: 
 
     assert not failures
     assert "remark" in list_college_columns(old_file)
-    assert all("remark" not in list_college_columns(copy) for copy in list_upgrade_backups(old_file))
+    copies = list_upgrade_backups(old_file)
+    assert copies
+    assert all("remark" not in list_college_columns(copy) for copy in copies)
 
 
 def test_a_second_upgrade_never_overwrites_the_copy_of_the_first(old_file: Path, newer_program: None) -> None:
@@ -104,7 +106,7 @@ def test_a_second_upgrade_never_overwrites_the_copy_of_the_first(old_file: Path,
 
 
 @pytest.mark.postgresql
-def test_a_server_is_upgraded_in_one_transaction(server: str, newer_program: None) -> None:
+def test_an_older_server_database_is_upgraded_on_opening(server: str, newer_program: None) -> None:
     import psycopg
 
     with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:

@@ -48,9 +48,11 @@ def test_an_open_file_is_not_write_protected(file: Path) -> None:
     assert not is_write_protected(file)
 
 
-@pytest.mark.parametrize("is_on_folder", [False, True])
+@pytest.mark.parametrize("is_on_folder", [False, True], ids=["file", "folder"])
 @pytest.mark.parametrize(
-    ("code", "expected"), [(ACCESS_DENIED, True), (WRITE_PROTECT, True), (SHARING_VIOLATION, False)]
+    ("code", "expected"),
+    [(ACCESS_DENIED, True), (WRITE_PROTECT, True), (SHARING_VIOLATION, False)],
+    ids=["access denied", "write protect", "sharing violation"],
 )
 def test_only_a_lasting_refusal_is_write_protection(
     file: Path, monkeypatch: pytest.MonkeyPatch, is_on_folder: bool, code: int, expected: bool

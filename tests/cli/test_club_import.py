@@ -1,4 +1,4 @@
-"""Import a club's list from the command line."""
+"""Test importing a club's list from the command line."""
 
 import json
 import re
@@ -26,43 +26,64 @@ def test_import_asks_about_an_unknown_rate_then_proposes_and_accepts_households(
     run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Couple=65/household")
     command = ("--db", file, "members", "import", source)
 
+    # The file has no rate « réduit ».
     refused = run(*command)
-    assert (refused.code, "réduit" in refused.err, "--rate" in refused.err) == (1, True, True)
+    assert refused.code == 1
+    assert "réduit" in refused.err
+    assert "--rate" in refused.err
 
+    # Once it is given, the import succeeds, but Monique owes a due of her own.
     first = run(*command, "--rate", "Réduit=25")
-    assert (first.code, "--households" in first.out, "--paid-on" in first.out) == (0, True, True)
+    assert first.code == 0
+    assert "--households" in first.out
+    assert "--paid-on" in first.out
     assert "Monique" in run("--db", file, "debts").out
 
+    # As a household, the couple owes only the due that Paul paid.
     assert run(*command, "--households", "--dues").code == 0
     assert "BARBIER" not in run("--db", file, "debts").out
     payments = json.loads(run("--db", file, "payments", "list", "--json").out)
     assert sorted(Decimal(payment["amount"]) for payment in payments) == [25, 65]
 
 
-def test_import_names_its_season_keeps_a_paid_due_and_fails_when_a_line_is_skipped(run: Run, tmp_path: Path) -> None:
-    file = tmp_path / "club.secretariat"
-    source = tmp_path / "liste.csv"
+def _prepare_choir_import(run: Run, source: Path) -> tuple[tuple[object, ...], tuple[object, ...]]:
+    """Create a choir beside ``source``; return the options that open it, and the command that imports ``source``."""
+    file = source.with_name("club.secretariat")
     run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Adulte=60")
-    command = ("--db", file, "members", "import", source)
+    database = ("--db", file)
+    return database, (*database, "members", "import", source)
 
+
+def test_import_of_another_amount_keeps_a_paid_due_but_applies_to_the_next_season(run: Run, tmp_path: Path) -> None:
+    source = tmp_path / "liste.csv"
+    database, command = _prepare_choir_import(run, source)
+
+    # The first import needs the price of the activity, and names its season.
     source.write_text("Nom;Prénom;Activités;Montant dû;Payé\nRoux;Léa;Piano;189;189\n", encoding="utf-8")
     assert "--activity" in run(*command).err
     first = run(*command, "--activity", "Piano=150")
-    assert (first.code, "cette saison seulement" in first.out) == (0, True)
+    assert first.code == 0
+    assert "cette saison seulement" in first.out
     next_year = re.findall(r"concerne la saison \d+-(\d+)", first.out)[0]
 
     # The due is paid, so another amount changes only the next season.
     source.write_text("Nom;Prénom;Montant dû\nRoux;Léa;200\n", encoding="utf-8")
     reimported = run(*command)
-    assert (reimported.code, "reste à 189,00" in reimported.err, "200,00" in reimported.err) == (0, True, True)
+    assert reimported.code == 0
+    assert "reste à 189,00" in reimported.err
+    assert "200,00" in reimported.err
 
     assert run(*command, "--year", next_year).code == 0
-    assert "200,00" in run("--db", file, "dues", "list", "--year", next_year).out
+    assert "200,00" in run(*database, "dues", "list", "--year", next_year).out
 
-    # The line without a name fails the command, but the other line is imported.
+
+def test_line_without_a_name_fails_the_command_but_the_other_line_is_imported(run: Run, tmp_path: Path) -> None:
+    source = tmp_path / "liste.csv"
+    database, command = _prepare_choir_import(run, source)
+
     source.write_text("Nom;Prénom;E-mail\n;;seul@example.org\nBlanc;Luc;luc@example.org\n", encoding="utf-8")
     assert run(*command).code == 1
-    assert "Blanc" in run("--db", file, "members", "list").out
+    assert "Blanc" in run(*database, "members", "list").out
 
 
 def _create_club(run: Run, folder: Path) -> tuple[str, Path]:
@@ -79,10 +100,13 @@ def test_import_previews_the_dues_and_leaves_a_debt_only_to_those_named_as_owing
     assert "62 adhérents · 4 960,00 € demandés" in " ".join(preview.out.split())
     assert "pas de responsable" not in preview.err
 
+    # A name that is not in the list is refused.
     assert run(*command, "--owing", "Inconnu").code == 1
+
     assert run(*command, "--owing", "barre paul").code == 0
     debts = run(*database, "debts").out
-    assert ("Barré" in debts, "Arnaud" in debts) == (True, False)
+    assert "Barré" in debts
+    assert "Arnaud" not in debts
 
 
 def test_import_asks_once_for_the_rates_of_a_past_season(run: Run, tmp_path: Path) -> None:
@@ -105,5 +129,6 @@ def test_paheko_lists_are_imported_with_their_debts_and_member_numbers(run: Run,
     run(*database, "members", "import", PAHEKO / "paheko-members.csv", "--settled")
 
     debts = run(*database, "debts").out
-    assert (debts.count("En retard"), "980,00" in debts) == (14, True)
+    assert debts.count("En retard") == 14
+    assert "980,00" in debts
     assert re.search(r"38\s+Arnaud", run(*database, "members", "list").out)
