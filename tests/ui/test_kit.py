@@ -20,11 +20,11 @@ from secretariat.core.questions import ActionQuestion, UnansweredQuestionError
 from secretariat.startup.ui.qt_translations import install_translator
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext, make_context
 from secretariat.ui.dialogs.confirmation_dialog import ConfirmationDialog
 from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar

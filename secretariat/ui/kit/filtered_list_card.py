@@ -28,6 +28,7 @@ Filter = Callable[[Any], bool]
 _IMMEDIATE_COUNT_LIMIT = 4_000
 _RELOAD_COUNT_LIMIT = 20_000
 _DEBOUNCE_MS = 150
+_CHIP_FILTER = "state"  # the name of the chips' filter in the model
 
 
 class FilteredListCard(CardPanel):
@@ -73,7 +74,8 @@ class FilteredListCard(CardPanel):
             self.table = CheckableTableView(self.model, is_ticked, row_height=32, name=name)
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
-        self._stack = make_stack(self.table, make_centred_panel(self.empty))
+        self._empty_page = make_centred_panel(self.empty)
+        self._stack = make_stack(self.table, self._empty_page)
 
         self.bar = row(self.search, 4, (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8)
         self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
@@ -115,7 +117,7 @@ class FilteredListCard(CardPanel):
         """Select the filter chip with the given key and show its rows."""
         if self.chips.current() != key:
             self.chips.chip(key).setChecked(True)
-        self.model.set_filter("state", self._filters[key])
+        self.model.set_filter(_CHIP_FILTER, self._filters[key])
 
     def hide_unused_filters(self, keys: Sequence[str]) -> None:
         """Hide those of the given filter chips that match no row, regardless of the search."""
@@ -161,7 +163,7 @@ class FilteredListCard(CardPanel):
 
     def _on_shown_changed(self) -> None:
         is_empty = not self.model.rowCount()
-        self._stack.setCurrentIndex(1 if is_empty else 0)
+        self._stack.setCurrentWidget(self._empty_page if is_empty else self.table)
         if is_empty:
             self._show_empty_state()
         self._schedule_count()
@@ -174,7 +176,7 @@ class FilteredListCard(CardPanel):
 
     def _update_counts(self) -> None:
         if self.search.text():
-            counts = self._count_by_filter(self.model.matching_rows(ignoring="state"))
+            counts = self._count_by_filter(self.model.matching_rows(ignoring=_CHIP_FILTER))
         else:
             counts = self._total_counts
         self.chips.set_counts({key: counts[key] for key in self._filters})

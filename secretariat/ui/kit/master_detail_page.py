@@ -59,6 +59,7 @@ class MasterDetailPage(Page):
     ) -> None:
         """Build the page layout, with ``top`` above the list and ``links`` below it."""
         self._list = table
+        self._detail_widget = detail_widget
         self.right = make_stack(detail_widget)
         table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         table.horizontalHeader().hide()
@@ -152,7 +153,7 @@ class MasterDetailPage(Page):
     def _on_editor_closed(self) -> None:
         if self.is_editing:
             list_has_focus = self._list.hasFocus()
-            self.right.setCurrentIndex(0)
+            self.right.setCurrentWidget(self._detail_widget)
             focus_target = self._list if list_has_focus else self.get_default_focus_widget()
             focus_target.setFocus()
 

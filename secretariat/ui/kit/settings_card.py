@@ -25,7 +25,10 @@ if TYPE_CHECKING:
 
 
 class RecordEditCard(CardPanel):
-    """Edit ``record``, or a new one if it is None. Subclasses fill the form, then create ``draft``."""
+    """Edit ``record``, or a new one if it is None. Subclasses fill the form, then create ``draft``.
+
+    A record has an ``id``, which is an integer or a text, a ``version``, a ``name`` and a ``position``.
+    """
 
     draft: DraftAutosavePill
 
@@ -58,14 +61,17 @@ class RecordEditCard(CardPanel):
         """Execute the save command, in the database thread."""
 
     @abstractmethod
-    def delete_record(self, app: Application, row_id: Any) -> Any:
+    def delete_record(self, app: Application, row_id: Any) -> object:
         """Delete the card's record, in the database thread."""
 
     def save(self) -> None:
         """Save the card, or focus its first invalid field."""
-        identity = (None, None) if self.record is None else (self.record.id, self.record.version)
+        row_id = None if self.record is None else self.record.id
+        version = None if self.record is None else self.record.version
         command = build_command_from_form(
-            self.form, lambda _values: self.build_command(*identity), on_refused=partial(show_field_errors, self.form)
+            self.form,
+            lambda _values: self.build_command(row_id, version),
+            on_refused=partial(show_field_errors, self.form),
         )
         if command is not None:
             self.section.submit(self.form, command, self.execute_command, self._finish)
@@ -102,6 +108,7 @@ class CardList(QWidget):
         super().__init__()
         self._drafts = drafts
         self._kind = kind
+        self._new_prefix = f"{kind}:new:"  # the draft of a new record is named with this and its position
         self._make = make
         self.cards: list[RecordEditCard] = []
         self._empty = label(empty, "muted", wrap=True)
@@ -133,30 +140,35 @@ class CardList(QWidget):
         self, rows: Sequence[Any], old_cards: Mapping[str, RecordEditCard]
     ) -> dict[str, tuple[Any | None, int]]:
         """Return the (record or None, position) of each card to show, by the name of its draft."""
-        entries = {f"{self._kind}:{row.id}": (row, row.position) for row in rows}
+        entries = {self._name_record_draft(row.id): (row, row.position) for row in rows}
 
         for key, card in old_cards.items():
             if card.record is None and not card.is_done:
                 entries[key] = (None, card.position)
 
-        # The draft of a new record may have no card yet. Its name ends with its position.
-        new_prefix = f"{self._kind}:new:"
+        # The draft of a new record may have no card yet.
         for name in self._drafts.names():
-            if name.startswith(new_prefix):
-                entries.setdefault(name, (None, int(name.removeprefix(new_prefix))))
+            if name.startswith(self._new_prefix):
+                entries.setdefault(name, (None, int(name.removeprefix(self._new_prefix))))
         return entries
 
     def add(self) -> None:
         """Add and focus an empty card for a new record."""
         position = max((card.position for card in self.cards), default=0) + 1
-        card = self._make(None, position, f"{self._kind}:new:{position}")
+        card = self._make(None, position, self._name_new_draft(position))
         self._column.insertWidget(len(self.cards), card)
         self.cards.append(card)
         self._empty.hide()
         card.form.focus(next(iter(card.form.fields)))
 
     def _key(self, card: RecordEditCard) -> str:
-        return f"{self._kind}:new:{card.position}" if card.record is None else f"{self._kind}:{card.record.id}"
+        return self._name_new_draft(card.position) if card.record is None else self._name_record_draft(card.record.id)
+
+    def _name_record_draft(self, row_id: int | str) -> str:
+        return f"{self._kind}:{row_id}"
+
+    def _name_new_draft(self, position: int) -> str:
+        return f"{self._new_prefix}{position}"
 
 
 def _inherit_tab_order(old: RecordEditCard, new: RecordEditCard) -> None:

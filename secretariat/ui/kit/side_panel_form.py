@@ -25,7 +25,8 @@ class ListWithSidePanel(ListPanelSplitter):
         content = Panel("window")
         self._list_panel = content
         self.set_compact(False)
-        lists = make_stack(content, make_centred_panel(empty, "window"))
+        empty_page = make_centred_panel(empty, "window")
+        lists = make_stack(content, empty_page)
         side = make_stack()
         super().__init__(lists, side)
 
@@ -34,6 +35,7 @@ class ListWithSidePanel(ListPanelSplitter):
             content.add((part, 1 if part is parts[-1] else 0))
         add_page(side, record)
         self._lists = lists
+        self._empty_page = empty_page
         self.side = side
         self._record = record
 
@@ -61,14 +63,14 @@ class ListWithSidePanel(ListPanelSplitter):
 
     def set_empty(self, is_empty: bool) -> None:
         """Show the empty state instead of the list, hiding the panel too."""
-        self._lists.setCurrentIndex(1 if is_empty else 0)
+        self._lists.setCurrentWidget(self._empty_page if is_empty else self._list_panel)
         if is_empty:
             self.hide_panel()
 
     def form(self) -> FormPanel | None:
         """Return the open side form, or None."""
-        current = self.side.currentWidget()
-        return current if isinstance(current, FormPanel) else None
+        shown = self.side.currentWidget()
+        return shown if isinstance(shown, FormPanel) else None
 
     def open_form(self, form: FormPanel) -> None:
         """Show a form in the side panel instead of the record, and focus its first field."""
@@ -82,7 +84,7 @@ class ListWithSidePanel(ListPanelSplitter):
 
     def leave_form(self) -> None:
         """Close any open form and put the record back in the side panel."""
-        while self.side.count() > 1:
+        while self.side.count() > 1:  # the record is the first page, and any other is a form
             form = self.side.widget(1)
             assert isinstance(form, FormPanel)
             form.flush_draft()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.tones import OptionalTone
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import column, label
 from secretariat.ui.widgets.charts import Legend

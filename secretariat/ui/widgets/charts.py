@@ -9,8 +9,8 @@ from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.tones import OptionalTone
-from secretariat.ui import indicator_painting, theme
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui import chart_painting, theme
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import ThemedIcon, column, fill_layout, label, row
 
 
@@ -63,7 +63,7 @@ class StackBar(_DescribedChart):
         painter = QPainter(self)
         top = (self.height() - self._thickness) / 2
         box = QRectF(0, top, self.width(), self._thickness)
-        indicator_painting.draw_stack_bar(painter, box, self._parts, self._total, self._mark)
+        chart_painting.draw_stack_bar(painter, box, self._parts, self._total, self._mark)
         painter.end()
 
 
@@ -159,7 +159,7 @@ class Gauge(_DescribedChart):
         half = self._width / 2
         box = QRectF((self.width() - self._width) / 2, 8, self._width, half)
         thickness = max(12.0, self._width * 0.085)
-        indicator_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
+        chart_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
 
         if self._width >= 220:
             step = "giant"
@@ -197,7 +197,7 @@ class Sparkline(_DescribedChart):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        indicator_painting.draw_sparkline(painter, QRectF(self.rect()), self._values)
+        chart_painting.draw_sparkline(painter, QRectF(self.rect()), self._values)
         painter.end()
 
 
@@ -221,7 +221,7 @@ class MiniBars(_DescribedChart):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        indicator_painting.draw_mini_bars(painter, QRectF(self.rect()), self._values, self._labels, self._past)
+        chart_painting.draw_mini_bars(painter, QRectF(self.rect()), self._values, self._labels, self._past)
         painter.end()
 
 

@@ -22,7 +22,7 @@ from secretariat.features.charters.ui.signatories import (
     SIGNATURE_STATUS_STYLES,
 )
 from secretariat.features.mail.routes import MailingRoute
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     button,

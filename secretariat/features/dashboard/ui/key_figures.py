@@ -13,7 +13,7 @@ from secretariat.hookspecs.dashboard import (
     ShareChart,
     TrendChart,
 )
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     clear_layout,
     column,

@@ -27,7 +27,7 @@ from secretariat.features.dues.ui.debt_columns import (
     format_debtor_count,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (

@@ -40,8 +40,8 @@ from secretariat.features.dues.ui.headcount_correction_panel import (
 from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui.actions import act
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery

@@ -30,9 +30,9 @@ from secretariat.features.dues.rules.control_total import ControlTotalStatus, co
 from secretariat.features.dues.text.payment_phrases import format_held_cheque
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui import theme
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.icons import set_icon
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (

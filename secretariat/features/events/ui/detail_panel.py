@@ -30,8 +30,8 @@ from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui import theme
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (

@@ -13,7 +13,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.events.ui.event_columns import build_event_columns
 from secretariat.features.events.ui.month_view import MonthView
 from secretariat.features.events.ui.shared import event_text
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel

@@ -29,7 +29,7 @@ from secretariat.features.meetings.voting.rules.election_winners import RoundOut
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteDecision
 from secretariat.features.meetings.voting.text import format_turnout
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,

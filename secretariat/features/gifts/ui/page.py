@@ -34,7 +34,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.columns import Columns
-from secretariat.ui.kit.list_page import ListedRow, ListGroupPage, ListPage
+from secretariat.ui.kit.list_group_page import ListGroupPage
+from secretariat.ui.kit.list_page import ListedRow, ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.live_query import LiveQuery

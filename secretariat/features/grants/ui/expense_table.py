@@ -17,7 +17,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.tones import ForegroundColour
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, GrantStatementLine
-from secretariat.ui import indicator_painting, theme
+from secretariat.ui import chart_painting, theme
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
@@ -267,7 +267,7 @@ class GrantExpensesCard(_AmountsCard):
 
         label_width = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - label_width, 10)
-        indicator_painting.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
+        chart_painting.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
         draw_elided_text(
             painter,
             look.font("small"),
@@ -305,5 +305,5 @@ def _elide(name: str) -> str:
     return name if len(name) <= _MAX_NAME_LENGTH else name[: _MAX_NAME_LENGTH - 1] + "…"
 
 
-def _build_bar_part(value: int, token: str, text: str = "") -> indicator_painting.BarPart:
-    return indicator_painting.BarPart(value=value, token=token, text=text)
+def _build_bar_part(value: int, token: str, text: str = "") -> chart_painting.BarPart:
+    return chart_painting.BarPart(value=value, token=token, text=text)

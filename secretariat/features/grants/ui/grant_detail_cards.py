@@ -21,7 +21,7 @@ from secretariat.features.grants.rules import (
     GrantStepKind,
 )
 from secretariat.features.grants.text import format_document_readiness
-from secretariat.ui import indicator_painting
+from secretariat.ui import chart_painting, indicator_painting
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
@@ -138,7 +138,7 @@ class FundingSourcesCard(CardPanel):
         for amount, token, template in sources:
             if amount > 0:
                 text = template.format(amount=grants_text.format_grant_amount(amount, grant.currency))
-                parts.append(indicator_painting.BarPart(value=float(amount), token=token, text=text))
+                parts.append(chart_painting.BarPart(value=float(amount), token=token, text=text))
 
         self.bar.set_parts(parts, sentence=", ".join(part.text for part in parts))
         self.legend.set_parts(parts)

@@ -34,8 +34,8 @@ from secretariat.features.mail.ui.shared.background_sender import BackgroundMail
 from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
 from secretariat.features.mail.ui.shared.message_list_dialog import open_mailing_recipients
 from secretariat.features.mail.ui.table_columns import build_message_search_key
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_weekday
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 
 _MINUTES_PER_HOUR = 60
 

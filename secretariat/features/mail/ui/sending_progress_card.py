@@ -21,8 +21,8 @@ from secretariat.features.mail.rules.message_states import (
 from secretariat.features.mail.ui.mark_sent_button import MarkSentButton
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender, Resumption
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.icons import set_icon
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     Pill,

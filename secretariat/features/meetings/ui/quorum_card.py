@@ -13,7 +13,7 @@ from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.text.quorum import explain_quorum, format_quorum_summary
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     button,
     label,

@@ -25,7 +25,8 @@ from secretariat.features.press.ui.contact_list import PressContactList
 from secretariat.features.press.ui.coverage_list import PressCoverageList
 from secretariat.features.press.ui.release_list import PressReleaseList
 from secretariat.ui.context import UiContext
-from secretariat.ui.kit.list_page import ListGroupPage, ListPage
+from secretariat.ui.kit.list_group_page import ListGroupPage
+from secretariat.ui.kit.list_page import ListPage
 
 
 class PressPage(ListGroupPage):

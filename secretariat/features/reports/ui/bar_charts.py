@@ -9,7 +9,7 @@ from PySide6.QtGui import QFontMetrics, QHelpEvent, QKeyEvent, QMouseEvent, QPai
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.ui import indicator_painting, theme
+from secretariat.ui import chart_painting, theme
 
 _ROW_HEIGHT = 27
 _BAR_HEIGHT = 10
@@ -287,10 +287,10 @@ class StackedFigureBar(FigureBarChart):
     def _paint(self, painter: QPainter) -> None:
         look = theme.current()
         parts = [
-            indicator_painting.BarPart(value=line.value, token=token)
+            chart_painting.BarPart(value=line.value, token=token)
             for line, token in zip(self.lines, _SEGMENT_COLORS, strict=True)
         ]
-        indicator_painting.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
+        chart_painting.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
 
         painter.setFont(look.font("small"))
         for index, (text, token) in enumerate(zip(self._format_legend(), _SEGMENT_COLORS, strict=True)):

@@ -8,7 +8,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.core.i18n import _
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, row, shortcut_hint, wrap_layout
 from secretariat.ui.widgets.charts import Legend
 

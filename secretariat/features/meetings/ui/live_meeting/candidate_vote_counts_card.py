@@ -18,7 +18,7 @@ from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow,
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome, keeps_seat
 from secretariat.features.members.rules.members import Gender
 from secretariat.ui import theme
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (

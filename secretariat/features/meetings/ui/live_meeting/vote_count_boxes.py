@@ -17,7 +17,7 @@ from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import
 from secretariat.features.meetings.ui.shared.vote_text import BLANK_AND_NULL, format_tally
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui import theme
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -9,7 +9,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 
 MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
 BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)

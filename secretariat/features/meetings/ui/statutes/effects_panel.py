@@ -16,7 +16,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.statutes.rows import StatuteEffect, StatuteEffectsPreview
 from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer, StatuteQuestion
-from secretariat.ui.indicator_painting import BarPart
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,

@@ -21,9 +21,9 @@ from secretariat.features.meetings.ui.statutes.effects_panel import StatuteEffec
 from secretariat.features.meetings.ui.statutes.question_list import QuestionList
 from secretariat.features.meetings.ui.statutes.rule_change_footer import RuleChangeFooter
 from secretariat.ui import theme
+from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.notice_overlay import focus_into
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
