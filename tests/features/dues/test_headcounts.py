@@ -88,7 +88,7 @@ def test_a_negative_headcount_is_refused() -> None:
         RecordHeadcounts(counts={1: -1})
 
 
-def test_a_headcount_typed_on_the_record_gives_a_notice_when_the_bracket_changes(
+def test_a_new_bracket_gives_a_notice_when_typed_on_the_record_but_not_when_declared_for_the_campaign(
     app: Application, members: dict[str, int]
 ) -> None:
     changes_seen: list[Changes] = []
@@ -149,6 +149,8 @@ def test_a_member_who_had_paid_has_thirty_days_to_pay_a_complement(app: Applicat
     term = app.today + timedelta(days=30)
     assert app.dues.dues_status(members["Caillou"], term).is_up_to_date
     assert app.dues.dues_status(members["Caillou"], term + timedelta(days=1)).standing is DuesStatus.LATE
+
+    # Brume was already late: only the 500 left of its first amount are overdue.
     assert app.dues.member_dues(members["Brume"])[0].overdue == 500
 
 
@@ -163,6 +165,10 @@ def test_a_correction_is_refused_if_the_amounts_changed_since_they_were_shown(
         app.dues.correct_calls(shown)
     assert app.dues.campaign_detail().figures.called.amount == 2100
 
+
+def test_a_correction_cannot_be_applied_twice(app: Application, members: dict[str, int]) -> None:
+    declare_headcount(app, members["Brume"], 60)
+    declare_headcount(app, members["Caillou"], 10)
     shown = build_correction(app)
     app.dues.correct_calls(shown)
     with pytest.raises(CallsChangedError):
@@ -193,9 +199,12 @@ def test_a_due_changed_by_hand_is_corrected_only_when_chosen_individually(
     (due,) = app.dues.member_dues(members["Brume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="Geste"))
     row = declare_headcount(app, members["Brume"], 30)
-    assert (row.outcome, app.dues.headcount_detail().to_correct) == (HeadcountOutcome.BY_HAND, ())
+    assert row.outcome == HeadcountOutcome.BY_HAND
+    assert app.dues.headcount_detail().to_correct == ()
 
     app.dues.correct_calls(build_correction(app, row))
+
+    # The difference between the brackets, 300, is added to the amount set by hand.
     assert app.dues.member_dues(members["Brume"])[0].called == 800
 
 
@@ -225,8 +234,8 @@ def test_in_a_closed_year_a_headcount_serves_for_the_next_call(app: Application,
 def test_a_headcount_file_gives_the_certain_answers_and_reports_the_other_lines(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
-    for _twice in range(2):
-        add_member(app, "Jumelle")
+    add_member(app, "Jumelle")
+    add_member(app, "Jumelle")  # a namesake, which makes the name ambiguous
     file = tmp_path / "a.csv"
     file.write_text(
         "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Jumelle;4\n;Inconnue;5\n0001;Nacelle;6\n"
@@ -253,24 +262,39 @@ def test_a_headcount_file_gives_the_certain_answers_and_reports_the_other_lines(
     ]
 
 
-def test_a_headcount_file_is_read_without_headers_or_with_a_forms_questions_as_headers(
-    app: Application, members: dict[str, int], tmp_path: Path
+@pytest.mark.parametrize(
+    ("content", "counts"),
+    [
+        pytest.param("Nacelle;40\n0001;14\n", {"Nacelle": 40, "Brume": 14}, id="no headers"),
+        pytest.param(
+            "Horodateur;Votre entreprise;Combien de salariés ?\n01/02/2027;Nacelle;41\n",
+            {"Nacelle": 41},
+            id="questions of a form",
+        ),
+    ],
+)
+def test_a_headcount_file_is_read_without_the_usual_headers(
+    app: Application, members: dict[str, int], tmp_path: Path, content: str, counts: dict[str, int]
 ) -> None:
     file = tmp_path / "a.csv"
-    file.write_text("Nacelle;40\n0001;14\n", encoding="utf-8")
-    assert app.dues.read_headcount_file(file).counts == {members["Nacelle"]: 40, members["Brume"]: 14}
-
-    file.write_text("Horodateur;Votre entreprise;Combien de salariés ?\n01/02/2027;Nacelle;41\n", encoding="utf-8")
-    assert app.dues.read_headcount_file(file).counts == {members["Nacelle"]: 41}
+    file.write_text(content, encoding="utf-8")
+    assert app.dues.read_headcount_file(file).counts == {members[name]: count for name, count in counts.items()}
 
 
 @pytest.mark.parametrize(
-    "content", ["Nom;Ville\nNacelle;Niort\n", "Ville;Code postal;Effectif\nNiort;79000;3\n", "Nom;Effectif\nNacelle;\n"]
+    ("content", "error_type"),
+    [
+        pytest.param("Nom;Ville\nNacelle;Niort\n", UnclearColumnsError, id="no column of headcounts"),
+        pytest.param("Ville;Code postal;Effectif\nNiort;79000;3\n", UnclearColumnsError, id="no column of members"),
+        pytest.param("Nom;Effectif\nNacelle;\n", NoHeadcountsError, id="empty column of headcounts"),
+    ],
 )
-def test_a_file_without_headcounts_or_clear_columns_is_refused(app: Application, tmp_path: Path, content: str) -> None:
+def test_a_file_without_headcounts_or_clear_columns_is_refused(
+    app: Application, tmp_path: Path, content: str, error_type: type[Exception]
+) -> None:
     file = tmp_path / "a.csv"
     file.write_text(content, encoding="utf-8")
-    with pytest.raises(NoHeadcountsError if content.endswith(";\n") else UnclearColumnsError):
+    with pytest.raises(error_type):
         app.dues.read_headcount_file(file)
 
 
@@ -279,6 +303,8 @@ def test_headcounts_are_read_from_the_columns_that_the_user_chooses(
 ) -> None:
     file = tmp_path / "a.csv"
     file.write_text("Boîte;Ville;Têtes;Effectif\nNacelle;Niort;7;3\n", encoding="utf-8")
+
+    # A column is chosen by its header or by its number.
     answers = app.dues.read_headcount_file(file, pointed={"boite": "name", "3": "Effectif"})
     assert answers.counts == {members["Nacelle"]: 7}
 
@@ -293,6 +319,7 @@ def test_a_member_who_did_not_answer_is_asked_again_unless_asked_recently(app: A
         app, members["Nuage"], date(2027, 5, 30), kind=REQUEST, about_table="campaign", about_id=campaign_id
     )
 
+    # Awa is a person, and Nuage was asked two days ago.
     letters = app.dues_letters.prepare_headcount_requests()
     assert members["Awa"] not in {addressee.party_id for addressee in letters.addressees}
     assert addressee(letters, members["Nuage"]).exclusion_reason is not None
@@ -300,6 +327,7 @@ def test_a_member_who_did_not_answer_is_asked_again_unless_asked_recently(app: A
         assert "votre effectif au 1er janvier 2027, même s’il n’a pas changé" in text
         assert "salariés au 1er janvier 2027" in text
 
+    # Once it has answered, Horizon is no longer asked.
     declare_headcount(app, members["Horizon"], 12)
     assert members["Horizon"] not in {
         addressee.party_id for addressee in app.dues_letters.prepare_headcount_requests().addressees
@@ -322,6 +350,7 @@ def test_the_correction_letter_states_both_amounts_and_what_happens_to_the_diffe
         assert "Il ne reste rien à régler. Vous avez versé 300,00 € de trop" in text
         assert "IBAN" not in text
 
+    # A member who was sent the letter is left out of the next mailing.
     record_sent_letter(app, grown, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
     assert [
         addressee.party_id
@@ -347,7 +376,8 @@ def test_a_credit_pays_any_increase_of_a_due(app: Application, members: dict[str
             app.dues.add_due_lines(AddDueLines(**fields, amounts={AdjustmentKind.COMPLEMENT: Decimal(300)}))
 
     assert_undoable(app, raise_due)
-    assert (due.id in [debt.id for debt in app.dues.debts()], app.dues.payments()[0].credit) == (False, 10)
+    assert due.id not in [debt.id for debt in app.dues.debts()]
+    assert app.dues.payments()[0].credit == 10
 
 
 def test_reminders_warn_that_no_call_was_sent(app: Application, members: dict[str, int]) -> None:

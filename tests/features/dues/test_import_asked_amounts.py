@@ -55,7 +55,9 @@ def test_the_total_column_is_found_by_its_sum_whatever_the_headers(app: Applicat
 
     report = import_sheet(app, MUSIC, dict.fromkeys(asked, "payment"))
     assert report.totals is not None
-    assert (report.totals.asked, report.totals.received, report.season.lowered_count) == (10185, 7288, 0)
+    assert report.totals.asked == 10185
+    assert report.totals.received == 7288
+    assert report.season.lowered_count == 0
 
 
 def test_plus_sign_stays_in_a_name_whose_parts_never_come_alone(app: Application) -> None:
@@ -64,7 +66,9 @@ def test_plus_sign_stays_in_a_name_whose_parts_never_come_alone(app: Application
     assert prices == {"FM + instr. 30 min": None, "FM + instr. 45 min": None, "Collectif seul": None, "Chorale": 63}
 
 
-@pytest.mark.parametrize(("title", "footer"), [("Saison complète", ""), ("Année", "Total||1100|100")])
+@pytest.mark.parametrize(
+    ("title", "footer"), [("Saison complète", ""), ("Année", "Total||1100|100")], ids=["no total row", "total row"]
+)
 def test_unexplained_amounts_are_asked_about(app: Application, tmp_path: Path, title: str, footer: str) -> None:
     path = write_sheet(tmp_path, f"{title}|Payé", "100|100 150| 200| 250| 400|", footer)
     report = app.imports.import_file(path, dry_run=True)
@@ -84,8 +88,11 @@ def test_section_titles_that_explain_the_prices_become_rates(app: Application) -
 
     report = import_sheet(app, JUDO)
     assert [question.proposed_amount for question in report.rate_questions] == [169, 169, 185, 185, 149]
-    assert (get_asked(report), report.season.lowered_count) == (7319, 1)
+    assert get_asked(report) == 7319
+    assert report.season.lowered_count == 1
     assert not report.total_warning
+
+    # A second import changes nothing.
     assert not import_sheet(app, JUDO).to_change
 
 
@@ -115,7 +122,8 @@ def test_no_price_is_proposed_for_an_activity_whose_price_varies_with_the_rate(a
 
 def test_fee_written_once_per_family_is_proposed_per_household(app: Application) -> None:
     report = import_sheet(app, GYM)
-    assert (get_asked(report), report.season.lowered_count) == (Decimal("15372.5"), 1)
+    assert get_asked(report) == Decimal("15372.5")
+    assert report.season.lowered_count == 1
     assert "Licence" not in [candidate.header for candidate in report.activity_candidates]
 
 

@@ -31,6 +31,8 @@ def import_joined_sheets(app: Application, path: Path) -> ImportReport:
 
 def test_amounts_of_two_sheets_are_added_once_as_the_workbook_grows(app: Application, tmp_path: Path) -> None:
     create_school(app)
+
+    # The workbook is imported as Anne's payments grow, once without any change.
     for paid in (0, 20, 20, 60):
         method = "chèque" if paid else ""
         report = import_joined_sheets(

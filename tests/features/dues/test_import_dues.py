@@ -151,14 +151,21 @@ def test_payments_stated_in_a_list_are_recorded_once(app: Application, tmp_path:
 
 
 @pytest.mark.parametrize(
-    "headers",
-    ["Reste à payer", "Solde", "Don", "N° de chèque", "À jour jusqu'au", "Mode de paiement", "Tarif"],
+    ("headers", "cells"),
+    [
+        ("Reste à payer", "300"),
+        ("Solde", "300"),
+        ("Don", "300"),
+        ("N° de chèque", "300"),
+        ("À jour jusqu'au", "31/12/2027"),
+        ("Mode de paiement", "chèque"),
+        ("Tarif", "réduit"),
+    ],
 )
 def test_a_money_column_that_is_not_a_dues_payment_stays_on_the_record(
-    app: Application, tmp_path: Path, headers: str
+    app: Application, tmp_path: Path, headers: str, cells: str
 ) -> None:
     prepare_with_dues(app)
-    cells = {"À jour jusqu'au": "31/12/2027", "Mode de paiement": "chèque", "Tarif": "réduit"}.get(headers, "300")
     path = write_list(tmp_path, headers, cells, cells, cells)
     assert read_payment_question(app, path) == ""
 
@@ -202,6 +209,7 @@ def test_the_year_in_the_title_of_a_list_is_the_one_that_was_paid(app: Applicati
     import_list(app, csv_file(tmp_path / "a.csv", rows, above="Adhérents 2026\r\n"))
     assert get_paid_by_name(app) == {}
 
+    # The date of an update is no title year.
     import_list(app, csv_file(tmp_path / "b.csv", rows, above="Mise à jour le 12/12/2026\r\n"))
     assert len(get_paid_by_name(app)) == 3
 
@@ -211,9 +219,13 @@ def test_two_lines_of_one_member_add_up_if_their_dates_differ(app: Application, 
     lines = ("200;04/01/2027", "100;05/01/2027", "100;05/01/2027")
     path = write_list(tmp_path, "Montant réglé;Payé le", *lines, names=("Nacelle",) * 3)
     assert "300,00" in app.imports.preview(app.imports.read_source(path)).payments.detail
-    for _time in range(2):
-        import_list(app, path)
-        assert get_paid_by_name(app) == {"Nacelle": Decimal(300)}
+
+    import_list(app, path)
+    assert get_paid_by_name(app) == {"Nacelle": Decimal(300)}
+
+    # A second import adds nothing.
+    import_list(app, path)
+    assert get_paid_by_name(app) == {"Nacelle": Decimal(300)}
 
 
 def test_payments_are_recorded_before_any_call(app: Application, tmp_path: Path) -> None:
@@ -312,6 +324,8 @@ def test_two_payments_of_one_day_add_up_and_dates_follow_the_format_of_the_list(
     app: Application, tmp_path: Path
 ) -> None:
     prepare_with_dues(app)
+
+    # The dates have the month first. The third line repeats the second, and does not count.
     lines = ("100;01/13/2027", "200;01/13/2027", "200;01/13/2027", "300;01/02/2027")
     import_list(app, write_list(tmp_path, "Montant payé;Payé le", *lines, names=(*[NAMES[0]] * 3, NAMES[1])))
     assert sorted((row.paid_on.day, row.amount) for row in app.dues.payments()) == [(2, 300), (13, 300)]
@@ -374,6 +388,8 @@ def test_the_same_amount_on_another_day_gives_a_warning_of_a_possible_second_pay
     app: Application, tmp_path: Path
 ) -> None:
     prepare_with_dues(app)
+
+    # The first list is imported twice, then its date changes.
     for day, expected_count in (("13/01", 0), ("13/01", 0), ("14/02", 1), ("14/03", 1)):
         report = import_list(app, write_list(tmp_path, "Montant payé;Payé le", f"100;{day}/2027", names=NAMES[:1]))
         assert report.warnings == expected_count

@@ -75,18 +75,23 @@ def club(app: Application, tmp_path: Path) -> Club:
     return Club(app, tmp_path)
 
 
-def test_amounts_explained_by_activities_discounts_and_households_need_no_adjustment(club: Club) -> None:
+def test_a_list_with_unknown_activities_is_refused_without_their_prices(club: Club) -> None:
     with pytest.raises(UnknownActivitiesError, match="Chorale"):
         club.import_list(SCHOOL_LIST)
 
+
+def test_amounts_explained_by_activities_discounts_and_households_need_no_adjustment(club: Club) -> None:
     report = club.import_list(SCHOOL_LIST, activities=ACTIVITIES)
     assert club.dues() == [(240, 0), (171, 0), (0, 0), (130, 0)]
     assert club.discounts() == [Discount(percent=10), Discount(percent=100)]
-    assert (report.season.lowered_count, report.new_fields, report.warnings) == (0, (), 0)
+    assert report.season.lowered_count == 0
+    assert report.new_fields == ()
+    assert report.warnings == 0
     assert report.totals is not None
     assert report.totals.asked == 541
     assert "171,00" in report.lines[1].summary
 
+    # The same rows in a file that differs by a blank line change nothing.
     assert club.import_list(SCHOOL_LIST + "\n").unchanged == 5
 
 
@@ -94,13 +99,18 @@ def test_import_with_new_activities_and_amounts_is_one_undo_step(club: Club) -> 
     assert_undoable(club.app, lambda: club.import_list(SCHOOL_LIST.replace("240", "200"), activities=ACTIVITIES))
 
 
-@pytest.mark.parametrize(("is_lasting", "year", "renewed"), [(False, 2026, [60, 60, 60]), (True, None, [54, 50, 60])])
+@pytest.mark.parametrize(
+    ("is_lasting", "year", "renewed"),
+    [(False, 2026, [60, 60, 60]), (True, None, [54, 50, 60])],
+    ids=["discounts for one season", "lasting discounts"],
+)
 def test_lower_amount_becomes_a_discount_and_higher_one_applies_for_one_season(
     club: Club, is_lasting: bool, year: int | None, renewed: list[int]
 ) -> None:
     text = "Nom;Prénom;Tarif;Cotis.;Payé\nRoux;Léa;Adulte;54;54\nBlanc;Bruno;Adulte;50;\nFaure;Farid;Adulte;75;20\n"
     report = club.import_list(text, has_lasting_discounts=is_lasting)
-    assert (report.season.lowered_count, report.warnings) == (2, 0)
+    assert report.season.lowered_count == 2
+    assert report.warnings == 0
     assert club.dues() == [(54, 54), (50, 0), (75, 20)]
     assert club.discounts() == [Discount(percent=10, year=year), Discount(amount=Decimal(10), year=year)]
 
@@ -110,13 +120,15 @@ def test_lower_amount_becomes_a_discount_and_higher_one_applies_for_one_season(
     assert club.dues(2027) == [(amount, 0) for amount in renewed]
 
 
-@pytest.mark.parametrize("amount", [30, 60, 70])
+@pytest.mark.parametrize("amount", [30, 60, 70], ids=["below the rate", "the rate", "above the rate"])
 def test_amount_for_one_season_keeps_the_lasting_discount(club: Club, amount: int) -> None:
     club.import_list(f"Nom;Prénom;Tarif;Réduction;À payer\nRoux;Léa;Adulte;10 %;{amount - 1}\n")
     assert club.dues() == [(amount - 1, 0)]
 
+    # A later list changes the amount by one euro, and has no column of discounts.
     club.import_list(f"Nom;Prénom;Montant dû\nRoux;Léa;{amount}\n")
-    assert (club.dues(), club.discounts()) == ([(amount, 0)], [Discount(percent=10)])
+    assert club.dues() == [(amount, 0)]
+    assert club.discounts() == [Discount(percent=10)]
 
 
 @pytest.mark.parametrize(
@@ -135,7 +147,15 @@ def test_only_a_column_of_amounts_due_sets_the_due(
     assert club.dues() == [expected]
 
 
-@pytest.mark.parametrize(("first", "second", "total"), [(100, 100, 100), (50, 50, 100), (90, 90, 90), (90, 0, 90)])
+@pytest.mark.parametrize(
+    ("first", "second", "total"),
+    [
+        pytest.param(100, 100, 100, id="rate repeated"),
+        pytest.param(50, 50, 100, id="rate spread"),
+        pytest.param(90, 90, 90, id="lower amount repeated"),
+        pytest.param(90, 0, 90, id="lower amount on one line"),
+    ],
+)
 def test_household_amount_may_be_repeated_or_spread(club: Club, first: int, second: int, total: int) -> None:
     club.import_list(f"Nom;Prénom;Foyer;Tarif;Dû\nCosta;Carla;A;Famille;{first}\nDumas;Denis;A;Famille;{second}\n")
     assert club.dues() == [(total, 0)]
@@ -147,7 +167,8 @@ def test_late_joining_explains_an_amount_and_applies_after_a_discount(club: Club
     club.import_list(
         "Nom;Prénom;Tarif;Date d'adhésion;Dû\nRoux;Léa;Adulte;10/03/2027;30\nBlanc;Luc;Adulte;10/03/2027;25\n"
     )
-    assert (club.dues(), club.discounts()) == ([(30, 0), (25, 0)], [Discount(amount=Decimal(10), year=2026)])
+    assert club.dues() == [(30, 0), (25, 0)]
+    assert club.discounts() == [Discount(amount=Decimal(10), year=2026)]
 
 
 def test_known_member_is_enrolled_only_by_a_payment_an_amount_or_a_named_season(club: Club) -> None:
@@ -165,7 +186,11 @@ def test_known_member_is_enrolled_only_by_a_payment_an_amount_or_a_named_season(
     assert club.dues(2027) == [(60, 60), (60, 0), (60, 0)]
 
 
-@pytest.mark.parametrize("text", ["Nom;Prénom;Tarif\nRoux;Léa;Adulte\n", "Nom;Prénom;Montant dû\nRoux;Léa;60\n"])
+@pytest.mark.parametrize(
+    "text",
+    ["Nom;Prénom;Tarif\nRoux;Léa;Adulte\n", "Nom;Prénom;Montant dû\nRoux;Léa;60\n"],
+    ids=["other rate", "other amount"],
+)
 @pytest.mark.parametrize(("is_approved", "asked"), [(False, 40), (True, 60)])
 def test_paid_due_changes_only_on_request(club: Club, text: str, is_approved: bool, asked: int) -> None:
     club.import_list(PAID_LIST)
@@ -176,6 +201,7 @@ def test_paid_due_changes_only_on_request(club: Club, text: str, is_approved: bo
 
 
 def test_list_for_next_season_does_not_change_the_current_one(club: Club) -> None:
+    # In September, there is no season to choose.
     assert not club.import_list(PAID_LIST + "Blanc;Bruno;Enfant;\n").season.choices
 
     club.go_to(2027, 6)
@@ -183,7 +209,8 @@ def test_list_for_next_season_does_not_change_the_current_one(club: Club) -> Non
         "Nom;Prénom;Tarif;Payé\nRoux;Léa;Adulte;60\nBlanc;Bruno;Adulte;\nHenry;Hana;Enfant;40\n", year=2027
     )
     assert list(report.season.choices) == [2026, 2027]
-    assert (club.dues(), club.dues(2027)) == ([(40, 40), (40, 0)], [(60, 60), (60, 0), (40, 40)])
+    assert club.dues() == [(40, 40), (40, 0)]
+    assert club.dues(2027) == [(60, 60), (60, 0), (40, 40)]
 
 
 def test_renewal_paid_in_june_is_reported_then_recorded_once(club: Club) -> None:
@@ -191,12 +218,15 @@ def test_renewal_paid_in_june_is_reported_then_recorded_once(club: Club) -> None
     club.go_to(2027, 6)
 
     report = club.import_list(ORDER_LIST)
-    assert (report.count_left_out(), "20/06/2027" in report.lines[0].warnings[0]) == (1, True)
+    assert report.count_left_out() == 1
+    assert "20/06/2027" in report.lines[0].warnings[0]
     assert club.import_list(ORDER_LIST, year=2027).count_left_out() == 0
 
     club.go_to(2027, 9)
     assert club.import_list(ORDER_LIST + "\n").count_left_out() == 0
-    assert (club.dues(), club.dues(2027), len(club.app.dues.payments())) == ([(40, 40)], [(40, 40)], 2)
+    assert club.dues() == [(40, 40)]
+    assert club.dues(2027) == [(40, 40)]
+    assert len(club.app.dues.payments()) == 2
 
 
 def test_dated_payment_is_not_recorded_again_for_another_season(club: Club) -> None:
@@ -205,7 +235,8 @@ def test_dated_payment_is_not_recorded_again_for_another_season(club: Club) -> N
 
     club.go_to(2027, 9)
     assert "2026-2027" in club.import_list(ORDER_LIST + "\n").lines[0].warnings[0]
-    assert (club.dues(2027), len(club.app.dues.payments())) == ([], 1)
+    assert club.dues(2027) == []
+    assert len(club.app.dues.payments()) == 1
 
 
 def test_reimport_keeps_a_discount_that_was_changed_by_hand(club: Club) -> None:
@@ -269,13 +300,16 @@ def test_newcomer_in_a_renewing_household_does_not_bring_her_discount_to_its_rat
 def test_credit_from_last_season_is_not_mistaken_for_a_listed_payment(club: Club, listed: int, received: int) -> None:
     app = club.app
     club.import_list(PAID_LIST.replace("40", ""))
+
+    # Paying 50 for a due of 40 leaves a credit of 10.
     party_id = app.dues.debts()[0].party_id
     app.dues.record_payment(RecordPayment(party_id=party_id, amount=Decimal(50), paid_on=app.today, keep_credit=True))
 
     club.go_to(2027, 9)
-    for _attempt in range(2):
+    for _import in ("first", "repeated"):
         club.import_list(PAID_LIST.replace("40", str(listed)))
-        assert (club.dues(2027), app.dues.season_totals().credit) == ([(40, received)], 0)
+        assert club.dues(2027) == [(40, received)]
+        assert app.dues.season_totals().credit == 0
 
 
 def test_member_of_last_season_is_no_late_joiner_whatever_date_the_list_gives(club: Club) -> None:
@@ -294,8 +328,10 @@ def test_late_order_does_not_make_a_known_member_a_late_joiner(club: Club) -> No
     assert club.dues() == [(40, 40)]
 
 
-@pytest.mark.parametrize(("other_line", "count"), [("", 1), ("Blanc;Bruno;;\n", 2)])
-def test_first_imported_rates_replace_the_default_category(
+@pytest.mark.parametrize(
+    ("other_line", "count"), [("", 1), ("Blanc;Bruno;;\n", 2)], ids=["everybody has a rate", "somebody has none"]
+)
+def test_first_imported_rates_replace_the_default_category_unless_it_is_needed(
     app: Application, tmp_path: Path, other_line: str, count: int
 ) -> None:
     create_club(app, ())

@@ -37,6 +37,7 @@ def test_cheque_with_a_future_date_is_held_and_not_recorded_again(
     totals = " ".join(format_import_totals(import_as_proposed(app, path)).split())
     assert totals.endswith("40,00 € reçus · 60,00 € en chèques à encaisser")
 
+    # Importing again changes nothing, before or after the cheque's date.
     for month in (1, 3):
         clock.instant = datetime(2027, month, 4, 10, tzinfo=UTC)
         report = import_as_proposed(app, path)

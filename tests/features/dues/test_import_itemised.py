@@ -75,33 +75,44 @@ def test_sheet_gives_its_dues_and_payments_and_a_second_import_changes_nothing(
     headers, lines, expected = SHEETS[name]
     path = write_sheet(tmp_path, headers, lines)
 
-    for _attempt in range(2):
+    for _import in ("first", "repeated"):
         report = import_as_proposed(app, path)
-        assert (format_dues(app), app.dues.season_totals().credit, report.new_fields) == (expected, 0, ())
+        assert format_dues(app) == expected
+        assert app.dues.season_totals().credit == 0
+        assert report.new_fields == ()
     assert not report.to_change
 
 
+def sum_asked_and_paid(app: Application) -> list[Decimal]:
+    return [sum(amounts) for amounts in zip(*load_dues(app), strict=True)]
+
+
 @pytest.mark.parametrize("accepts_households", [False, True])
-@pytest.mark.parametrize("rates", [(), (Rate(name="Famille", amount=Decimal(20), is_per_household=True),)])
+@pytest.mark.parametrize(
+    "rates",
+    [(), (Rate(name="Famille", amount=Decimal(20), is_per_household=True),)],
+    ids=["no rate", "existing household rate"],
+)
 def test_enrolment_workbook_gives_its_totals_and_prices(
     app: Application, rates: tuple[Rate, ...], accepts_households: bool
 ) -> None:
     create_club(app, rates)
     import_as_proposed(app, GYM, accepts_households=accepts_households)
 
-    assert [sum(amounts) for amounts in zip(*load_dues(app), strict=True)] == [Decimal("15372.5"), Decimal("11302.5")]
+    assert sum_asked_and_paid(app) == [Decimal("15372.5"), Decimal("11302.5")]
     assert sorted(activity.amount for activity in app.dues.activities()) == [50, 205, 235, 235, 260, 275, 295, 305]
     assert sum(payment.method is PaymentMethod.TRANSFER for payment in app.dues.payments()) == 6
     assert not import_as_proposed(app, GYM).to_change
 
 
-@pytest.mark.parametrize("years", [(2011, 2020, 2014), (1985, 1972, 2001)])
+@pytest.mark.parametrize("years", [(2011, 2020, 2014), (1985, 1972, 2001)], ids=["children", "adults"])
 def test_birth_years_are_kept_on_the_records(app: Application, tmp_path: Path, years: tuple[int, ...]) -> None:
     create_school(app)
     lines = "{};90;payé|{};80;chèque 50 €|{};70;pas encore payé".format(*years)
     report = import_as_proposed(app, write_sheet(tmp_path, "Année;Dû;Règlement", lines))
 
-    assert (format_dues(app), report.warnings) == ("90/90 80/50 70/0", 0)
+    assert format_dues(app) == "90/90 80/50 70/0"
+    assert report.warnings == 0
     assert "Année" in report.new_fields
 
 
@@ -110,7 +121,7 @@ def test_two_sheets_with_birth_years_and_head_counts_add_up(app: Application) ->
     for sheet, count in (("Jeunes", 27), ("Adultes", 9)):
         assert import_as_proposed(app, GYM.with_name("tennis.xlsx"), sheet=sheet).member_count == count
 
-    assert [sum(amounts) for amounts in zip(*load_dues(app), strict=True)] == [6710, 5470]
+    assert sum_asked_and_paid(app) == [6710, 5470]
     assert app.imports.read_source(GYM.with_name("tennis.xlsx"), sheet="Adultes").was_imported
 
 
@@ -118,8 +129,9 @@ def test_workbook_with_a_price_row_and_untitled_remarks_gives_its_totals(app: Ap
     create_club(app, ())
     report = import_as_proposed(app, GYM.with_name("village.xlsx"))
 
-    assert (report.member_count, app.dues.season_totals().credit) == (40, 4)
-    assert [sum(amounts) for amounts in zip(*load_dues(app), strict=True)] == [6964, Decimal("5485.5")]
+    assert report.member_count == 40
+    assert app.dues.season_totals().credit == 4
+    assert sum_asked_and_paid(app) == [6964, Decimal("5485.5")]
     assert sorted(activity.amount for activity in app.dues.activities()) == [0, 24, 110, 125, 140]
 
 
@@ -143,7 +155,7 @@ def test_column_doit_beside_partial_payments_raises_a_question(app: Application,
 
 @pytest.mark.parametrize("header", ["Montant cotisation", "Cotisation", "Total"])
 @pytest.mark.parametrize(("answer", "expected"), [("payment", "60/60 40/30"), ("amount_due", "60/0 30/0")])
-def test_lone_amount_is_asked_about_and_not_booked(
+def test_lone_amount_is_booked_only_once_its_question_is_answered(
     app: Application, tmp_path: Path, header: str, answer: str, expected: str
 ) -> None:
     create_school(app)

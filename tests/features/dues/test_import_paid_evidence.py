@@ -43,9 +43,11 @@ def test_sheet_books_only_what_it_proves(app: Application, tmp_path: Path, name:
     headers, lines, expected, question_count = SHEETS[name]
     report = app.imports.import_file(write_sheet(tmp_path, f"Total dû;{headers}", lines))
 
-    assert (format_dues(app), app.dues.season_totals().credit) == (expected, 0)
+    assert format_dues(app) == expected
+    assert app.dues.season_totals().credit == 0
     questions = (*report.column_questions, *report.value_questions)
-    assert (len(questions), report.activity_candidates) == (question_count, ())
+    assert len(questions) == question_count
+    assert report.activity_candidates == ()
 
 
 def test_tick_gives_the_means_of_a_payment(app: Application, tmp_path: Path) -> None:
@@ -67,7 +69,9 @@ def test_one_answer_books_the_payments(
     app.imports.import_file(path)
     (question,) = app.imports.import_file(path, dry_run=True).column_questions
 
-    app.imports.import_file(path, {headers.partition(";")[0]: question.choices[0][0]})
+    first_header = headers.partition(";")[0]
+    first_role, _label = question.choices[0]
+    app.imports.import_file(path, {first_header: first_role})
     assert not app.imports.import_file(path).column_questions
     assert list_payments(app) == expected
 
@@ -89,7 +93,8 @@ def test_updated_list_adds_the_payments_that_are_new(app: Application, tmp_path:
 
 def test_negative_balance_among_debts_is_an_overpayment(app: Application, tmp_path: Path) -> None:
     app.imports.import_file(write_sheet(tmp_path, "Total dû;Reste à payer", "80;-20|80;0|80;30"))
-    assert (format_dues(app), app.dues.season_totals().credit) == ("80/80 80/80 80/50", 20)
+    assert format_dues(app) == "80/80 80/80 80/50"
+    assert app.dues.season_totals().credit == 20
 
 
 def test_blank_balance_is_asked_about(app: Application, tmp_path: Path) -> None:

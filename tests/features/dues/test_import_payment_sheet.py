@@ -30,15 +30,17 @@ def write_two_sheets(folder: Path, members: str, payments: str) -> Path:
 def test_payments_are_recorded_once_as_the_sheet_grows(app: Application, tmp_path: Path) -> None:
     create_school(app)
     path = write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|;Total;;;80")
-    for _attempt in range(2):
+    for _import in ("first", "repeated"):
         report = import_as_proposed(app, path)
-        assert (format_dues(app), report.total_warning) == ("60/60 60/20 40/0", "")
+        assert format_dues(app) == "60/60 60/20 40/0"
+        assert report.total_warning == ""
     assert (date(2026, 9, 2), "1234567") in [
         (payment.paid_on, payment.cheque_number) for payment in app.dues.payments()
     ]
 
     import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;Blin Luc;Espèces;;20"))
-    assert (format_dues(app), len(app.dues.payments())) == ("60/60 60/40 40/0", 4)
+    assert format_dues(app) == "60/60 60/40 40/0"
+    assert len(app.dues.payments()) == 4
 
 
 @pytest.mark.parametrize("means", ["Pass92", "Aide du CE", "3 chèques", "Mairie + région"])
@@ -46,27 +48,29 @@ def test_payment_by_an_unknown_means_is_recorded_once(app: Application, tmp_path
     create_school(app)
     path = write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|04/09/2026;Blin Luc;{means};;15")
 
-    for _attempt in range(2):
+    for _import in ("first", "repeated"):
         report = import_as_proposed(app, path)
-        assert (format_dues(app), report.total_warning) == ("60/60 60/35 40/0", "")
+        assert format_dues(app) == "60/60 60/35 40/0"
+        assert report.total_warning == ""
 
 
 @pytest.mark.parametrize(
     "line",
     [
-        "Sol Zoé;;;15",
-        "Sol Eve;;;15;Repas",
-        "Sol Eve;Chèque rejeté;;15",
-        "Sol Eve;;;-15",
-        "Sol Eve;Offert;;15",
-        "Sol Eve;À venir;;15",
+        pytest.param("Sol Zoé;;;15", id="unknown member"),
+        pytest.param("Sol Eve;;;15;Repas", id="not for dues"),
+        pytest.param("Sol Eve;Chèque rejeté;;15", id="bounced"),
+        pytest.param("Sol Eve;;;-15", id="negative"),
+        pytest.param("Sol Eve;Offert;;15", id="waived"),
+        pytest.param("Sol Eve;À venir;;15", id="still to come"),
     ],
 )
 def test_doubtful_payment_is_named_and_left_out(app: Application, tmp_path: Path, line: str) -> None:
     create_school(app)
     report = import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;{line}"))
     assert format_dues(app) == "60/60 60/20 40/0"
-    assert line[:7] in report.total_warning
+    name = line.partition(";")[0]
+    assert name in report.total_warning
 
 
 @pytest.mark.parametrize("title", ["Payé", "Chèque 1"])
@@ -75,7 +79,8 @@ def test_money_on_both_sheets_counts_once(app: Application, tmp_path: Path, titl
     import_as_proposed(
         app, write_two_sheets(tmp_path, f"Nom;Prénom;Dû;{title}|Roy;Anne;60;60|Blin;Luc;60;20", PAYMENTS)
     )
-    assert (format_dues(app), app.dues.season_totals().credit) == ("60/60 60/20", 0)
+    assert format_dues(app) == "60/60 60/20"
+    assert app.dues.season_totals().credit == 0
 
 
 def test_settled_column_alone_says_who_paid(app: Application, tmp_path: Path) -> None:

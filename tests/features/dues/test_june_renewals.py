@@ -51,7 +51,7 @@ def find_member_row(club: Application, first_name: str) -> MemberRow:
     return row
 
 
-@pytest.mark.parametrize(("day", "year"), [(JUNE, 2027), (BEFORE_ENTRY, 2026)])
+@pytest.mark.parametrize(("day", "year"), [(JUNE, 2027), (BEFORE_ENTRY, 2026)], ids=["renewal", "running season"])
 def test_an_order_sets_the_joining_date_only_of_the_members_that_it_adds(
     club: Application, day: date, year: int
 ) -> None:
@@ -68,13 +68,15 @@ def test_a_list_of_payments_does_not_set_a_joining_date(club: Application) -> No
     club.imports.run(ImportMembers(source=source, mapping=source.mapping))
 
     emma = find_member_row(club, "Emma")
-    assert (emma.email, emma.joined_on) == (email, None)
+    assert emma.email == email
+    assert emma.joined_on is None
 
 
 def test_a_listed_joining_date_is_ignored_if_the_member_had_joined_before_it(club: Application) -> None:
     content = "Nom;Prénom;Date d'adhésion\nAubert;Léo;20/06/2027\nAubert;Zoé;05/09/2026\n"
     import_members_list(club, content.encode(), year=2027)
-    assert (find_member_row(club, "Léo").joined_on, find_member_row(club, "Zoé").joined_on) == (None, BEFORE_ENTRY)
+    assert find_member_row(club, "Léo").joined_on is None
+    assert find_member_row(club, "Zoé").joined_on == BEFORE_ENTRY
 
 
 @pytest.mark.parametrize(("kept", "absorbed"), [("Emma", "Manon"), ("Manon", "Emma")])
@@ -103,7 +105,9 @@ def test_a_renewal_at_another_rate_leaves_the_current_seasons_rate_everywhere(cl
         (card,) = load_cards_draft(unit.session, JUNE, [emma.id]).cards
         voters = {voter.party_id: voter for voter in load_voters(unit.session, JUNE, False, held_on=JUNE)}
     child_count = club.reports.report(2026).value(f"category:{child_rate_id}")
-    assert (child_count, card.category, voters[emma.id].category) == (3, "Enfant", "Enfant")
+    assert child_count == 3
+    assert card.category == "Enfant"
+    assert voters[emma.id].category == "Enfant"
 
     with club.store.read() as unit:
         assert load_joining_details(unit.session, [emma.id], JUNE) == {emma.id: (None, "Enfant")}
