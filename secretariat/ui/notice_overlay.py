@@ -149,7 +149,11 @@ class NoticeOverlay(QObject):
         obstacles = self._find_control_rects(host)
         bounds = host.rect()
         for bar in visible_bars:
-            if bar is self.notice and self._position_in_side_column(host):
+            is_in_side_column = False
+            if bar is self.notice:
+                is_in_side_column = self._position_in_side_column(host)
+
+            if is_in_side_column:
                 obstacles.append(bar.geometry())
             else:
                 geometry = self._position_floating_bar(bar, bounds, obstacles)

@@ -1,4 +1,4 @@
-"""Preview, save and print PDF documents."""
+"""Preview and save PDF documents. The preview prints through ``pdf_printing``."""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import cache, partial, wraps
 from inspect import CO_VARARGS
-from typing import Any, ParamSpec, Protocol, TypeVar, cast
+from typing import Any, Literal, ParamSpec, Protocol, TypeVar, cast
 
 from PySide6.QtCore import QEvent, QObject
 from PySide6.QtGui import QAction, QMouseEvent
@@ -25,6 +25,17 @@ _PERMISSION = "permission"  # Qt properties of a restricted control
 _REFUSAL = "refusal"
 _OWN_TOOLTIP = "own_tooltip"
 
+_WATCHED_EVENTS = frozenset(
+    {
+        QEvent.Type.Polish,
+        QEvent.Type.Show,
+        QEvent.Type.EnabledChange,
+        QEvent.Type.ToolTip,
+        QEvent.Type.ToolTipChange,
+        QEvent.Type.MouseButtonPress,
+    }
+)
+
 
 class _Context(Protocol):
     """Describe ``UiContext``, which imports the widgets that use this module."""
@@ -33,7 +44,7 @@ class _Context(Protocol):
 
     def check_permission(self, permission: Permission | None) -> bool: ...
 
-    def notify(self, text: str, *, kind: Any) -> None: ...
+    def notify(self, text: str, *, kind: Literal["refused"]) -> None: ...
 
 
 def needs(permission: Permission | None = None) -> Callable[[Callable[P, T]], Callable[P, T | None]]:
@@ -70,6 +81,7 @@ def with_permission(permission: Permission, callback: Callable[[], T]) -> Callab
 def get_permission(callback: object) -> Permission | None:
     """Return what a callback needs: a function marked by ``needs``, or a ``partial`` of one or with a route."""
     if hasattr(callback, "needed"):
+        # ``@needs()`` without a permission means that of the object to which the method is bound.
         return callback.needed or getattr(getattr(callback, "__self__", None), "permission", None)
     if not isinstance(callback, partial):
         return None
@@ -187,18 +199,6 @@ class _RestrictionFilter(QObject):
         action = self.sender()
         if isinstance(action, QAction) and (reason := action.property(_REFUSAL)):
             set_refusal(action, reason)
-
-
-_WATCHED_EVENTS = frozenset(
-    {
-        QEvent.Type.Polish,
-        QEvent.Type.Show,
-        QEvent.Type.EnabledChange,
-        QEvent.Type.ToolTip,
-        QEvent.Type.ToolTipChange,
-        QEvent.Type.MouseButtonPress,
-    }
-)
 
 
 @cache

@@ -16,8 +16,12 @@ from secretariat.ui.design_tokens import ButtonKind, LabelRole, high_contrast, l
 
 FAMILY = "Inter"
 FALLBACKS = ["Segoe UI Variable", "Segoe UI", "Noto Sans", "DejaVu Sans"]
+SCHEMES = ("system", "light", "dark")
+TEXT_SIZES = (100, 112, 125)
 
-_loaded: set[str] = set()
+_loaded: set[str] = set()  # the font files that Qt has
+_current: Theme | None = None
+_restyle_callbacks: list[Callable[[], None]] = []
 
 
 def load_first_font() -> None:
@@ -56,21 +60,12 @@ def with_tabular_figures(font: QFont) -> QFont:
     return tabular
 
 
-SCHEMES = ("system", "light", "dark")
-TEXT_SIZES = (100, 112, 125)
-
-_current: Theme | None = None
-
-
 def current() -> Theme:
     """Return the active theme, or a default light one before :meth:`Theme.apply` is called."""
     global _current
     if _current is None:
         _current = Theme()
     return _current
-
-
-_restyle_callbacks: list[Callable[[], None]] = []
 
 
 def on_restyle(callback: Callable[[], None]) -> Callable[[], None]:
@@ -90,7 +85,7 @@ class Theme(QObject):
         self._size = text_size if text_size in TEXT_SIZES else 100
         self._colours: dict[str, str] = {}
         self._cache: dict[str, QColor] = {}
-        self._fonts: dict[tuple[str, int], QFont] = {}
+        self._fonts: dict[tuple[str, int | None], QFont] = {}
         self._folder: Path | None = None
         self._is_applying = False
         self._choose_colours()
@@ -121,7 +116,7 @@ class Theme(QObject):
         """Scale a pixel length by the chosen text size."""
         return round(pixels * self._size / 100)
 
-    def font(self, step: str, weight: int = 0) -> QFont:
+    def font(self, step: str, weight: int | None = None) -> QFont:
         """Return the font of a type scale step (``body``, ``small``…), optionally with another weight."""
         font = self._fonts.get((step, weight))
         if font is None:
@@ -191,16 +186,15 @@ class Theme(QObject):
         self._choose_colours()
 
     def _choose_colours(self) -> None:
-        is_dark = self._scheme == "dark"
-        colours = load_design_tokens().dark if is_dark else load_design_tokens().light
         app = QApplication.instance()
-        if isinstance(app, QApplication):
-            hints = app.styleHints()
-            if self._scheme == "system":
-                is_dark = hints.colorScheme() == Qt.ColorScheme.Dark
-                colours = load_design_tokens().dark if is_dark else load_design_tokens().light
-            if hints.accessibility().contrastPreference() == Qt.ContrastPreference.HighContrast:
-                colours = high_contrast(colours)
+        hints = app.styleHints() if isinstance(app, QApplication) else None
+
+        is_dark = self._scheme == "dark"
+        if hints is not None and self._scheme == "system":
+            is_dark = hints.colorScheme() == Qt.ColorScheme.Dark
+        colours = load_design_tokens().dark if is_dark else load_design_tokens().light
+        if hints is not None and hints.accessibility().contrastPreference() == Qt.ContrastPreference.HighContrast:
+            colours = high_contrast(colours)
 
         self._colours = colours
         self._cache.clear()
@@ -258,7 +252,7 @@ class Theme(QObject):
             "calendar": ("calendar", "text2"),
         }
 
-        folder = self._get_icon_folder()
+        folder = self._ensure_icon_folder()
         paths: dict[str, str] = {}
         for sign, (name, token) in specs.items():
             colour = self.hex(token)
@@ -272,7 +266,7 @@ class Theme(QObject):
             paths[sign] = file.as_posix()
         return paths
 
-    def _get_icon_folder(self) -> Path:
+    def _ensure_icon_folder(self) -> Path:
         import tempfile
 
         if self._folder is None or not self._folder.is_dir():

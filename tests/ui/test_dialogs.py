@@ -68,16 +68,12 @@ from secretariat.features.members_tab.ui.admission_dialog import AdmissionDialog
 from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
-from secretariat.features.members_tab.ui.merge_dialogs import (
-    MergeDialog,
-    MergeTargetPicker,
-    UnmergeDialog,
-    open_merge_dialog,
-    open_unmerge_dialog,
-)
+from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
+from secretariat.features.members_tab.ui.merge_target_picker import MergeTargetPicker
 from secretariat.features.members_tab.ui.photo_actions import PhotoFolderDialog
 from secretariat.features.members_tab.ui.removal_dialog import RemovalDialog
 from secretariat.features.members_tab.ui.timeline import TimelineEntryDialog
+from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog

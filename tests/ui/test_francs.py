@@ -117,7 +117,8 @@ def test_no_screen_shows_a_decimal_or_a_euro(demo_window: MainWindow) -> None:
     for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
         page = show(demo_window, name)
         if isinstance(page, AccountingExportView):
-            page.documents_card.documents_button.click()  # in January it shows last year, whose only amounts are in this list
+            # In January it shows last year, whose only amounts are in this list.
+            page.documents_card.documents_button.click()
         texts = [*_iter_visible_texts(page)]
         for table in (widget for widget in page.findChildren(QTableView) if widget.isVisible()):
             table.selectRow(0)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tests.helpers.cli.runner import Run
 from tests.helpers.cli.scales import run_json
 from tests.helpers.services.tickets_sample import HELLOASSO, ticket, write_ticket_file

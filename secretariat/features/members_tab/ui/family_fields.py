@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QLineEdit
@@ -23,9 +22,6 @@ from secretariat.features.members_tab.ui.page_data import MemberEditorData
 from secretariat.ui.widgets.basic_controls import set_shown
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
-
-if TYPE_CHECKING:
-    pass
 
 _GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
 _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"

@@ -9,9 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.routes import Route
-from secretariat.features.members_tab.ui.inspector_parts import (
-    connect_click_once,
-)
+from secretariat.features.members_tab.ui.inspector_entries import connect_click_once
 from secretariat.hookspecs.members_tab import MemberRecordSection
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from functools import cached_property, partial
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
-from PySide6.QtGui import QGuiApplication, QKeyEvent
-from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QBoxLayout, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
@@ -20,14 +19,11 @@ from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.text import format_discount, format_image_answer
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
 from secretariat.features.members_tab.rows import AttendedRow, FullMemberRecord, MemberOverview, MemberTimelineEntry
-from secretariat.features.members_tab.ui import cell_values
+from secretariat.features.members_tab.ui.contact_details_section import ContactDetailsSection
+from secretariat.features.members_tab.ui.custom_field_values_panel import CustomFieldValuesPanel
+from secretariat.features.members_tab.ui.draft_list import MemberDraftList
 from secretariat.features.members_tab.ui.feature_section import FeatureSection
-from secretariat.features.members_tab.ui.inspector_parts import (
-    CustomFieldValuesPanel,
-    MemberDraftList,
-    MemberHeader,
-    PhoneSuggestionPanel,
-    PinnedNoteBox,
+from secretariat.features.members_tab.ui.inspector_entries import (
     add_delivery_status,
     build_attendance_entry,
     build_contact_entry,
@@ -38,7 +34,10 @@ from secretariat.features.members_tab.ui.inspector_parts import (
     connect_click_once,
     select_recent_history,
 )
+from secretariat.features.members_tab.ui.member_header import MemberHeader
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings, build_default_page_settings
+from secretariat.features.members_tab.ui.phone_suggestion_panel import PhoneSuggestionPanel
+from secretariat.features.members_tab.ui.pinned_note_box import PinnedNoteBox
 from secretariat.features.members_tab.ui.timeline import MemberTimelinePane
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
@@ -59,7 +58,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.inspector_items import EntryList, FactButton, PillFlow
+from secretariat.ui.widgets.inspector_items import EntryList, PillFlow
 from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
 
 WIDTH = 376
@@ -202,50 +201,10 @@ class MemberInspector(Inspector):
         return pane
 
     def _build_contact_details(self) -> None:
-        self._address = FactButton("pin")
-        self._phone = FactButton("phone")
-        self._website = FactButton("globe")
-        self._mobile = FactButton("phone")
-        self._mail = FactButton("mail")
-        self._own_mail = FactButton("mail")
-        self._parent_phone = FactButton("phone")
-        self._identifier = FactButton("building")
-        self._represents = FactButton("people")
-        self._birth_date = FactButton("calendar")
-
-        copyable_facts = (
-            self._address,
-            self._phone,
-            self._mobile,
-            self.identity.phone,
-            self._identifier,
-            self._website,
-            self._own_mail,
-            self._parent_phone,
-            self._birth_date,
-        )
-        for fact in copyable_facts:
-            fact.clicked.connect(self._build_copy_handler(fact))
-        self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
-
-        section = SidePanelSection(_("Contact details"))
-        self._no_details = label(_("No address, phone or e-mail yet."), "small")
-        self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
-        self._phone_website_row = row(self._phone, (self._website, 1), spacing=20)
-        section.content.setSpacing(4)
-        section.add(
-            self._address,
-            self._phone_website_row,
-            self._mobile,
-            self._parent_phone,
-            self._mail,
-            self._own_mail,
-            self._birth_date,
-            self._identifier,
-            self._represents,
-            self._no_details,
-        )
-        self._add_section(section)
+        self.contact_details = ContactDetailsSection(self.identity.phone)
+        self.contact_details.address_clicked.connect(self.address_clicked)
+        self.contact_details.copied.connect(self.copied)
+        self._add_section(self.contact_details)
 
     def _build_people(self) -> None:
         self._people = EntryList()
@@ -361,10 +320,7 @@ class MemberInspector(Inspector):
         self._right.setContentsMargins(margin, margin, margin, margin)
         self._composer_row.setContentsMargins(margin // 2, 0, margin // 2, 0)
 
-        self._phone_website_row.setDirection(
-            QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight
-        )
-        self._phone_website_row.setSpacing(4 if is_large else 20)
+        self.contact_details.set_large(is_large)
 
     def set_record(self, record: FullMemberRecord, setting: MemberPageSettings) -> None:
         """Show a member, keeping the scroll position."""
@@ -385,7 +341,9 @@ class MemberInspector(Inspector):
         self.pinned_box.set_record(record, today, is_large=self.is_large)
         self.phone.set_suggestion(record.new_phone if self.composer.is_writable else None)
 
-        self._show_contact_details(member)
+        self.contact_details.set_member(
+            member, today, with_headcount=not self.is_large, is_phone_in_header=self._is_phone_in_header()
+        )
         self._show_contacts(detail)
         self._show_relatives(detail)
         self._show_custom_fields(detail)
@@ -480,62 +438,9 @@ class MemberInspector(Inspector):
             connect_click_once(entry_widget, partial(self._on_occasion_clicked, index))
         self._no_occasion.setVisible(not self._attended)
 
-    def _show_contact_details(self, member: MemberOverview) -> None:
-        detail = member.detail
-        copy = _("Click to copy")
-
-        street = ", ".join(part for part in (detail.building, detail.street, detail.locality) if part)
-        town = f"{detail.postcode} {detail.city}".strip()
-        departement = cell_values.format_departement(detail.departement) if detail.departement else ""
-        town_line = join_details(town, departement)
-        self._address.set_fact(street or town_line, town_line if street else "", hint=copy)
-
-        phone = detail.phone or detail.mobile
-        self._show_phone(locale_formatting.format_phone(phone) if phone else "")
-        mobile = locale_formatting.format_phone(detail.mobile) if detail.mobile not in ("", phone) else ""
-        self._mobile.set_fact(mobile, hint=copy)
-        self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
-        self._show_email_and_parent_phone(member)
-
-        birth_text = ""
-        if detail.born_on:
-            birth_text = _("Date of birth: {date}", date=locale_formatting.format_short_date(detail.born_on))
-        self._birth_date.set_fact(birth_text, hint=copy)
-
-        identifier = ""
-        if detail.siret:
-            identifier = f"SIRET{locale_formatting.NO_BREAK}{locale_formatting.format_siret(detail.siret)}"
-        elif detail.ridet:
-            identifier = f"RIDET{locale_formatting.NO_BREAK}{locale_formatting.format_ridet(detail.ridet)}"
-        jobs = ""
-        if member.headcount is not None and not self.is_large:
-            jobs = cell_values.format_employee_count(member.headcount)
-        self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
-
-        represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
-        self._represents.set_fact(represented, hint=copy)
-        facts = (street, town_line, phone, detail.website, detail.email, identifier, *member.family_contact)
-        self._no_details.setVisible(not any(facts))
-
-    def _show_email_and_parent_phone(self, member: MemberOverview) -> None:
-        """Show the address that mail uses and the parent's phone, each with the name of the relative who owns it."""
-        contact = member.family_contact
-        own_email = member.detail.email
-        copy = _("Click to copy")
-        self._mail.set_fact(contact.email or own_email, contact.email_owner, hint=_("Click to write"))
-        if own_email and contact.email not in ("", own_email):
-            self._own_mail.set_fact(own_email, _("Not used for mailings"), hint=copy)
-        else:
-            self._own_mail.set_fact("", hint=copy)
-
-        phone = locale_formatting.format_phone(contact.phone) if contact.phone else ""
-        self._parent_phone.set_fact(phone, contact.phone_owner, hint=copy)
-
-    def _show_phone(self, number: str) -> None:
-        """Show the phone number in the contact details, or in the header if the panel is too short for them."""
-        is_above = self.panel.height() < theme.current().px(_LOW_HEIGHT) and not self.is_large
-        for fact, is_shown in ((self.identity.phone, is_above), (self._phone, not is_above)):
-            fact.set_fact(number if is_shown else "", hint=_("Click to copy"))
+    def _is_phone_in_header(self) -> bool:
+        """Return whether the side panel is too short to show the contact details without scrolling."""
+        return self.panel.height() < theme.current().px(_LOW_HEIGHT) and not self.is_large
 
     def _show_domains(self, detail: MemberDetail) -> None:
         pills = [PillSpec(text=name) for name in detail.domains[:_DOMAINS_SHOWN]]
@@ -547,15 +452,6 @@ class MemberInspector(Inspector):
         self._domains_section.setVisible(bool(pills) and self.setting.member_kind.has_organisations)
 
     # Event handlers
-
-    def _build_copy_handler(self, fact: FactButton) -> Callable[[], None]:
-        def copy() -> None:
-            # Only the second line of a postal address is part of the value.
-            text = fact.accessibleName() if fact is self._address else fact.text()
-            QGuiApplication.clipboard().setText(text)
-            self.copied.emit(text)
-
-        return copy
 
     def _on_contact_clicked(self, index: int) -> None:
         if index < len(self._contacts):
@@ -585,7 +481,7 @@ class MemberInspector(Inspector):
         if event.type() == QEvent.Type.Resize and self.is_large:
             self.journal.set_compact(self.panel.height() < theme.current().px(_LOW_HEIGHT))
         elif event.type() == QEvent.Type.Resize:
-            self._show_phone(self._phone.text() or self.identity.phone.text())
+            self.contact_details.move_phone(is_in_header=self._is_phone_in_header())
 
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial, update_wrapper
-from typing import Any
 
 from PySide6.QtCore import QObject, QPoint
 from PySide6.QtWidgets import QMenu
@@ -20,7 +19,7 @@ from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
-from secretariat.features.members.rules.members import ENDED, PartyKind, State
+from secretariat.features.members.rules.members import AWAITING_ADMISSION, PartyKind, State
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
 from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.members_tab.rows import MemberRow
@@ -36,9 +35,8 @@ from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
-ActionCallback = Callable[[], Any]
+ActionCallback = Callable[[], object]
 _MAX_MERGED = 10
-_AWAITING_ADMISSION = (State.PROSPECT, State.CANDIDATE)
 
 
 class MemberActions(QObject):
@@ -123,7 +121,7 @@ class MemberActions(QObject):
             menu.addAction(_("Change delivery method…"), partial(self.open_bulk_change, "channel"))
             menu.addAction(_("Add or remove domains…"), partial(self.open_bulk_change, "domains"))
         menu.addAction(_("Change status…"), partial(self.open_bulk_change, "state"))
-        if any(row.state in _AWAITING_ADMISSION for row in rows):
+        if any(row.state in AWAITING_ADMISSION for row in rows):
             menu.addAction(_("Admit…"), partial(self.admit, rows))
         menu.addAction(_("Change a custom field…"), self.change_custom_field)
         if any(row.kind is PartyKind.PERSON and tidy_name_case(row.name) != row.name for row in rows):
@@ -138,9 +136,9 @@ class MemberActions(QObject):
         menu.addAction(pgettext("mail", "Write"), partial(self.write_to, rows))
         if self._filtering.is_archived:
             menu.addAction(_("Unarchive"), partial(self.archive, rows, archived=False))
-        elif row.state in _AWAITING_ADMISSION:
+        elif row.state in AWAITING_ADMISSION:
             menu.addAction(_("Admit…"), partial(self.admit, rows))
-        elif row.state in ENDED:
+        elif row.has_left:
             menu.addAction(_("Readmit…"), self.readmit).setData(_("comes back joins again"))
         elif row.is_unpaid or row.renewal:
             menu.addAction(_("Has paid"), partial(self.mark_paid, rows))
@@ -180,7 +178,7 @@ class MemberActions(QObject):
         is_person = row.kind is PartyKind.PERSON
         if not self._filtering.is_archived:
             menu.addAction(_("Add a file…"), self._notes.choose_file).setData(_("attach attachment document scan keep"))
-        if row.state not in ENDED:
+        if not row.has_left:
             keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
             # For an organisation, a death is recorded on a contact.
             death_keywords = _("death deceased died") if is_person else ""
@@ -416,7 +414,7 @@ class MemberActions(QObject):
     @needs(Permission.SECRETARIAT)
     def merge_with(self, row: MemberRow) -> None:
         """Let the user pick another record to merge with this member."""
-        from secretariat.features.members_tab.ui.merge_dialogs import open_merge_target_picker
+        from secretariat.features.members_tab.ui.merge_target_picker import open_merge_target_picker
 
         open_merge_target_picker(self.page, row)
 
@@ -429,7 +427,8 @@ class MemberActions(QObject):
 
     def go_to(self, route: Route) -> None:
         """Handle the routes for duplicates, unmerging and saved lists."""
-        from secretariat.features.members_tab.ui.merge_dialogs import open_unmerge_dialog, review_duplicates
+        from secretariat.features.members_tab.ui.merge_dialogs import review_duplicates
+        from secretariat.features.members_tab.ui.unmerge_dialog import open_unmerge_dialog
 
         match route:
             case DuplicatesRoute():
@@ -538,6 +537,6 @@ class MemberActions(QObject):
         rows: tuple[MemberRow, ...] = self.page.view.selected_rows()
         return rows or self.page.current_rows()
 
-    def _call_with_current_row(self, call: Callable[[MemberRow], Any]) -> None:
+    def _call_with_current_row(self, call: Callable[[MemberRow], object]) -> None:
         for row in self.page.current_rows():
             call(row)

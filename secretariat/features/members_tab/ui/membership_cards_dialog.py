@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.members.cards_service import build_card_issuer, build_membership_card
-from secretariat.features.members.membership_card_pdf import write_cards
+from secretariat.features.members.membership_card_pdf import DEFAULT_CARD_SHEET, write_cards
 from secretariat.features.members.rows import CardsDraft
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     MAX_PREVIEW_CELLS,
@@ -30,8 +30,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-_DEFAULT_CARD_SHEET = "C32011"
 
 _EXPIRY_WARNING_DELAY = timedelta(days=60)
 _FIELD_CHOICES = ("first_field", "second_field")
@@ -78,7 +76,7 @@ class MembershipCardsDialog(LabelSheetDialog):
             window,
             context,
             title=_("Membership cards"),
-            default_format=_DEFAULT_CARD_SHEET,
+            default_format=DEFAULT_CARD_SHEET,
             is_cards=True,
             subtitle=_("The square code on each card can be scanned to check members in. Using it is optional."),
         )

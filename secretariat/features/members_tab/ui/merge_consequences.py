@@ -1,4 +1,4 @@
-"""Show the consequences of a merge or unmerge, and the choice between two dues of the same year."""
+"""Show the consequences of a merge or of its separation."""
 
 from __future__ import annotations
 

@@ -41,9 +41,9 @@ from secretariat.features.members_tab.routes import (
     UnreachableMembersRoute,
 )
 from secretariat.features.members_tab.rows import AttendedRow, FullMemberRecord, GatheringKind, MemberRow
+from secretariat.features.members_tab.ui.draft_list import DraftAction
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
 from secretariat.features.members_tab.ui.filter_definitions import build_state_predicate, count_states
-from secretariat.features.members_tab.ui.inspector_parts import DraftAction
 from secretariat.features.members_tab.ui.list_totals_text import (
     format_member_totals,
     format_print_summary,

@@ -205,7 +205,7 @@ def test_clicking_an_email_address_writes_by_email_even_to_a_postal_member(demo_
     app.members.edit_member(EditMember(party_id=party_id, version=version, channel=Channel.PAPER))
     settle(demo_window)
 
-    demo_window.current_page().inspector._mail.click()
+    demo_window.current_page().inspector.contact_details.mail.click()
     settle(demo_window)
     composer = demo_window.current_page()
     assert [composer.recipients.get_channels(recipient) for recipient in composer.list.table.shown_rows()] == [
