@@ -92,6 +92,7 @@ def test_the_votes_of_an_item_become_secret_with_it_unless_already_imported(
 
     notices = collect_notices(sample, lambda: sample.app.meetings.save_agenda_item(replace(item, ballot=Ballot.SECRET)))
 
+    # The first two votes are the resolutions of the sample.
     assert list_secret_flags(sample)[2:] == [not is_imported] * 2
     assert notices.count("ne peut plus devenir secret") == (2 if is_imported else 0)
 
@@ -144,7 +145,8 @@ def test_changing_a_text_after_its_votes_were_imported_gives_a_notice_and_a_line
     app.voting.proclaim(sample.first)
 
     minutes = " ".join(read_rendered_minutes(app, sample.meeting).split())
-    assert ("ancien texte" in notices, "2 voix ont été exprimées avant la séance" in minutes) == (is_early, is_early)
+    assert ("ancien texte" in notices) is is_early
+    assert ("2 voix ont été exprimées avant la séance" in minutes) is is_early
 
 
 def test_adding_a_candidate_after_an_import_gives_a_notice(sample: EvotingSample) -> None:
@@ -178,7 +180,9 @@ def test_a_giver_whose_holder_has_already_voted_is_counted_only_by_replacing_the
     sample.give_proxy(1, 2)
     sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "2;Pour"))
     giver, holder = sample.examine(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Contre", "2;Pour")).lines
-    assert ("by proxy" in giver.reasons[0][0], holder.reasons[0][0]) == (True, "has already voted")
+    assert "by proxy" in giver.reasons[0][0]
+    assert holder.reasons[0][0] == "has already voted"
+
     assert counts(
         sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Contre", "2;Pour"), replaces=True)
     ) == [(1, 1, 0)]

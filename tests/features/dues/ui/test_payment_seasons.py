@@ -72,13 +72,19 @@ def club(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[ClubWindo
     club.context.runner.close()
 
 
+def get_title_amount(dialog: MarkPaidDialog) -> str:
+    """Return the amount to pay, which is the third word of the dialog's title."""
+    return dialog.title.text().split()[2]
+
+
 def test_a_paid_up_household_is_proposed_the_next_season_and_a_housemate_can_be_unticked(club: ClubWindow) -> None:
     dialog = club.open_dialog(club.michel)
-    assert (dialog.season.current(), dialog.title.text().split()[2]) == ("2027", "215,00")
+    assert dialog.season.current() == "2027"
+    assert get_title_amount(dialog) == "215,00"
 
     dialog.housemate_boxes[(club.annie,)].click()
     club.settle()
-    assert dialog.title.text().split()[2] == "65,00"
+    assert get_title_amount(dialog) == "65,00"
 
     dialog.save_button.click()
     club.settle()
@@ -91,7 +97,7 @@ def test_an_earlier_debt_is_paid_only_once_ticked(club: ClubWindow) -> None:
 
     dialog.season.choose("2027")
     club.settle()
-    assert dialog.title.text().split()[2] == "40,00"
+    assert get_title_amount(dialog) == "40,00"
 
     dialog.debt_boxes[2026].click()
     club.settle()
@@ -181,7 +187,7 @@ def test_later_cheques_follow_the_first_date_unless_theirs_was_typed(club: ClubW
     form.window().reject()
 
 
-def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot: QtBot) -> None:
+def test_the_form_refuses_cheques_with_the_same_number_then_with_a_wrong_total(club: ClubWindow, qtbot: QtBot) -> None:
     form = club.open_form(party_id=club.paul)
     form.cheques_link.click()
     for line in form.cheques.lines:
@@ -205,6 +211,7 @@ def test_an_expense_refund_without_a_payer_keeps_its_receipt_and_needs_confirmat
     file.write_bytes(b"40")
     club.context.ask = Mock(return_value=False)
 
+    # The same refund is entered twice. The second entry asks for confirmation, which is declined.
     for _twice in range(2):
         form = club.open_form(is_income=True, method=PaymentMethod.TRANSFER)
         form.amount.set_value(Decimal(40))
@@ -334,7 +341,8 @@ def test_a_deposited_cheque_is_edited_from_its_panel_after_a_preview(
     dialog.record.click()
     club.settle()
 
-    assert (app.dues.deposit_slips()[0].total, club.balances(club.paul)) == (25, {2026: 15})
+    assert app.dues.deposit_slips()[0].total == 25
+    assert club.balances(club.paul) == {2026: 15}
 
 
 @pytest.mark.parametrize("is_full_form", [False, True])
@@ -351,7 +359,8 @@ def test_a_ticked_child_stays_when_the_date_changes_the_season(
     form.submit()
     club.settle()
 
-    assert (club.balances(child), app.dues.payments_for(club.anne)[0].amount) == ({2027: 0}, 80)
+    assert club.balances(child) == {2027: 0}
+    assert app.dues.payments_for(club.anne)[0].amount == 80
 
 
 def show_season(club: ClubWindow, year: int) -> DuesPage:

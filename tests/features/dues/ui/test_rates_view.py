@@ -111,7 +111,8 @@ def test_the_next_season_is_opened_then_edited_without_changing_the_current_one(
     save(qtbot, view)
     current, following = app.dues.open_seasons()
     assert current == running
-    assert (following.rates, following.activities[0].amount) == (running.rates[1:], 160)
+    assert following.rates == running.rates[1:]
+    assert following.activities[0].amount == 160
     assert app.dues.member_dues(anne)[0].called == 36
 
     view.season_choice.set_value(2026)
@@ -131,11 +132,13 @@ def test_the_scale_editor_keeps_the_late_joining_rule_and_opens_the_activity_pri
     view.show()
     qtbot.waitUntil(lambda: view.prorata.value() is Prorata.FROM_DATE)
 
+    # A new season takes over the late-joining rule.
     view.new_record()
     view.save()
     qtbot.waitUntil(lambda: len(app.dues.open_seasons()) == 2)
     assert app.dues.open_seasons()[1].late_joining == rule
 
+    # The activity prices are saved for the new season only.
     view.amounts.activities_link.click()
     qtbot.waitUntil(lambda: view.findChild(ActivityPricesDialog) is not None)
     dialog = view.findChild(ActivityPricesDialog)

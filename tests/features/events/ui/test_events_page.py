@@ -116,7 +116,9 @@ def test_keys_move_through_the_month_and_space_cycles_through_the_events_of_a_da
     assert chosen == ["Formation RGPD", "Afterwork d’été"]
 
 
-def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, user: SimulatedUser) -> None:
+def test_the_month_follows_a_day_of_another_year_the_today_button_and_a_shown_event(
+    screen: Screen, user: SimulatedUser
+) -> None:
     screen.page.month.set_day(date(2028, 1, 3))
     screen.settle()
     assert screen.page.bar.count_label.text() == "0 terminé sur 0 en 2028"
@@ -125,6 +127,7 @@ def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, use
     screen.settle()
     assert screen.page.bar.count_label.text() == "1 terminé sur 6 en 2027"
 
+    # Showing the visit in May moves the month to its day.
     screen.page.show_record(7)
     screen.settle()
     assert screen.page.month.day == date(2027, 5, 12)
@@ -132,6 +135,8 @@ def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, use
 
 def test_clicking_an_event_in_the_month_shows_its_state_and_place_in_the_panel(screen: Screen, qtbot: QtBot) -> None:
     month = screen.page.month
+
+    # Painting the month computes the rectangles of its entries.
     month.grab()
     box, entry = next((box, entry) for box, entry in month._entry_rects if entry.title == "Club Cyber")
     qtbot.mouseClick(month, Qt.MouseButton.LeftButton, pos=box.center())
@@ -295,7 +300,7 @@ def test_the_form_keeps_its_draft_until_it_is_discarded(screen: Screen, qtbot: Q
     assert title.text() == ""
 
 
-def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> None:
+def test_enter_checks_in_a_unique_name_only_once(screen: Screen, qtbot: QtBot) -> None:
     check_in = screen.page.panel.check_in
     qtbot.keyClicks(check_in.field, "toumi")
     qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
@@ -309,6 +314,7 @@ def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> N
     assert (detail.row.counts.present, detail.row.counts.expected) == (1, 2)
     assert check_in.status_label.text().startswith("pointage en cours depuis")
 
+    # The same name typed again is reported as already checked in.
     qtbot.keyClicks(check_in.field, "toumi")
     qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
     screen.settle()

@@ -108,21 +108,22 @@ def test_a_dropped_ticket_file_is_imported_from_the_keyboard_and_adds_nothing_th
 
     user.type("é")  # 2, on a French keyboard
     user.press("Return")
-    assert (dialog.record.text(), app.events.registrations(1)) == ("Inscrire 9 personnes", ())
+    assert dialog.record.text() == "Inscrire 9 personnes"
+    assert app.events.registrations(1) == ()
 
-    last = app.history(limit=1)[0].id
+    # Confirming twice on a slow computer imports only once.
+    last_change_id = app.history(limit=1)[0].id
     with user.slow_computer():
         user.press("Ctrl+Return", "Ctrl+Return")
     rows = registrations_by_name(app, 1)
-    assert (app.history(limit=1)[0].id, len(rows)) == (last + 1, 9)
+    assert app.history(limit=1)[0].id == last_change_id + 1
+    assert len(rows) == 9
     assert rows["Julien Marchand"].organisation_name == "Corail Interactive"
     assert routes == [WriteToParticipantsRoute(1, "registration", tuple(sorted(row.id for row in rows.values())))]
 
     again = drop(file, screen.page.panel.check_in.field, user)
-    assert (again.empty.title.text().split()[:8], again.record.isEnabled()) == (
-        ["Rien", "de", "nouveau", "dans", "cette", "liste", "depuis", "le"],
-        False,
-    )
+    assert again.empty.title.text().split()[:8] == ["Rien", "de", "nouveau", "dans", "cette", "liste", "depuis", "le"]
+    assert not again.record.isEnabled()
     user.press("Esc")
 
 
@@ -134,14 +135,17 @@ def test_a_pasted_text_highlights_its_names_survives_escape_and_updates_the_coun
     user.type("Paul Martin")
     user.press("Esc")
 
+    # Opened again, the dialog still holds the pasted and the typed name.
     screen.page.activateWindow()
     user.click(screen.page.panel.check_in.field)
     user.press("Ctrl+V")
     dialog = visible_dialog()
     assert isinstance(dialog, ParticipantImportDialog)
     coloured = [selection.cursor.selectedText() for selection in dialog.pasted.edit.extraSelections()]
-    assert (coloured, dialog.record.text()) == (["Nadia Nasri", "Paul Martin"], "Inscrire 2 personnes")
+    assert coloured == ["Nadia Nasri", "Paul Martin"]
+    assert dialog.record.text() == "Inscrire 2 personnes"
 
+    # Untick one of the two people.
     user.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
     table = dialog.findChild(ParticipantPreviewTable)
@@ -149,7 +153,8 @@ def test_a_pasted_text_highlights_its_names_survives_escape_and_updates_the_coun
 
     dialog.pasted.edit.clear()
     user.wait(200)
-    assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)
+    assert dialog.empty.title.text() == "Aucune personne dans ce texte"
+    assert not dialog.record.isEnabled()
     user.press("Esc")
 
 
@@ -162,11 +167,14 @@ def test_the_pasted_text_stays_visible_while_a_namesake_is_chosen(
     QGuiApplication.clipboard().setText("Julien Marchand\n" + "\n" * 40 + "Paul Martin")
     user.press("Ctrl+V")
     dialog = visible_dialog()
-    assert [widget.isVisible() for widget in (dialog.pasted, dialog.table, dialog.choices)] == [True] * 3
+    assert dialog.pasted.isVisible()
+    assert dialog.table.isVisible()
+    assert dialog.choices.isVisible()
     assert dialog.pasted.edit.firstVisibleBlock().text() == "Julien Marchand"
     assert not dialog.table.horizontalScrollBar().maximum()
     assert_within_reach(dialog)
 
+    # Choose the first namesake, then the second.
     user.type("12")
     assert dialog.current_step().participant.organisation_name == "Corail Interactive", "a choice can be put right"
     user.press("Esc")
@@ -198,6 +206,8 @@ def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: A
         screen.settle()
         image = bar.grab().toImage()
         filled += [image.pixel(image.width() * quarter // 4, image.height() // 2) for quarter in (1, 3)]
+
+    # The bar is sampled at a quarter and at three quarters: half filled by one person, wholly filled by two.
     assert [colour == filled[0] for colour in filled] == [True, False, True, True]
 
 
@@ -249,16 +259,19 @@ def test_unknown_answer_is_explained_before_registering_and_kept_in_the_draft(
 
     dialog = drop(file, screen.page.panel, user)
     (chooser,) = dialog.questions.choosers.values()
-    assert (dialog.record.isEnabled(), chooser.hasFocus()) == (False, True)
+    assert not dialog.record.isEnabled()
+    assert chooser.hasFocus()
 
     chooser.choose("coming")
     user.wait()
-    assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
+    assert dialog.record.isEnabled()
+    assert dialog.record.text() == "Inscrire 2 personnes"
     assert dialog.choices.title.text().split() == ["Travaille", "chez", "Cobalt", "Sécurité", "?"]
 
     user.press("Esc")
     dialog = drop(file, screen.page.panel, user)
-    assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
+    assert dialog.record.isEnabled()
+    assert dialog.record.text() == "Inscrire 2 personnes"
     user.press("Esc")
 
 
@@ -295,7 +308,8 @@ def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, user: S
     user.click(visible_dialog().elsewhere_button)
     assert visible_dialog().windowTitle() == "Pour quel événement\u202f?"
     user.press("Return")
-    assert (type(visible_dialog()), routes) == (ParticipantImportDialog, [EventRoute(1)])
+    assert type(visible_dialog()) is ParticipantImportDialog
+    assert routes == [EventRoute(1)]
     user.press("Esc")
 
 
@@ -320,13 +334,13 @@ def test_check_in_shows_the_balance_and_offers_to_record_its_payment(
     screen.page.show_record(1)
     user.wait()
 
-    door = screen.page.panel.check_in
+    check_in = screen.page.panel.check_in
     user.type("quere")
     user.press("Return")
-    assert door.result.detail.text().startswith("45,00\u00a0€ à payer")
-    assert door.result.text.width() > door.result.width() * 0.6
+    assert check_in.result.detail.text().startswith("45,00\u00a0€ à payer")
+    assert check_in.result.text.width() > check_in.result.width() * 0.6
 
-    user.click(door.result.next)
+    user.click(check_in.result.next)
     user.press("Ctrl+Return")
     (row,) = app.events.registrations(1)
     assert (row.left, row.payments[-1].method, row.payments[-1].on) == (0, "cash", date(2027, 6, 15))
@@ -348,27 +362,30 @@ def test_the_caterers_list_has_counts_and_no_email_address(app: Application, tmp
         executor.submit(write_list_pdf, app, tmp_path / "a.pdf", build_caterer_list(detail)).result()
 
     text = " ".join(extract_pdf_text((tmp_path / "a.pdf").read_bytes()).split())
-    assert ("8 personnes attendues" in text, "Déjeuner : Oui × 1" in text, "@" in text) == (True, True, False)
+    assert "8 personnes attendues" in text
+    assert "Déjeuner : Oui × 1" in text
+    assert "@" not in text
 
 
 def test_the_import_dialog_counts_the_excused_as_registered_like_the_panel(screen: Screen, user: SimulatedUser) -> None:
-    door = screen.page.panel.check_in
-    door.controller.add(
-        lambda: RegisterParticipant(event_id=door.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
+    check_in = screen.page.panel.check_in
+    check_in.controller.add(
+        lambda: RegisterParticipant(event_id=check_in.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
     )
     user.wait()
-    door.controller.mark(
-        next(row for row in door.model.rows if row.name == "Xavier Ailleurs"), RegistrationState.EXCUSED
+    check_in.controller.mark(
+        next(row for row in check_in.model.rows if row.name == "Xavier Ailleurs"), RegistrationState.EXCUSED
     )
     user.wait()
 
-    door.open_import("Nadia Nasri\nPaul Martin")
+    check_in.open_import("Nadia Nasri\nPaul Martin")
     user.wait()
     dialog = visible_dialog()
-    counts = door.controller.detail.row.counts
+    counts = check_in.controller.detail.row.counts
     text = " ".join(widget.text() for widget in dialog.findChildren(QLabel)).replace("\u00a0", " ")
     dialog.reject()
-    assert (counts.excused, f" {counts.registered} inscrit" in text) == (1, True)
+    assert counts.excused == 1
+    assert f" {counts.registered} inscrit" in text
 
 
 def test_registration_says_whether_its_organisation_is_a_member(
