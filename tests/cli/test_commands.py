@@ -71,7 +71,8 @@ def test_demo_does_not_overwrite_a_real_association(run: Run, tmp_path: Path) ->
     before = real.read_bytes()
 
     refused = run("demo", real, "--no-window")
-    assert (refused.code, real.read_bytes()) == (1, before)
+    assert refused.code == 1
+    assert real.read_bytes() == before
     assert "real.secretariat" in refused.err
 
 
@@ -82,13 +83,16 @@ def test_demo_does_not_overwrite_a_text_file(run: Run, tmp_path: Path) -> None:
     assert text.read_text(encoding="utf-8") == "à garder"
 
 
-def test_demo_with_keep_leaves_an_existing_demonstration_unchanged(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_demo_with_keep_and_no_screen_writes_its_pdfs_and_leaves_an_existing_demonstration_unchanged(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
     assert run("--db", demo, "dues", "call").code == 0
     written = demo.read_bytes()
 
     result = run("demo", demo, "--keep")
 
-    assert (result.code, demo.read_bytes()) == (0, written)
+    assert result.code == 0
+    assert demo.read_bytes() == written
     assert "écran" in result.out
     assert {"cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
 
@@ -119,20 +123,26 @@ def test_the_caledonian_profile_counts_in_francs(run: Run, tmp_path: Path) -> No
     assert run("demo", file, "--profile", "caledonie", "--no-window").code == 0
 
     report = json.loads(run("--db", file, "check", "--json").out)
-    assert (report["members"], report["integrity"]) == (108, "ok")
+    assert report["members"] == 108
+    assert report["integrity"] == "ok"
     listed = run("--db", file, "dues", "list").out
     assert "FCFP" in listed
     assert "Payée" in listed  # the same word as in the window
 
+    # The CFP franc has no cents.
     refused = run("--db", file, "dues", "pay", "0001", "480,50")
     assert refused.code == 1
     assert refused.err.strip()
 
 
-def test_members_are_listed_and_searched(run: Run, demo: Path) -> None:
+def test_member_list_json_has_the_main_keys_and_every_active_member(run: Run, demo: Path) -> None:
     rows = json.loads(run("--db", demo, "members", "list", "--json").out)
     assert {"number", "name", "status", "up_to_date"} <= rows[0].keys()
     assert sum(row["status"] == "active" for row in rows) == 184
+
+
+def test_member_search_ignores_case_and_accents(run: Run, demo: Path) -> None:
+    rows = json.loads(run("--db", demo, "members", "list", "--json").out)
 
     matches = json.loads(run("--db", demo, "members", "list", "--search", "NIORT etudes", "--json").out)
     assert matches
@@ -205,7 +215,8 @@ def test_history_distinguishes_an_action_from_its_undo_and_redo(run: Run, demo: 
     assert run("--db", demo, "redo").out.startswith("Action rétablie : Paiement de 10,00")
 
     lines = run("--db", demo, "history", "--limit", "3").out
-    assert [word in lines for word in ("Action défaite : Paiement", "Action rétablie : Paiement")] == [True, True]
+    assert "Action défaite : Paiement" in lines
+    assert "Action rétablie : Paiement" in lines
     kinds = [row["kind"] for row in json.loads(run("--db", demo, "history", "--limit", "3", "--json").out)]
     assert kinds == ["redo", "undo", "do"]
 
@@ -274,10 +285,13 @@ def test_missing_or_invalid_database_gives_a_one_line_error(
     assert (tmp_path / "text.secretariat").read_text(encoding="utf-8") == "bonjour"
 
 
-def test_usage_and_usage_errors_are_in_french(run: Run) -> None:
+def test_usage_is_in_french(run: Run) -> None:
     result = run("members", "--help")
     assert result.out.startswith("utilisation\u00a0: ")
     assert "show this help" not in result.out
+
+
+def test_usage_errors_are_in_french(run: Run) -> None:
 
     wrong = run("members", "list", "--nothing")
     assert wrong.code == 2
@@ -320,7 +334,8 @@ def test_overpayment_error_names_the_credit_and_gift_options(run: Run, demo: Pat
     amount = str(Decimal(late_member["balance"]) + 10).replace(".", ",")
 
     refused = run("--db", demo, "dues", "pay", late_member["number"], amount)
-    assert (refused.code, len(refused.err.splitlines())) == (1, 1)
+    assert refused.code == 1
+    assert len(refused.err.splitlines()) == 1
     assert refused.err.endswith(
         "conservez le trop-perçu comme avance. "
         "Ajoutez à la commande l’option --credit pour une avance, ou --gift pour un don.\n"
@@ -334,7 +349,8 @@ def test_import_without_a_name_column_suggests_the_map_option(run: Run, demo: Pa
     source.write_text("Machin;CP\nÉpicerie d’essai;79000\n", encoding="utf-8")
 
     refused = run("--db", demo, "members", "import", source)
-    assert (refused.code, len(refused.err.splitlines())) == (1, 1)
+    assert refused.code == 1
+    assert len(refused.err.splitlines()) == 1
     assert "--map 1=name" in refused.err
 
     assert run("--db", demo, "members", "import", source, "--map", "1=name").code == 0
@@ -361,13 +377,15 @@ def test_new_association_in_francs_gets_the_time_zone_of_noumea(run: Run, tmp_pa
 
 
 def test_check_names_its_figures_in_french(run: Run, demo: Path) -> None:
-    assert "integrity" not in (output := run("--db", demo, "check").out)
+    output = run("--db", demo, "check").out
+    assert "integrity" not in output
     assert "Emplois représentés" in output
 
 
 def test_demo_refuses_a_server_address_without_printing_its_password(run: Run, demo: Path) -> None:
     result = run("demo", "postgresql://me:secret@server/base", "--no-window")
-    assert (result.code, "secret" in result.err) == (1, False)
+    assert result.code == 1
+    assert "secret" not in result.err
     assert "est une adresse" in result.err
 
 
@@ -409,10 +427,12 @@ def test_no_command_overwrites_the_association_or_a_file_of_another_type(run: Ru
     for target in (demo, Path(f"{demo}-wal"), text):
         for command in list_commands_that_write(run, demo, target):
             result = run("--db", demo, *command)
-            assert (result.code, len(result.err.strip().splitlines())) == (1, 1), command
+            assert result.code == 1, command
+            assert len(result.err.strip().splitlines()) == 1, command
             assert target.name in result.err
 
-    assert (demo.read_bytes(), text.read_text(encoding="utf-8")) == (before, "à garder")
+    assert demo.read_bytes() == before
+    assert text.read_text(encoding="utf-8") == "à garder"
     assert not Path(f"{demo}-wal").exists()
 
 
@@ -422,7 +442,8 @@ def test_cards_do_not_overwrite_a_database_with_a_pdf_extension(run: Run, demo: 
 
     result = run("--db", demo, "cards", hidden)
 
-    assert (result.code, hidden.read_bytes()) == (1, demo.read_bytes())
+    assert result.code == 1
+    assert hidden.read_bytes() == demo.read_bytes()
     assert "contient une association" in result.err
 
 
@@ -442,7 +463,9 @@ def test_a_backup_replaces_an_earlier_copy_of_the_same_association_and_nothing_e
     for target in (other, document, demo):
         before = target.read_bytes()
         result = run("--db", demo, "backup", target)
-        assert (result.code, target.read_bytes(), len(result.err.strip().splitlines())) == (1, before, 1)
+        assert result.code == 1
+        assert target.read_bytes() == before
+        assert len(result.err.strip().splitlines()) == 1
 
     assert run("--db", demo, "backup", copy).code == 0
     assert run("--db", demo, "dues", "call").code == 0
@@ -466,7 +489,8 @@ def test_dues_of_a_year_cannot_be_called_again_until_the_call_is_undone(run: Run
     called = run("--db", demo, "dues", "call")
     assert called.code == 0, called.err
 
-    again = run("--db", demo, "dues", "call", "--year", called.out.split()[-2])
+    called_year = called.out.split()[-2]  # the sentence ends with the year and "demandées."
+    again = run("--db", demo, "dues", "call", "--year", called_year)
     assert again.code == 1
     assert again.err.strip()
 
@@ -522,13 +546,15 @@ def test_events_are_exported_as_an_ics_calendar(run: Run, demo: Path, tmp_path: 
 
 
 def test_minutes_and_attendance_sheets_are_printed(run: Run, demo: Path, tmp_path: Path) -> None:
-    meetings = json.loads(run("--db", demo, "meetings", "list", "--json").out)
-    past = next(row["reference"] for row in meetings if row["kind"] == "ordinary" and row["status"] == "closed")
+    past = find_meeting_reference(run, demo, status="closed")
 
     for command in ("minutes", "attendance-sheet"):
         target = tmp_path / f"{command}.pdf"
         assert run("--db", demo, command, past, target).code == 0
         assert target.read_bytes().startswith(b"%PDF")
+
+
+def test_minutes_of_an_unknown_meeting_fail_and_write_no_file(run: Run, demo: Path, tmp_path: Path) -> None:
 
     assert run("--db", demo, "minutes", "1999-AGO-01", tmp_path / "no.pdf").code == 1
     assert not (tmp_path / "no.pdf").exists()
@@ -537,8 +563,7 @@ def test_minutes_and_attendance_sheets_are_printed(run: Run, demo: Path, tmp_pat
 def test_meeting_is_convened_only_once_its_convocations_are_posted_and_undo_reverts_it(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
-    meetings = json.loads(run("--db", demo, "meetings", "list", "--json").out)
-    reference = next(row["reference"] for row in meetings if row["kind"] == "ordinary" and row["status"] == "draft")
+    reference = find_meeting_reference(run, demo, status="draft")
 
     def status() -> str:
         rows = json.loads(run("--db", demo, "meetings", "list", "--json").out)
@@ -568,7 +593,9 @@ def test_import_lists_each_changed_field_with_its_old_and_new_value(run: Run, de
         assert f"Ligne 2\u00a0: {member['name']} · Effectif\u00a0: {member['headcount']} → 987" in result.out
 
 
-def test_an_import_reads_the_sheet_that_is_named(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_import_reads_the_named_sheet_and_lists_the_sheets_if_the_name_is_unknown(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
     source = tmp_path / "classeur.xlsx"
     book = Workbook(str(source))
     for worksheet_name, name in (("Lisez-moi", "Rien d’utile"), ("Adhérents", "Épicerie d’essai")):
@@ -582,11 +609,13 @@ def test_an_import_reads_the_sheet_that_is_named(run: Run, demo: Path, tmp_path:
     assert "Rien d’utile" not in run("--db", demo, "members", "list").out
 
     refused = run("--db", demo, "members", "import", source, "--sheet", "Nulle part")
-    assert (refused.code, "Lisez-moi, Adhérents" in refused.err) == (1, True)
+    assert refused.code == 1
+    assert "Lisez-moi, Adhérents" in refused.err
 
 
 def test_import_dry_run_with_json_prints_only_json(run: Run, demo: Path, tmp_path: Path) -> None:
     source = tmp_path / "liste.csv"
     source.write_text("Nom;CP;Ville\nÉpicerie d’essai;79000;Niort\n", encoding="utf-8")
     report = json.loads(run("--db", demo, "members", "import", source, "--dry-run", "--json").out)
-    assert (report["new"], report["dry_run"]) == (1, True)
+    assert report["new"] == 1
+    assert report["dry_run"]

@@ -45,7 +45,15 @@ def test_locale_variables_give_the_default_language(
     assert read_language(run) == language
 
 
-@pytest.mark.parametrize(("identifier", "language"), [(0x040C, "fr"), (0x0C0C, "fr"), (0x7F, "fr"), (0x0407, "en")])
+@pytest.mark.parametrize(
+    ("identifier", "language"),
+    [
+        pytest.param(0x040C, "fr", id="France"),
+        pytest.param(0x0C0C, "fr", id="French Canada"),
+        pytest.param(0x7F, "fr", id="invariant"),
+        pytest.param(0x0407, "en", id="Germany"),
+    ],
+)
 def test_the_display_language_of_windows_gives_the_default(
     monkeypatch: pytest.MonkeyPatch, identifier: int, language: str
 ) -> None:

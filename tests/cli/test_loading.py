@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import json
 import shutil
 import subprocess
@@ -16,7 +17,7 @@ from secretariat.startup.cli.main import build_parser
 
 
 def _get_subcommands(parser: Any) -> dict[str, Any]:
-    return next((action.choices for action in parser._actions if action.nargs == "A..."), {})
+    return next((action.choices for action in parser._actions if action.nargs == argparse.PARSER), {})
 
 
 def _collect_help_texts(parser: Any) -> list[Any]:
@@ -79,7 +80,8 @@ print(json.dumps([texts, [name.split(".")[2] for name in sys.modules if name.end
     texts, features = json.loads(output)
 
     assert texts
-    assert (len(texts), features) == (len(set(texts)), ["meetings"])
+    assert len(texts) == len(set(texts))
+    assert features == ["meetings"]
 
 
 def test_each_mailing_kind_is_declared_once_and_found_with_or_without_a_subject() -> None:

@@ -100,6 +100,10 @@ def test_not_found_error_on_a_long_path_is_reported_as_too_long(tmp_path: Path) 
     deep.mkdir(parents=True)
     not_found = OSError(errno.ENOENT, "No such file or directory")
     assert "trop long" in str(build_write_error(not_found, deep / "liste.pdf"))
+
+
+def test_not_found_error_on_a_short_path_is_reported_as_missing(tmp_path: Path) -> None:
+    not_found = OSError(errno.ENOENT, "No such file or directory")
     assert "n’existe pas" in str(build_write_error(not_found, tmp_path / "rien" / "liste.pdf"))
 
 

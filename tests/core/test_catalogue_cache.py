@@ -70,7 +70,9 @@ def test_a_changed_source_is_read_even_with_an_older_time(source: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    "damage", [b"", b"\xde\x12\x04\x95", b"no catalogue at all, but long enough to be read as one"]
+    "damage",
+    [b"", b"\xde\x12\x04\x95", b"no catalogue at all, but long enough to be read as one"],
+    ids=["empty", "magic number only", "other content"],
 )
 def test_a_damaged_cache_is_written_again(source: Path, damage: bytes) -> None:
     i18n._load("fr")

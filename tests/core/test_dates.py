@@ -76,9 +76,12 @@ def test_weekday_that_contradicts_the_date_is_refused(typed: str) -> None:
     assert parse_date(right, DateTense.COMING, TODAY) == date(2027, 2, 15)
 
 
-def test_first_of_the_month_and_relative_days_are_read() -> None:
+def test_first_of_the_month_is_read_as_an_ordinal() -> None:
     assert parse_date("1er novembre 2026", DateTense.EITHER, TODAY) == date(2026, 11, 1)
     assert parse_date("le 1 er nov.", DateTense.EITHER, TODAY) == date(2026, 11, 1)
+
+
+def test_relative_days_are_read() -> None:
     assert parse_date("hier", DateTense.EITHER, TODAY) == TODAY - timedelta(days=1)
     assert parse_date("Aujourd’hui", DateTense.EITHER, TODAY) == TODAY
     assert parse_date("demain", DateTense.EITHER, TODAY) == TODAY + timedelta(days=1)
@@ -172,15 +175,17 @@ def test_years_1800_and_2200_are_accepted() -> None:
 
 
 @pytest.mark.parametrize("tense", DateTense)
-def test_date_a_century_ago_is_accepted_only_as_an_origin_or_entry_and_one_decades_ahead_never(
-    tense: DateTense,
-) -> None:
+def test_date_a_century_ago_is_accepted_only_as_an_origin_or_entry(tense: DateTense) -> None:
     """Test that 1926 is a typing mistake for a payment, but not for the founding of a company."""
     if tense in (DateTense.ORIGIN, DateTense.ENTRY):
         assert parse_date("12/05/1926", tense, TODAY) == date(1926, 5, 12)
     else:
         with pytest.raises(InvalidDateError, match="vérifiez l’année"):
             parse_date("12/05/1926", tense, TODAY)
+
+
+@pytest.mark.parametrize("tense", DateTense)
+def test_date_decades_ahead_is_refused_in_every_tense(tense: DateTense) -> None:
     with pytest.raises(InvalidDateError):
         parse_date("12/05/2062", tense, TODAY)
 
@@ -282,7 +287,11 @@ def test_computed_public_holidays_match_the_library_that_names_them() -> None:
     for year in range(2008, 2101):
         assert compute_public_holidays("metropole", year) == set(holidays.France(years=year))
         assert compute_public_holidays("caledonie", year) == set(holidays.France(years=year, subdiv="NC"))
-    assert (holiday_name(date(2100, 7, 14)), holiday_name(date(2101, 7, 14))) == ("Fête nationale", "")
+
+
+def test_holidays_have_a_name_until_2100() -> None:
+    assert holiday_name(date(2100, 7, 14)) == "Fête nationale"
+    assert holiday_name(date(2101, 7, 14)) == ""
 
 
 @pytest.mark.parametrize(
@@ -318,4 +327,5 @@ def test_previous_and_next_working_days_skip_weekends_and_holidays(
 def test_weekday_name_resolves_to_the_nearest_day_in_the_direction_of_the_tense(
     typed: str, tense: DateTense, day: int
 ) -> None:
-    assert parse_date(typed, tense, date(2026, 12, 25)) == date(2026, 12, day)
+    friday = date(2026, 12, 25)
+    assert parse_date(typed, tense, friday) == date(2026, 12, day)

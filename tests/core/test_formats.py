@@ -105,9 +105,12 @@ def test_times_use_unbreakable_spaces() -> None:
     assert locale_formatting.format_time(time(10)) == "10\u00a0h"
 
 
-def test_time_ranges_and_dates_with_a_time_are_written_in_french() -> None:
+def test_time_range_is_written_with_its_end_if_it_has_one() -> None:
     assert locale_formatting.format_time_range(time(8, 30), time(10)) == "8\u00a0h\u00a030 – 10\u00a0h"
     assert locale_formatting.format_time_range(time(8, 30), None) == "8\u00a0h\u00a030"
+
+
+def test_date_with_a_time_is_written_in_french() -> None:
     assert (
         locale_formatting.format_date_and_time(date(2027, 6, 17), time(18, 30))
         == "jeudi 17 juin 2027 à 18\u00a0h\u00a030"

@@ -1,4 +1,4 @@
-"""Postcodes, départements and provinces: worked examples and the real table."""
+"""Test the lookup of départements, communes and provinces by postcode, and the validation of postcodes."""
 
 from __future__ import annotations
 
@@ -95,7 +95,13 @@ def test_departements_have_names() -> None:
         "Deux-Sèvres",
         "Vienne",
     ]
+
+
+def test_unknown_departement_is_named_by_its_code() -> None:
     assert departement_label("?") == departement_name("?") == "?"
+
+
+def test_all_departements_are_listed() -> None:
     assert len(list_departements()) == 109
 
 
