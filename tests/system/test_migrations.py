@@ -103,13 +103,21 @@ FROZEN = {
 }
 
 
-def test_frozen_migration_scripts_are_unchanged() -> None:
-    """A file created by an earlier state of an edited script would open, then fail on a missing column."""
-    digests = {
+def _hash_migration_scripts() -> dict[str, str]:
+    return {
         path.name: hashlib.sha256(path.read_text(encoding="utf-8").encode()).hexdigest()[:16]
         for path in sorted((get_migrations_folder() / "versions").glob("0*.py"))
     }
+
+
+def test_frozen_migration_scripts_are_unchanged() -> None:
+    """A file created by an earlier state of an edited script would open, then fail on a missing column."""
+    digests = _hash_migration_scripts()
     assert {name: digests.get(name) for name in FROZEN} == FROZEN
+
+
+def test_every_migration_script_but_the_newest_is_frozen() -> None:
+    digests = _hash_migration_scripts()
     missing = {name: digest for name, digest in list(digests.items())[:-1] if name not in FROZEN}
     assert not missing, f"all but the newest script have made files: add {missing} to FROZEN"
 
@@ -126,6 +134,7 @@ def test_a_file_whose_tables_are_not_those_of_its_revision_is_refused_and_left_a
         connection.execute("ALTER TABLE mandate DROP COLUMN signature")
     before = _read_tables(file)
 
+    # The first attempt must not change the file in a way that lets the second one through.
     for _again in range(2):
         with pytest.raises(WrongFileError, match="trial"):
             Store.open(file)
@@ -190,6 +199,7 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     (folder / "versions" / "9999_next.py").write_text(_build_next_script(), encoding="utf-8")
     monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
 
+    # A counter above the highest id must survive the rebuilding of its table.
     with raw_connection(file, mode="rw") as connection:
         connection.execute("UPDATE sqlite_sequence SET seq = 40 WHERE name = 'category'")
         connection.commit()
@@ -199,6 +209,7 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     store.close()
     after = _read_tables(file)
 
+    # Only the revision, the new column and the note about the copy differ.
     assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence")) | {"conversion_note": 1}
     assert after.pop("alembic_version") == [("9999",)]
     monkeypatch.undo()
@@ -237,6 +248,8 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
 ) -> None:
     file = tmp_path / "first.secretariat"
     create_at_revision("0001", file, tmp_path, monkeypatch)
+
+    # Fill the tables of the first version with the rows of the demonstration.
     with raw_connection(file, mode="rw") as connection:
         connection.execute("PRAGMA foreign_keys = OFF")
         connection.execute(f"ATTACH '{demonstration}' AS full")
@@ -281,6 +294,8 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
     after["counter"] = [row for row in after["counter"] if not str(row[0]).startswith("BIL-")]
     settled = {(payment_id, due_id, amount) for _id, _version, payment_id, amount, due_id, *_rest in after["split"]}
     assert {row[2:] for row in before.pop("allocation")} <= settled
+
+    # Every other row is unchanged, apart from the columns added since.
     for table, rows in before.items():
         if table not in ("alembic_version", "sqlite_sequence", "convocation_issued"):
             column_count = len(rows[0]) if rows else 0

@@ -53,14 +53,17 @@ def test_submitted_and_approved_minutes_become_drafts_and_all_minutes_can_be_fin
 
     app = Application(Store.open(file, workstation="s"))
     try:
+        # What was done before the upgrade cannot be undone.
         with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
             app.undo()
 
+        # The notice names the backup and warns of the drafts, once.
         copy, minutes, _colleagues = app.take_upgrade_notice()
         assert copy.endswith(str(list_backups(file)[0].path))
         assert "brouillons" in minutes
         assert app.take_upgrade_notice() == []
 
+        # Only the signed minutes count as approved.
         app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
         draft = MinutesState.DRAFT
         approved = MinutesState.APPROVED
@@ -68,6 +71,7 @@ def test_submitted_and_approved_minutes_become_drafts_and_all_minutes_can_be_fin
         with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
             app.undo(1)
 
+        # Finishing keeps the former dates of approval and signature.
         for meeting_id in (1, 2):
             app.minute_book.finish(meeting_id)
         assert [app.minute_book.approval(meeting_id).approved_on for meeting_id in (1, 2)] == [None, date(2020, 6, 1)]
@@ -78,7 +82,9 @@ def test_submitted_and_approved_minutes_become_drafts_and_all_minutes_can_be_fin
         app.close_without_backup()
 
 
-def test_begun_minutes_do_not_gain_the_text_of_a_dropped_vote(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_votes_that_were_never_held_are_marked_dropped_only_where_minutes_were_begun(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     file = tmp_path / "old.secretariat"
     create_at_revision("0059", file, tmp_path, monkeypatch)
     monkeypatch.undo()

@@ -175,6 +175,7 @@ def test_one_phone_checks_in_by_name_as_a_guest_and_by_badge_and_cancels_a_mista
         server = stack.enter_context(closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)))
         open_check_in_page(phone, server)
 
+        # Names are escaped, and controls are large enough for a finger and have accessible names.
         assert hostile in phone.text("#people")
         sizes = "[...document.querySelectorAll('button, input')].map((each) => each.offsetHeight).filter(Boolean)"
         assert min(phone.evaluate(sizes)) >= 44
@@ -182,6 +183,7 @@ def test_one_phone_checks_in_by_name_as_a_guest_and_by_badge_and_cancels_a_mista
         nodes = phone.send_command("Accessibility.getFullAXTree")["nodes"]
         assert all(node["name"]["value"] for node in nodes if node["role"]["value"] in ("button", "searchbox"))
 
+        # Check in by name, then cancel it with the button of the confirmation.
         phone.type("#search", "coeur ame")
         assert phone.text("#people") == "Amélie Cœuret Quai Libre Pointer"
         touch(phone, "#people li:not([hidden]) button")
@@ -192,6 +194,7 @@ def test_one_phone_checks_in_by_name_as_a_guest_and_by_badge_and_cancels_a_mista
         phone.wait_until(ALL_SENT)
         assert list_present_names(app, event_id) == []
 
+        # Check in somebody who is not registered, as a guest.
         phone.type("#search", "zoé aubert")
         touch(phone, "#invite")
         phone.type("#guest-from", "Dioptrix")
@@ -199,6 +202,7 @@ def test_one_phone_checks_in_by_name_as_a_guest_and_by_badge_and_cancels_a_mista
         phone.wait_until(ALL_SENT)
         assert list_present_names(app, event_id) == ["Zoé Aubert"]
 
+        # Photograph a badge of another event, then one of this event.
         for event, name, verdict in ((other_event_id, "Hugo Delmas", "refusé"), (event_id, "Chloé Le Goff", "valide")):
             phone.choose_file("#picture", photograph(app, event, name, tmp_path / f"{event}.jpg"))
             phone.wait_until(

@@ -129,6 +129,9 @@ def test_all_name_comparisons_agree(one: str, other: str, is_same: bool) -> None
 def test_name_prefix_may_start_at_any_word() -> None:
     prefixes = ("legof", "le g", "gof", "egoff", "-")
     assert [prefix for prefix in prefixes if not is_name_prefix(prefix, "Gaël Le Goff")] == ["egoff", "-"]
+
+
+def test_last_name_typed_without_its_apostrophe_is_completed() -> None:
     assert complete_name("ndiaye", ["Awa N’Diaye", "Gaël Le Goff"]) == "Awa N’Diaye"
 
 

@@ -37,6 +37,8 @@ def test_each_library_that_breaks_is_named_and_no_other(numbers: list[int], data
         return not broken & set(some)
 
     assert set(newest.culprits(libraries, passes)) == broken
+
+    # The search bisects, so each broken library costs a logarithmic number of tries.
     assert len(tries) <= 2 + len(broken) * (2 + len(libraries).bit_length())
 
 

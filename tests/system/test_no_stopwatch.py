@@ -21,6 +21,6 @@ ALLOWED_FILES = {
 }
 
 
-def test_no_test_reads_a_stopwatch() -> None:
+def test_only_the_listed_test_files_read_a_stopwatch() -> None:
     offenders = [path for path in ROOT.rglob("*.py") if STOPWATCH.search(path.read_text("utf-8"))]
     assert {path.relative_to(ROOT).as_posix() for path in offenders} == set(ALLOWED_FILES)

@@ -81,20 +81,30 @@ def test_windows_lock_holds_every_dependency_of_the_project() -> None:
     assert {"pip", "pyinstaller", "psycopg-binary", "shiboken6", "tzdata"} <= set(locked)
 
 
-def test_the_locked_runtime_is_recent_and_its_hashes_are_enforced(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def _read_runtime_records(monkeypatch: pytest.MonkeyPatch) -> dict[str, dict[str, str]]:
+    """Return the locked packages by name, in the form of conda's records."""
     monkeypatch.syspath_prepend(str(ROOT / "packaging"))
-    from runtime import check_hashes, read_lock
+    from runtime import read_lock
 
     records = {}
     for package, digest in read_lock().items():
         name, version, build = package.split("=")
         records[name] = {"name": name, "version": version, "build": build, "sha256": digest}
+    return records
+
+
+def test_the_locked_runtime_is_recent(monkeypatch: pytest.MonkeyPatch) -> None:
+    records = _read_runtime_records(monkeypatch)
 
     assert Version(records["python"]["version"]).release >= OLDEST_PYTHON
     assert Version(records["libsqlite"]["version"]).release >= OLDEST_SQLITE
 
+
+def test_a_runtime_package_with_another_hash_stops_the_build(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from runtime import check_hashes
+
+    records = _read_runtime_records(monkeypatch)
     records["openssl"]["sha256"] = "0" * 64
     (tmp_path / "conda-meta").mkdir()
     for name, record in records.items():
@@ -111,8 +121,13 @@ def test_a_release_gets_the_client_id_of_the_repository(monkeypatch: pytest.Monk
     client_id = "0a1b2c3d-0000-4000-8000-00000000000f"
     assert f'\nDEFAULT_CLIENT_ID = "{client_id}"\n' in fill_in(source, f"{client_id.upper()}\n")
 
+
+def test_a_badly_formed_client_id_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from client_id import ACCOUNTS, fill_in
+
     with pytest.raises(ValueError, match="badly formed"):
-        fill_in(source, "secret")
+        fill_in(ACCOUNTS.read_text("utf-8"), "secret")
 
 
 def test_built_program_includes_the_vat_rules_of_every_member_state(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -121,6 +136,7 @@ def test_built_program_includes_the_vat_rules_of_every_member_state(monkeypatch:
     monkeypatch.syspath_prepend(str(ROOT / "packaging"))
     from bundled import VAT_COUNTRIES
 
+    # Northern Ireland ("xi") is checked with the British rules.
     assert set(VAT_COUNTRIES) == vat.MEMBER_STATES - {"xi"} | {"gb"}
 
 

@@ -53,13 +53,16 @@ def upgraded_app(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[App
     yield from open_upgraded("0043", _fill, tmp_path, request)
 
 
-def test_typed_holders_become_proxies_and_finished_minutes_keep_their_figures(upgraded_app: Application) -> None:
+def test_typed_holders_become_proxies_in_the_meeting_with_draft_minutes(upgraded_app: Application) -> None:
     with upgraded_app.store.read() as unit:
         proxies = unit.session.scalars(sa.select(Proxy).order_by(Proxy.id))
         assert [(row.meeting_id, row.giver_id, row.holder_id, row.holder_name) for row in proxies] == [
             (1, 2, 1, ""),
             (1, 3, None, "Bruno Bar"),
         ]
+
+
+def test_meeting_with_finished_minutes_keeps_its_count_of_represented_members(upgraded_app: Application) -> None:
     assert upgraded_app.meetings.quorum(2).represented == 2
 
 

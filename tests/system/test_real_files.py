@@ -55,7 +55,8 @@ def test_real_statement_adds_its_lines_only_once_and_has_the_expected_sum(name: 
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
-        first, again = (app.service(BankService).import_file(REAL_FILES / name) for _twice in range(2))
+        first = app.service(BankService).import_file(REAL_FILES / name)
+        again = app.service(BankService).import_file(REAL_FILES / name)
         assert (first.added_count, again.added_count) == (count, 0)
         assert sum(statement.unread_count for statement in first.statements) == unread
         assert sum(line.amount for line in app.service(BankService).lines()) == Decimal(total)

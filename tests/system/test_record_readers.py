@@ -71,7 +71,7 @@ ALLOWED = {
 }
 
 
-def test_only_the_season_query_and_enrolling_read_the_record() -> None:
+def test_only_the_listed_modules_read_the_choices_of_the_members_record() -> None:
     readers = {
         path.relative_to(FEATURES).as_posix()
         for path in FEATURES.rglob("*.py")

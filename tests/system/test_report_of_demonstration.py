@@ -237,13 +237,23 @@ def test_the_figures_of_each_card_add_up_to_their_total(detail: ReportDetail) ->
         }
 
 
-def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: Application) -> None:
+def _find_last_assembly_year(app: Application) -> int:
     held = [row for row in app.meetings.meetings() if "-AGO-" in row.reference and row.state == "closed"]
-    report = app.reports.report(max(row.held_on.year for row in held))
+    return max(row.held_on.year for row in held)
+
+
+def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: Application) -> None:
+    report = app.reports.report(_find_last_assembly_year(app))
 
     head = {figure.key: figure for figure in report.get_card_figures(ReportCard.HEAD)}
-    assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
+    assert head["events"].before == 104
+    assert 3500 < (head["participations"].before or 0) < 6000
 
     approved = app.reports.detail(report.year - 1)
-    assert (approved.report.approved_on is not None, approved.changed) == (True, ())
+    assert approved.report.approved_on is not None
+    assert approved.changed == ()
+
+
+def test_the_report_of_the_year_of_the_last_assembly_has_four_pages(app: Application) -> None:
+    report = app.reports.report(_find_last_assembly_year(app))
     assert app.reports.write_pdf(report, io.BytesIO()) == 4
