@@ -70,6 +70,7 @@ def test_a_project_is_admitted_assigned_and_scored_in_undoable_steps(
         date(2027, 5, 14),
     )
 
+    # A project that is not yet admitted can be neither assigned nor scheduled.
     named = NameRapporteurs(project_id=project, first_id=people["Alizé"], second_id=people["Borée"])
     for early in (lambda: service.name_rapporteurs(named), lambda: committee.schedule(project)):
         with pytest.raises(ProjectStageError, match="recevable"):
@@ -81,6 +82,7 @@ def test_a_project_is_admitted_assigned_and_scored_in_undoable_steps(
 
     assert_undoable(app, lambda: service.name_rapporteurs(named))
 
+    # The project has no score until both rapporteurs have marked every criterion.
     first, second = service.project(project).reviews
     assert_undoable(app, lambda: service.give_marks(SaveReviewScores(review_id=first.id, marks=GOOD_MARKS[0])))
     assert (service.project(project).stage, service.project(project).note) == (ProjectStage.REVIEW, None)
@@ -88,6 +90,7 @@ def test_a_project_is_admitted_assigned_and_scored_in_undoable_steps(
         service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 2)))
     service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 3, 5, 4, 4, 3), comment="Déjà vu."))
 
+    # The printed grid gives each rapporteur's score, their mean and the comment.
     pages = io.BytesIO()
     service.print_grid(project, pages)
     assert all(
@@ -113,10 +116,12 @@ def test_a_rapporteur_cannot_belong_to_the_lead_or_a_partner_of_the_project(
         )
     assert set(refused.value.errors) == {"first_id", "second_id"}
 
+    # Nor can a rapporteur's company become a partner afterwards.
     with pytest.raises(ValidationError, match="Alix Renard est rapporteur"):
         service.save_project(committee.build_command(partners=("Alizé",), project_id=project))
     assert service.project(project).partners == ("Cierzo",)
 
+    # Another spelling of a member's name is recognised, and an outsider's name is kept as typed.
     for outsider in ("Belle Rive", "Belle-Rive"):
         service.save_project(committee.build_command(partners=("Du-Na", outsider), project_id=project))
         assert set(service.project(project).partners) == {"Duna", outsider}
@@ -128,6 +133,7 @@ def test_new_rules_apply_only_to_projects_without_marks(app: Application, commit
     candidate = add_company(app, "Zéphyr", ("Madame", "Zoé", "Roy"), state=State.CANDIDATE)
     project = service.save_project(committee.build_command("Ibis", carrier_id=candidate))
 
+    # The default rules admit only a project led by a member.
     with pytest.raises(ProjectLeadNotMemberError):
         service.admit(project)
 
@@ -184,6 +190,7 @@ def test_a_follow_up_is_requested_each_year_until_the_project_is_finished(
     assert service.project(project).follow_up_on == date(2028, 6, 4)
     assert service.build_news_requests().addressees == ()
 
+    # A year after the label, the lead is asked for news, and only once.
     committee.clock.instant += timedelta(days=363)
     letters = service.build_news_requests()
     assert "Hydra" in proofread_letter(letters, letters.addressees[0])[0]
@@ -193,6 +200,7 @@ def test_a_follow_up_is_requested_each_year_until_the_project_is_finished(
     with pytest.raises(ValidationError, match="entre l’avis"):
         service.save_follow_up(replace(NEWS, noted_on=date(2027, 6, 3)))
 
+    # A follow-up puts the next request off by a year.
     news = replace(NEWS, aid=Decimal(90_000), aid_on=date(2027, 11, 3))
     assert_undoable(app, lambda: service.save_follow_up(news))
     row = service.project(project)
@@ -201,6 +209,7 @@ def test_a_follow_up_is_requested_each_year_until_the_project_is_finished(
     last = service.save_follow_up(replace(news, advance=ProjectProgress.FINISHED))
     assert service.project(project).stage is ProjectStage.CLOSED
 
+    # The aid, repeated in both follow-ups, counts once, in the year when it was granted.
     with app.store.read() as unit:
         years = [load_aids_between(unit.session, date(year, 1, 1), date(year, 12, 31)) for year in (2027, 2028)]
     assert [[row.aid for row in rows] for rows in years] == [[90_000], []]
@@ -246,8 +255,6 @@ def test_a_project_must_leave_the_agenda_to_be_stopped_and_then_cannot_be_schedu
     project = committee.schedule(committee.add_reviewed_project())
     ending = StopProject(project_id=project, stop=ProjectStopReason.GIVEN_UP, reason="Partenaire parti")
 
-    with pytest.raises(ProjectStageError, match="pas labellisé"):
-        service.save_follow_up(NEWS)
     with pytest.raises(ProjectStageError, match="Retirez-le"):
         service.stop(ending)
 
@@ -255,6 +262,12 @@ def test_a_project_must_leave_the_agenda_to_be_stopped_and_then_cannot_be_schedu
     service.stop(ending)
     with pytest.raises(ProjectStageError, match="Reprenez-le"):
         committee.schedule(project)
+
+
+def test_a_project_without_a_label_cannot_be_followed_up(app: Application, committee: CommitteeSample) -> None:
+    committee.schedule(committee.add_reviewed_project())
+    with pytest.raises(ProjectStageError, match="pas labellisé"):
+        app.service(ProjectsService).save_follow_up(NEWS)
 
 
 @pytest.mark.parametrize(

@@ -114,7 +114,8 @@ def test_the_minutes_give_each_opinion_the_rapporteurs_and_the_recusal(
     minutes = collapse_spaces(generate_minutes(app, committee.current_opinion(decided_ids[0]).meeting_id))
 
     assert minutes.count("Rapporteurs : ") == 5
-    assert (minutes.count("labellise avec réserves le projet"), minutes.count("ni au débat ni au vote")) == (2, 1)
+    assert minutes.count("labellise avec réserves le projet") == 2
+    assert minutes.count("ni au débat ni au vote") == 1
     for phrase in (
         "labellise le projet « Hydra »",
         "ajourne le projet « Koala »",
@@ -142,7 +143,8 @@ def test_recused_members_leave_the_quorum_of_that_item_only(app: Application, co
 
     figures = committee.vote(project, 3, 2)
     assert (figures.quorum.base, figures.quorum.threshold, figures.quorum.counted) == (7, 4, 5)
-    assert (figures.is_adopted, committee.current_opinion(project).is_label) == (True, True)
+    assert figures.is_adopted
+    assert committee.current_opinion(project).is_label
 
     quorum = committee.vote(other).quorum
     assert (quorum.base, quorum.threshold, quorum.counted) == (9, 5, 7)
@@ -216,10 +218,9 @@ def test_a_resolution_amended_in_the_meeting_gives_no_label_until_the_opinion_is
     ] == [False]
 
     committee.write_opinion(project, Opinion.ADJOURNED)
-    assert (committee.current_opinion(project).is_complete, committee.current_opinion(project).voted_text) == (
-        True,
-        "Le comité ajourne le projet.",
-    )
+    confirmed = committee.current_opinion(project)
+    assert confirmed.is_complete
+    assert confirmed.voted_text == "Le comité ajourne le projet."
 
 
 def test_a_voted_opinion_cannot_change_and_needs_reasons_before_it_is_attested_and_sent(
@@ -229,11 +230,13 @@ def test_a_voted_opinion_cannot_change_and_needs_reasons_before_it_is_attested_a
     project = committee.schedule(committee.add_reviewed_project())
     committee.open()
 
+    # The opinion cannot be written while the vote is open.
     app.voting.open_vote(committee.current_opinion(project).resolution_id)
     with pytest.raises(ProjectStageError, match="est en cours"):
         committee.write_opinion(project)
     app.undo()
 
+    # Once voted, it cannot be attested without reasons, nor replaced by another opinion.
     committee.vote(project)
     meeting = committee.current_opinion(project).meeting_id
     with pytest.raises(ProjectStageError):
@@ -241,6 +244,7 @@ def test_a_voted_opinion_cannot_change_and_needs_reasons_before_it_is_attested_a
     with pytest.raises(ValidationError, match="Seul un nouveau vote"):
         committee.write_opinion(project, Opinion.REFUSED)
 
+    # With its reasons, it still cannot be sent before the attestation is issued.
     committee.write_opinion(project)
     assert [addressee.may_be_included for addressee in service.build_notifications(meeting).addressees] == [False]
     with pytest.raises(ProjectStageError, match="pas d’attestation"):
@@ -251,6 +255,7 @@ def test_a_voted_opinion_cannot_change_and_needs_reasons_before_it_is_attested_a
     app.undo()
     assert service.issue_attestations(meeting) == ("LAB-2027-002",)
 
+    # Once sent, it is final.
     committee.send(service.build_notifications(meeting))
     with pytest.raises(ProjectStageError, match="a été envoyé"):
         committee.write_opinion(project)
@@ -324,28 +329,37 @@ def test_a_second_meeting_keeps_the_opinion_drafted_for_the_first(app: Applicati
     committee.meeting = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 6, 25)))
     committee.schedule(project)
     (vote,) = app.voting.resolutions(committee.meeting)
-    assert (vote.id, Opinion.REFUSED) == (
-        committee.current_opinion(project).resolution_id,
-        committee.current_opinion(project).opinion,
-    )
+    current = committee.current_opinion(project)
+    assert current.resolution_id == vote.id
+    assert current.opinion == Opinion.REFUSED
 
 
-def test_a_review_needs_a_committee_meeting_before_the_call_closes(
+def test_a_review_cannot_be_scheduled_after_the_call_closes(app: Application, committee: CommitteeSample) -> None:
+    project = committee.add_reviewed_project()
+    with pytest.raises(ValidationError, match="se termine le 15"):
+        app.service(ProjectsService).schedule(
+            ScheduleProjectReview(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
+        )
+
+
+def test_a_review_needs_a_meeting_or_a_day(committee: CommitteeSample) -> None:
+    project = committee.add_reviewed_project()
+    with pytest.raises(ValidationError):
+        ScheduleProjectReview(project_id=project)
+
+
+def test_a_review_cannot_be_scheduled_at_a_board_meeting(app: Application, committee: CommitteeSample) -> None:
+    project = committee.add_reviewed_project()
+    board = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(10)))
+    with pytest.raises(ProjectStageError, match="commission ou d’un comité"):
+        app.service(ProjectsService).schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
+
+
+def test_scheduling_a_review_on_a_day_creates_a_committee_meeting_with_its_undertaking(
     app: Application, committee: CommitteeSample
 ) -> None:
     service = app.service(ProjectsService)
     project = committee.add_reviewed_project()
-    with pytest.raises(ValidationError, match="se termine le 15"):
-        service.schedule(
-            ScheduleProjectReview(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
-        )
-
-    with pytest.raises(ValidationError):
-        ScheduleProjectReview(project_id=project)
-
-    board = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(10)))
-    with pytest.raises(ProjectStageError, match="commission ou d’un comité"):
-        service.schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
 
     meeting = service.schedule(ScheduleProjectReview(project_id=project, held_on=date(2027, 6, 2), starts=time(10)))
     assert app.meetings.detail(meeting).body_id == service.last_committee() == committee.body

@@ -21,7 +21,7 @@ def service(demo: Path) -> Iterator[ProjectsService]:
     app.close_without_backup()
 
 
-def test_projects_have_their_opinions_and_attestation(service: ProjectsService, tmp_path: Path) -> None:
+def test_demonstration_projects_have_their_opinions_and_attestation(service: ProjectsService, tmp_path: Path) -> None:
     rows = {row.title: row for row in service.projects()}
     port = rows["Jumeau numérique du port"]
     opinions = [row.current_opinion for row in rows.values() if row.call_title == port.call_title]

@@ -94,6 +94,9 @@ def test_a_group_with_an_eighth_of_the_votes_and_a_surge_of_newcomers_are_report
     app: Application, clock: FixedClock
 ) -> None:
     service = app.service(RelatedMembersService)
+
+    # Groups of five and of three share a mail domain. Of the 15 late members, the first joined a day too early to count
+    # as a newcomer.
     facts: list[dict[str, Any]] = [{"email": "x@a.example"}] * 5 + [{"email": "x@b.example"}] * 3 + [{}] * 161
     late = [{"joined_on": date(2027, 3, 18)}, *[{"joined_on": date(2027, 3, 19)}] * 14]
     ids, meeting = create_members_and_assembly(app, facts + late)
@@ -114,7 +117,9 @@ def test_a_group_with_an_eighth_of_the_votes_and_a_surge_of_newcomers_are_report
         assert phrase in text
 
     findings = service.findings(meeting)
-    assert (findings.groups[0].is_over_limit, findings.is_surge, findings.smaller_groups) == (True, True, 1)
+    assert findings.groups[0].is_over_limit
+    assert findings.is_surge
+    assert findings.smaller_groups == 1
     assert not any(word in text for word in ("Groupe B", "b.example", "soupçon", "suspect"))
 
 
@@ -185,6 +190,7 @@ def test_a_sponsor_of_many_newcomers_and_a_holder_of_many_proxies_are_reported(a
         assert phrase in text
     assert service.findings(meeting).groups == ()
 
+    # With the limit raised to six newcomers, the sponsor is no longer reported.
     assert_undoable(
         app, lambda: service.set_limits(SetRelatedMembersLimits(**asdict(RelatedMembersLimits(sponsored=6))))
     )

@@ -292,11 +292,9 @@ def test_the_report_follows_a_year_that_starts_in_september(app: Application) ->
     for day in (date(2025, 8, 31), date(2025, 9, 1), date(2026, 8, 31)):
         add_event(app, day, [])
     report = app.reports.report(2025)
-    assert (report.label, report.value("events"), report.get_card_figures(ReportCard.MONTHS)[0].name) == (
-        "2025-2026",
-        2,
-        "Septembre",
-    )
+    assert report.label == "2025-2026"
+    assert report.value("events") == 2
+    assert report.get_card_figures(ReportCard.MONTHS)[0].name == "Septembre"
     assert app.reports.reporting_year() == 2026
 
 
@@ -321,46 +319,59 @@ def test_a_frozen_report_keeps_its_figures_and_lists_those_that_changed_since(
 
     app.reports.freeze(2026)
     frozen = app.reports.detail(2026)
-    assert (frozen.report.figures, frozen.report.sentences, frozen.changed) == (draft.figures, draft.sentences, ())
+    assert frozen.report.figures == draft.figures
+    assert frozen.report.sentences == draft.sentences
+    assert frozen.changed == ()
 
     app.members.set_headcount(SetHeadcount(party_id=firms[0], count=13, counted_on=date(2026, 1, 1)))
     assert app.reports.detail(2026).changed == ("jobs", "job:79")
 
     app.events.cancel_event(frozen.lines["events"][0].lead_id or 0)
     later = app.reports.detail(2026)
-    assert (later.report, later.today.value("events")) == (frozen.report, 1)
+    assert later.report == frozen.report
+    assert later.today.value("events") == 1
 
+    # A new version takes today's figures and keeps the edited sentence.
     assert app.reports.start_new_version(2026) == 2
     second = app.reports.report(2026)
-    assert (second.value("jobs"), second.frozen_on, sentence_text(second, ReportCard.AREAS)) == (
-        13,
-        None,
-        "Depuis l’antenne.",
-    )
+    assert second.value("jobs") == 13
+    assert second.frozen_on is None
+    assert sentence_text(second, ReportCard.AREAS) == "Depuis l’antenne."
     assert app.reports.report(2026, number=1) == frozen.report
 
+    # Other features read the frozen figure or the current one, as they ask.
     with app.store.read() as unit:
         assert (load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
         assert render_frozen_report(unit.session, 2025) is None
         assert compute_current_headlines(unit.session, app.clock.now())["jobs"] == 13
 
 
-def test_a_future_year_a_wrong_comparison_or_an_unsuitable_version_or_assembly_is_refused(
-    app: Application, firms: list[int]
-) -> None:
-    reports = app.reports
+def test_a_year_that_has_not_begun_can_be_neither_read_nor_frozen(app: Application, firms: list[int]) -> None:
+    with pytest.raises(UserError, match="n’a pas commencé"):
+        app.reports.detail(2028)
+    with pytest.raises(UserError, match="n’a pas commencé"):
+        app.reports.freeze(2028)
+
+
+def test_a_year_cannot_be_compared_with_itself(app: Application, firms: list[int]) -> None:
+    with pytest.raises(UserError, match="année antérieure"):
+        app.reports.detail(2026, compared_year=2026)
+
+
+def test_a_draft_cannot_get_a_new_version(app: Application, firms: list[int]) -> None:
+    with pytest.raises(UserError, match="est un brouillon"):
+        app.reports.start_new_version(2026)
+
+
+def test_a_report_cannot_be_attached_to_an_extraordinary_assembly(app: Application, firms: list[int]) -> None:
     extraordinary_assembly = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
-    for message, call in (
-        ("n’a pas commencé", lambda: reports.detail(2028)),
-        ("n’a pas commencé", lambda: reports.freeze(2028)),
-        ("année antérieure", lambda: reports.detail(2026, compared_year=2026)),
-        ("est un brouillon", lambda: reports.start_new_version(2026)),
-        ("ordinaire", lambda: reports.attach_to_assembly(2026, extraordinary_assembly)),
-    ):
-        with pytest.raises(UserError, match=message):
-            call()
+    with pytest.raises(UserError, match="ordinaire"):
+        app.reports.attach_to_assembly(2026, extraordinary_assembly)
+
+
+def test_a_version_that_does_not_exist_is_not_found(app: Application, firms: list[int]) -> None:
     with pytest.raises(NotFoundError):
-        reports.detail(2026, number=2)
+        app.reports.detail(2026, number=2)
 
 
 def test_a_frozen_report_refuses_every_change(app: Application, firms: list[int]) -> None:
@@ -381,6 +392,8 @@ def test_attaching_a_report_fills_the_expected_document_once_and_is_undone_in_on
 ) -> None:
     meeting = app.meetings.save_meeting(build_assembly())
     app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport d’activité"))
+
+    # Attaching a second time must not add a second document.
     for _click in range(2):
         app.reports.attach_to_assembly(2026, meeting)
 
@@ -391,7 +404,8 @@ def test_attaching_a_report_fills_the_expected_document_once_and_is_undone_in_on
     assert "Chiffres définitifs, arrêtés le 1er juin 2027." in text
 
     app.undo()
-    assert (app.meetings.detail(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
+    assert app.meetings.detail(meeting).documents[0].digest is None
+    assert app.reports.report(2026).frozen_on is None
 
 
 def approve_report(
@@ -437,21 +451,22 @@ def test_a_report_that_is_not_attached_is_not_approved(
         app.meetings.remove_document(app.meetings.detail(meeting).documents[0].id)
     approve_report(app, clock, firms, meeting)
     report = app.reports.report(2026)
-    assert (report.approved_on, report.frozen_on is not None) == (None, was_removed)
+    assert report.approved_on is None
+    assert (report.frozen_on is not None) == was_removed
 
 
-@pytest.mark.parametrize("is_other_joined", [False, True])
+@pytest.mark.parametrize(("attached_year", "approved_on"), [(2027, date(2027, 6, 17)), (2026, None)])
 def test_an_agenda_item_about_the_current_year_approves_only_that_years_report(
-    app: Application, clock: FixedClock, firms: list[int], is_other_joined: bool
+    app: Application, clock: FixedClock, firms: list[int], attached_year: int, approved_on: date | None
 ) -> None:
     meeting = app.meetings.save_meeting(build_assembly())
     add_event(app, date(2027, 4, 4), [build_attendee("Ana", firms[0])])
-    app.reports.attach_to_assembly(2026 if is_other_joined else 2027, meeting)
+    app.reports.attach_to_assembly(attached_year, meeting)
+
     approve_report(app, clock, firms, meeting, "2027")
-    assert [app.reports.report(year).approved_on for year in (2026, 2027)] == [
-        None,
-        None if is_other_joined else date(2027, 6, 17),
-    ]
+
+    assert app.reports.report(2026).approved_on is None
+    assert app.reports.report(2027).approved_on == approved_on
     assert app.reports.reporting_year(meeting) == 2027
 
 
@@ -529,10 +544,8 @@ def test_a_report_frozen_before_its_year_ended_needs_a_new_version_to_be_attache
     clock.instant = now
 
     with app.store.read() as unit:
-        assert (load_frozen_headlines(unit.session, 2026), render_frozen_report(unit.session, 2026)) == (
-            None,
-            None,
-        )
+        assert load_frozen_headlines(unit.session, 2026) is None
+        assert render_frozen_report(unit.session, 2026) is None
 
     meeting = app.meetings.save_meeting(build_assembly())
     with pytest.raises(UserError, match="Créer une nouvelle version"):
@@ -646,7 +659,9 @@ def test_loyalty_begins_with_the_first_whole_year_of_the_file(app: Application) 
     app.members.change_state(ChangeState(party_id=leaver, state=State.RESIGNED, since=date(2026, 11, 1)))
     first = app.reports.report(2026)
     second = app.reports.report(2027)
-    assert (first.get("loyalty"), first.value("left"), figure_text(second, "loyalty")) == (None, 1, "100 %")
+    assert first.get("loyalty") is None
+    assert first.value("left") == 1
+    assert figure_text(second, "loyalty") == "100 %"
     assert [figure.name for figure in second.get_card_figures(ReportCard.YEARS)] == ["2026", "2027"]
 
 

@@ -54,7 +54,8 @@ def test_the_main_button_takes_a_new_project_through_each_step_to_the_agenda(
         assert not page.is_editing, page.editor.form.get_raw_input()
 
     def press_main_button(expected: str) -> None:
-        assert (page.view.main.text(), page.view.main.hasFocus()) == (expected, True)
+        assert page.view.main.text() == expected
+        assert page.view.main.hasFocus()
         user.press("Space")
 
     demo_window.new_record()
@@ -91,7 +92,8 @@ def test_an_action_that_is_not_available_says_why(demo_window: MainWindow) -> No
         page = show_project(demo_window, title_start)
 
         page.run_project_action(action)
-        assert (expected in messages.pop(), page.is_editing) == (True, False)
+        assert expected in messages.pop()
+        assert not page.is_editing
 
 
 def test_notifying_numbers_the_labels_and_opens_the_composer(demo_window: MainWindow, user: SimulatedUser) -> None:
@@ -108,15 +110,19 @@ def test_notifying_numbers_the_labels_and_opens_the_composer(demo_window: MainWi
 def test_the_lead_chosen_in_a_draft_is_restored(demo_window: MainWindow, user: SimulatedUser) -> None:
     page = show_project(demo_window, "Données")
     other = demo_window.context.opened.dues.payers()[0]
-    for is_again in (False, True):
-        page.edit_record()
-        settle(demo_window)
-        assert page.editor is not None
-        if not is_again:
-            page.editor.form.fields["carrier_id"].control.set_value(other.party_id)  # type: ignore[attr-defined]
-            page.editor.keep_draft()
-        assert page.editor.form.value("carrier_id") == other.party_id
-        page.leave_editor()
+    page.edit_record()
+    settle(demo_window)
+    assert page.editor is not None
+    page.editor.form.fields["carrier_id"].control.set_value(other.party_id)  # type: ignore[attr-defined]
+    page.editor.keep_draft()
+    assert page.editor.form.value("carrier_id") == other.party_id
+    page.leave_editor()
+
+    page.edit_record()
+    settle(demo_window)
+    assert page.editor is not None
+    assert page.editor.form.value("carrier_id") == other.party_id
+    page.leave_editor()
 
 
 def test_an_invalid_threshold_is_refused_on_its_field_and_a_valid_one_is_saved(
@@ -149,7 +155,8 @@ def test_the_member_highlighted_with_the_arrows_is_chosen_on_leaving_the_field(
     (chosen,) = (
         payer for payer in demo_window.context.opened.dues.payers() if format_payer_label(payer) == field.text()
     )
-    assert (page.editor.form.value("carrier_id"), page.editor.form.invalid_keys()) == (chosen.party_id, ())
+    assert page.editor.form.value("carrier_id") == chosen.party_id
+    assert page.editor.form.invalid_keys() == ()
 
 
 def test_the_search_finds_a_project_and_a_charter(demo_window: MainWindow) -> None:
@@ -200,7 +207,8 @@ def test_presences_marked_beforehand_are_checked_in_with_one_key(demo_window: Ma
     user.press("Return")
     settle(demo_window)
     assert app.live_meeting.snapshot(meeting).present.keys() == set(noted)
-    assert (page.opening.premarked_strip.isHidden(), page.opening.open_button.isEnabled()) == (True, True)
+    assert page.opening.premarked_strip.isHidden()
+    assert page.opening.open_button.isEnabled()
     assert page.presence.check_in.isAncestorOf(demo_window.focusWidget())
 
 
@@ -241,7 +249,7 @@ def test_scheduling_a_project_with_an_empty_committee_asks_for_its_members(
     known = app.committees.person_choices()[0]
     form.fields["members"].control.set_value((known.name, "Inès Experte"))
     user.press("Ctrl+Return")
-    assert {seat.person for seat in app.committees.mandates(body_id)} == {known.name, "Inès Experte"}
+    assert {mandate.person for mandate in app.committees.mandates(body_id)} == {known.name, "Inès Experte"}
     assert "appel" not in page.view.project.current_opinion.voted_text
 
     app.undo()
