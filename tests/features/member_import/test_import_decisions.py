@@ -137,28 +137,37 @@ def test_lines_with_an_unknown_value_wait_for_its_answer(
 
     report = import_text(app, tmp_path, text)
     assert [(question.value, question.count) for question in report.value_questions] == [("à voir", 2)]
-    assert (report.refused, set(load_members(app))) == (2, set(others))
+    assert report.refused == 2
+    assert set(load_members(app)) == set(others)
 
+    # "perhaps" is not one of the answers that the question offers.
     with pytest.raises(UserError):
         import_text(app, tmp_path, text, "perhaps")
 
     import_text(app, tmp_path, text, answer)
-    assert (set(load_members(app)) - load_newsletter_readers(app), load_newsletter_readers(app)) == (
-        {"Bernard", "Faure"},
-        set(others),
-    )
+    assert set(load_members(app)) - load_newsletter_readers(app) == {"Bernard", "Faure"}
+    assert load_newsletter_readers(app) == set(others)
 
 
 @pytest.mark.parametrize(
     ("name", "text"),
     [
-        (
+        pytest.param(
             "export.csv",
             "Email Address,UNSUB_TIME\nbruno@b.example,2026-03-02 10:11:12\nx@x.example,2026-03-03 08:00:00",
+            id="unsubscription time column",
         ),
-        ("désinscrits.csv", "Email;Nom;Prénom\nBRUNO@b.example;;\nx@x.example;Xavier;Luc"),
-        ("export.csv", "email,status\nbruno@b.example,unsubscribed\nx@x.example,unsubscribed"),
-        ("export.csv", "email,status\nbruno@b.example,unsubscribed\nalice@a.example,subscribed"),
+        pytest.param(
+            "désinscrits.csv", "Email;Nom;Prénom\nBRUNO@b.example;;\nx@x.example;Xavier;Luc", id="told by the file name"
+        ),
+        pytest.param(
+            "export.csv", "email,status\nbruno@b.example,unsubscribed\nx@x.example,unsubscribed", id="all unsubscribed"
+        ),
+        pytest.param(
+            "export.csv",
+            "email,status\nbruno@b.example,unsubscribed\nalice@a.example,subscribed",
+            id="one still subscribed",
+        ),
     ],
 )
 def test_a_list_of_unsubscribed_addresses_records_refusals_and_adds_nobody(
@@ -166,13 +175,13 @@ def test_a_list_of_unsubscribed_addresses_records_refusals_and_adds_nobody(
 ) -> None:
     import_text(app, tmp_path, PEOPLE)
     bruno = load_members(app)["Bernard"]
+
+    # The list gives Bruno's former address, which must still identify him.
     app.members.edit_member(EditMember(party_id=bruno.id, version=bruno.version, email="bruno@new.example"))
 
     import_text(app, tmp_path, text, name=name)
-    assert (set(load_members(app)), load_newsletter_readers(app)) == (
-        {"Aubert", "Bernard", "Caron"},
-        {"Aubert", "Caron"},
-    )
+    assert set(load_members(app)) == {"Aubert", "Bernard", "Caron"}
+    assert load_newsletter_readers(app) == {"Aubert", "Caron"}
 
 
 @pytest.mark.parametrize(("unsubscribed_on", "is_reader"), [("01/02/2026", True), ("01/08/2026", False)])
@@ -199,7 +208,7 @@ def test_the_later_of_two_lines_gives_the_state(app: Application, tmp_path: Path
 
 @pytest.mark.parametrize("are_members", [False, True])
 @pytest.mark.parametrize(("answer", "owes", "payments"), [("", True, 1), ("paid", False, 2), ("exempt", False, 1)])
-def test_an_exempt_member_owes_nothing_and_an_unknown_payment_is_asked(
+def test_a_payment_column_with_an_exemption_and_an_unknown_value_gives_the_balances_that_the_answer_implies(
     app: Application, tmp_path: Path, answer: str, owes: bool, payments: int, are_members: bool
 ) -> None:
     if are_members:
@@ -226,7 +235,9 @@ def test_an_old_list_is_recognised_after_a_merge_and_changes_nothing(app: Applic
     merge(app, load_members(app)["Zeller"].id, load_members(app)["Aubert"].id)
 
     report = import_text(app, tmp_path, "Prénom;Nom;Courriel\nAlice;Aubert;alice@a.example")
-    assert (report.unchanged, len(report.lines[0].warnings), report.lines[0].is_held) == (1, 1, True)
+    assert report.unchanged == 1
+    assert len(report.lines[0].warnings) == 1
+    assert report.lines[0].is_held
     assert [(name, member.email) for name, member in load_members(app).items()] == [("Zeller", "zeller@z.example")]
 
 
@@ -243,4 +254,6 @@ def test_amount_received_outweighs_not_paid(received: int) -> None:
     year = MembershipPeriod(year=2026, starts_on=date(2026, 1, 1), ends_on=date(2026, 12, 31), label="2026")
     columns = DuesColumns(table, ("last_name", *["extra"] * 3), (year,), EUR, date(2026, 11, 24), year)
     (entry,) = columns.parse_line(table.rows[0].cells, {})
-    assert (entry.amount, entry.is_paid, bool(entry.unclear)) == (received, True, False)
+    assert entry.amount == received
+    assert entry.is_paid
+    assert not entry.unclear

@@ -58,10 +58,15 @@ def test_namesakes_with_different_emails_are_doubtful_but_created(app: Applicati
 @pytest.mark.parametrize(
     ("headers", "father", "son"),
     [
-        (("Courriel", "Né le"), ("pere@martin.fr", "01/02/1950"), ("fils@martin.fr", "03/04/1980")),
-        (("Né le",), ("01/02/1950",), ("03/04/1980",)),
-        (("Courriel",), ("pere@martin.fr",), ("fils@martin.fr",)),
-        (("N° adhérent",), ("12",), ("13",)),
+        pytest.param(
+            ("Courriel", "Né le"),
+            ("pere@martin.fr", "01/02/1950"),
+            ("fils@martin.fr", "03/04/1980"),
+            id="other email and birth date",
+        ),
+        pytest.param(("Né le",), ("01/02/1950",), ("03/04/1980",), id="other birth date"),
+        pytest.param(("Courriel",), ("pere@martin.fr",), ("fils@martin.fr",), id="other email"),
+        pytest.param(("N° adhérent",), ("12",), ("13",), id="other number"),
     ],
 )
 def test_a_namesake_of_the_same_place_is_not_taken_for_the_member(
@@ -90,8 +95,10 @@ def test_a_company_with_the_same_name_and_town_but_another_siret_is_doubtful(
     number = "40483304800022" if header == "SIRET" else "404833048"
     rows = (("Société", "CP", "Ville", header), ("Pharmacie Martin", "16000", "Angoulême", number))
     report = _import(app, tmp_path / "b.csv", rows)
-    assert (counts(report), report.to_create) == ({"doubtful": 1}, 1)
+    assert counts(report) == {"doubtful": 1}
+    assert report.to_create == 1
 
+    # The SIREN of the first company raises no doubt.
     rows = (("Société", "CP", "Ville", "SIREN"), ("Pharmacie Martin", "16000", "Angoulême", "732829320"))
     assert counts(_import(app, tmp_path / "c.csv", rows)) != {"doubtful": 1}
 
@@ -106,7 +113,8 @@ def test_a_company_whose_email_changed_is_recognised(app: Application, tmp_path:
 
     rows = (headers, ("Pharmacie Martin", "16000", "Angoulême", "accueil@martin.fr"))
     report = _import(app, tmp_path / "b.csv", rows)
-    assert (counts(report), report.to_create) == ({"changed": 1}, 0)
+    assert counts(report) == {"changed": 1}
+    assert report.to_create == 0
 
 
 def test_a_line_that_repeats_another_is_left_out(app: Application, tmp_path: Path) -> None:
@@ -120,10 +128,14 @@ def test_a_line_that_repeats_another_is_left_out(app: Application, tmp_path: Pat
     assert names(app) == ["Les Roseaux"]
     line = report.lines[1]
     assert (line.status, line.choice) == (LineStatus.DOUBTFUL, MemberImportAction.SKIP)
+
+    # The reason names the line that is repeated.
     assert "2" in line.reasons[0]
 
 
-def test_similar_names_at_the_same_postcode_are_doubtful(app: Application, tmp_path: Path) -> None:
+def test_similar_names_are_doubtful_only_at_the_same_postcode_and_without_a_distinguishing_number(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         ("Société", "CP"),
         ("Menuiserie Océane", "17000"),
@@ -229,12 +241,14 @@ def test_a_second_line_of_a_company_adds_a_contact(app: Application, tmp_path: P
 
 def test_the_report_warns_of_each_line_that_only_adds_a_contact(app: Application, tmp_path: Path) -> None:
     report = _import(create_association(app), tmp_path / "a.csv", TWO_CONTACTS)
-    assert (counts(report), report.to_create) == ({"new": 3, "unchanged": 3}, 3)
+    assert counts(report) == {"new": 3, "unchanged": 3}
+    assert report.to_create == 3
 
-    for line in (2, 4, 6):
-        report_line = report.lines[line - 1]
-        assert report_line.line == line + 1
-        assert f"{line})" in report_line.warnings[0]
+    # The headers are line 1 of the file. Each warning cites the company's first line, just above.
+    for company_line in (2, 4, 6):
+        contact_line = report.lines[company_line - 1]
+        assert contact_line.line == company_line + 1
+        assert f"{company_line})" in contact_line.warnings[0]
 
     again = _import(app, tmp_path / "b.csv", [*TWO_CONTACTS, ("Delta", *[""] * 7)])
     assert (again.to_create, again.to_change) == (1, 0)
@@ -255,21 +269,22 @@ def test_no_second_member_is_made_on_one_siret_unless_it_is_asked_for(app: Appli
     rows = (headers, ("Les Roseaux", "12345678200010", "a@marais.fr"), ("Les Joncs", "12345678200010", "b@marais.fr"))
     path = csv_file(tmp_path / "a.csv", rows)
     report = create_association(app).imports.import_file(path)
-    assert (counts(report), report.to_create) == ({"new": 1, "doubtful": 1}, 1)
+    assert counts(report) == {"new": 1, "doubtful": 1}
+    assert report.to_create == 1
 
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", [*rows, ("Les Saules", "", "")]))
     assert app.imports.preview(source).to_create == 1
     assert app.imports.preview(source, choices={3: MemberImportAction.CREATE}).to_create == 2
 
 
-@pytest.mark.parametrize("line", ["Fontanel Claire", "Claire Fontanel", "Mme FONTANEL", "Fontanel C."])
-def test_a_contact_is_recognised_however_the_list_writes_the_name(app: Application, tmp_path: Path, line: str) -> None:
+@pytest.mark.parametrize("name", ["Fontanel Claire", "Claire Fontanel", "Mme FONTANEL", "Fontanel C."])
+def test_a_contact_is_recognised_however_the_list_writes_the_name(app: Application, tmp_path: Path, name: str) -> None:
     _import(
         create_association(app),
         tmp_path / "a.csv",
         (("Société", "Prénom", "Nom"), ("Ancre Médias", "Claire", "Fontanel")),
     )
-    _import(app, tmp_path / "b.csv", (("Société", "Contact"), ("Ancre Médias", line)))
+    _import(app, tmp_path / "b.csv", (("Société", "Contact"), ("Ancre Médias", name)))
     contacts = app.members.member(app.overview.rows()[0].id).contacts
     assert [(contact.name, contact.roles) for contact in contacts] == [
         ("Claire Fontanel", (ContactRoleKind.REPRESENTATIVE,))
@@ -281,15 +296,15 @@ def test_an_import_changes_the_representative_only_if_the_list_has_roles(app: Ap
     _import(create_association(app), tmp_path / "a.csv", (headers[:2], ("Ancre Médias", "Claire Fontanel")))
     _import(app, tmp_path / "b.csv", (headers[:2], ("Ancre Médias", "Max Roux")))
 
-    def roles() -> dict[str, tuple[ContactRoleKind, ...]]:
+    def load_representatives() -> dict[str, tuple[ContactRoleKind, ...]]:
         contacts = app.members.member(app.overview.rows()[0].id).contacts
         return {contact.name: contact.roles for contact in contacts if ContactRoleKind.REPRESENTATIVE in contact.roles}
 
-    assert list(roles()) == ["Claire Fontanel"]
+    assert list(load_representatives()) == ["Claire Fontanel"]
 
     report = _import(app, tmp_path / "c.csv", (headers, ("Ancre Médias", "Léa Caron", "Titulaire")))
     assert "Titulaire\u00a0: Claire Fontanel → Léa Caron" in report.lines[0].changes
-    assert list(roles()) == ["Léa Caron"]
+    assert list(load_representatives()) == ["Léa Caron"]
 
 
 def test_importing_the_same_list_again_keeps_corrections_made_since(app: Application, tmp_path: Path) -> None:

@@ -71,7 +71,8 @@ def test_parents_of_the_same_name_in_other_families_stay_apart(app: Application,
     import_list(app, tmp_path, text)
     import_list(app, tmp_path, text + "Roy;Eva;04/05/2017;Enfant;Luc Amiot;roy@example.org;\n")
     guardians = load_guardians(app)
-    assert (guardians["Léo"][1], guardians["Eva"][1]) == ("guy@example.org", "roy@example.org")
+    emails = {child: email for child, (_name, email, _mobile) in guardians.items()}
+    assert (emails["Léo"], emails["Eva"]) == ("guy@example.org", "roy@example.org")
 
 
 def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application, tmp_path: Path) -> None:
@@ -110,6 +111,8 @@ def test_a_guardians_transfer_is_proposed_for_the_members_whose_dues_it_matches(
     (row,) = import_bank_lines(app, f"29/12/2026;{line}")
     assert {share.name for share in row.proposals[0].shares} == names
     assert not row.is_certain
+
+    # Accepting the proposal must not be refused.
     accept_first_proposals(app, row)
 
 

@@ -243,7 +243,7 @@ def test_a_group_column_that_names_no_member_becomes_a_custom_field(app: Applica
 @pytest.mark.parametrize(
     ("rows", "expected"),
     [
-        (
+        pytest.param(
             (
                 ("Nom", "Ville", "E-mail"),
                 ("INDUSTRIE", "", ""),
@@ -253,8 +253,13 @@ def test_a_group_column_that_names_no_member_becomes_a_custom_field(app: Applica
                 ("Librairie", "Cognac", "l@a.example"),
             ),
             ["Librairie", "Tannerie", "Verrerie"],
+            id="titles between full lines",
         ),
-        ((("Nom", "Ville"), ("ACME", "Cognac"), ("BETA", ""), ("GAMMA", "")), ["ACME", "BETA", "GAMMA"]),
+        pytest.param(
+            (("Nom", "Ville"), ("ACME", "Cognac"), ("BETA", ""), ("GAMMA", "")),
+            ["ACME", "BETA", "GAMMA"],
+            id="names in capitals are not titles",
+        ),
     ],
 )
 def test_a_section_title_between_the_lines_creates_no_member(
@@ -264,18 +269,23 @@ def test_a_section_title_between_the_lines_creates_no_member(
     assert names(app) == expected
 
 
-def test_a_firm_repeated_as_last_name_stays_a_firm_and_a_birth_date_goes_to_the_contact(
-    app: Application, tmp_path: Path
-) -> None:
-    rows = (
-        ("Nom", "Prénom", "Société", "Né(e) le"),
-        ("Verrerie", "", "Verrerie", ""),
-        ("Aubert", "Claire", "Tannerie", "12/04/1975"),
-    )
-    _import_rows(app, tmp_path, *rows)
+FIRMS_WITH_PERSON_COLUMNS: Rows = (
+    ("Nom", "Prénom", "Société", "Né(e) le"),
+    ("Verrerie", "", "Verrerie", ""),
+    ("Aubert", "Claire", "Tannerie", "12/04/1975"),
+)
+
+
+def test_a_firm_repeated_as_last_name_stays_a_firm(app: Application, tmp_path: Path) -> None:
+    _import_rows(app, tmp_path, *FIRMS_WITH_PERSON_COLUMNS)
     assert _load_member(app, "Verrerie").kind is PartyKind.ORGANISATION
+
+
+def test_a_birth_date_on_the_line_of_a_firm_goes_to_its_contact(app: Application, tmp_path: Path) -> None:
+    _import_rows(app, tmp_path, *FIRMS_WITH_PERSON_COLUMNS)
     member = _load_member(app, "Tannerie")
-    assert (member.born_on, member.contacts[0].born_on) == (None, date(1975, 4, 12))
+    assert member.born_on is None
+    assert member.contacts[0].born_on == date(1975, 4, 12)
 
 
 def test_a_second_address_never_mixes_with_the_first(app: Application, tmp_path: Path) -> None:
@@ -395,9 +405,7 @@ def test_of_several_phone_columns_the_mobile_field_gets_the_mobile_number(app: A
     assert "0545123457" in claire.notes
 
 
-def test_one_mistyped_date_does_not_switch_a_column_to_american_order_and_a_switch_gives_a_note(
-    app: Application, tmp_path: Path
-) -> None:
+def test_one_mistyped_date_does_not_switch_a_column_to_american_order(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "Date d'adhésion")
     french = (("Slip", "05/13/2020"), ("Alpha", "03/04/2020"), ("Beta", "25/12/2019"), ("Gamma", "30/11/2019"))
     assert not _import_rows(app, tmp_path, headers, *french).notes
@@ -405,8 +413,10 @@ def test_one_mistyped_date_does_not_switch_a_column_to_american_order_and_a_swit
     assert membership is not None
     assert membership.joined_on == date(2020, 4, 3)
 
-    american = csv_file(tmp_path / "us.csv", (headers, ("Delta", "12/31/2020"), ("Omega", "12/01/2020")))
-    (note,) = app.imports.import_file(american).notes
+
+def test_a_column_read_in_american_order_gives_a_note(app: Application, tmp_path: Path) -> None:
+    rows = (("Société", "Date d'adhésion"), ("Delta", "12/31/2020"), ("Omega", "12/01/2020"))
+    (note,) = _import_rows(app, tmp_path, *rows).notes
     assert "Date d'adhésion" in note
 
 
@@ -463,11 +473,13 @@ def test_dates_without_a_day_give_one_note_and_only_unreadable_ones_a_warning(ap
     rows = (("Alpha SAS", "mars 2013"), ("Bêta SAS", "01/2020"), ("Gamma SAS", "2009"), ("Zêta SAS", "avant 2005"))
     report = _import_rows(app, tmp_path, ("Entreprise", "Adhérent depuis"), *rows)
     assert [line.name for line in report.lines if line.warnings] == ["Zêta SAS"]
-    assert ["01/03/2013" in note for note in report.notes] == [True]
+    (note,) = report.notes
+    assert "01/03/2013" in note
     days = [date(2013, 3, 1), date(2020, 1, 1), date(2009, 1, 1), None]
     assert [row.joined_on for row in app.overview.rows()] == days
 
 
 def test_m_et_mme_in_the_first_name_column_is_read_as_a_civility(app: Application, tmp_path: Path) -> None:
     _import_rows(app, tmp_path, ("Nom", "Prénom"), ("Cailleteau", "M. et Mme"), ("Aubert", "Marie Ange"))
-    assert (_load_member(app, "Cailleteau").civility, names(app)) == ("M. et Mme", ["Marie Ange Aubert", "Cailleteau"])
+    assert _load_member(app, "Cailleteau").civility == "M. et Mme"
+    assert names(app) == ["Marie Ange Aubert", "Cailleteau"]

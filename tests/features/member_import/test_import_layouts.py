@@ -332,7 +332,9 @@ def test_outlook_contacts_keep_both_columns_called_nom(app: Application, tmp_pat
     assert contact.function == "Directrice"
 
 
-def test_google_contacts_keep_the_first_of_several_values_and_note_the_others(app: Application, tmp_path: Path) -> None:
+def test_google_contacts_with_two_addresses_in_a_cell_give_a_first_and_a_second_email(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         (
             "First Name",
@@ -481,7 +483,8 @@ def test_two_columns_called_nom_make_a_company_and_its_contact(app: Application,
     )
     create_association(app).imports.import_file(xlsx_file(tmp_path / "liste.xlsx", rows))
     member = _load_member(app, "Alpha")
-    assert (member.kind, [contact.name for contact in member.contacts]) == (PartyKind.ORGANISATION, ["Marie Dupont"])
+    assert member.kind == PartyKind.ORGANISATION
+    assert [contact.name for contact in member.contacts] == ["Marie Dupont"]
 
 
 def test_the_report_names_the_columns_that_are_not_imported(app: Application, tmp_path: Path) -> None:
@@ -495,7 +498,7 @@ def test_the_report_names_the_columns_that_are_not_imported(app: Application, tm
     assert "ne sont pas importés" in dues_note
     assert "Langue" in note
     assert "Photo (" in note
-    assert "4" in note
+    assert "4" in note, "a repeated header is told apart by its column number"
     assert "Vide" not in note
     assert "CP" not in note
     assert _load_member(app, "Alpha").extra == {"Cotisation 2026": "300"}
@@ -557,7 +560,9 @@ def test_two_digit_years_are_read_in_the_past_and_future_dates_go_to_the_notes(
     assert "2037" in future_dates.notes
 
 
-def test_a_foreign_postcode_gives_no_departement(app: Application, tmp_path: Path) -> None:
+def test_a_departement_is_derived_only_from_a_postcode_of_france_or_its_territories(
+    app: Application, tmp_path: Path
+) -> None:
     rows = (
         ("Nom", "Code postal", "Ville", "Pays"),
         ("Acme Inc", "12345", "Albany", "United States of America"),
@@ -660,7 +665,10 @@ def test_a_phone_number_is_extracted_from_a_cell_with_other_text(
     rows = (("Société", "Contact", header), ("Les Pins", "Anne Simon", cell))
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     pines = _load_member(app, "Les Pins")
-    reached = pines if header == "Tél." else pines.contacts[0]
-    assert (reached.phone, pines.contacts[0].mobile, pines.mobile) == (phone, mobile, "")
+    phone_owner = pines if header == "Tél." else pines.contacts[0]
+    assert phone_owner.phone == phone
+    assert pines.contacts[0].mobile == mobile
+    assert pines.mobile == ""
+
     assert noted in pines.notes
     assert bool(noted) == bool(pines.notes)
