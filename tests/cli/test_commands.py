@@ -215,8 +215,8 @@ def test_history_distinguishes_an_action_from_its_undo_and_redo(run: Run, demo: 
     assert run("--db", demo, "redo").out.startswith("Action rétablie : Paiement de 10,00")
 
     lines = run("--db", demo, "history", "--limit", "3").out
-    assert "Action défaite : Paiement" in lines
-    assert "Action rétablie : Paiement" in lines
+    assert "Action défaite\u00a0: Paiement" in lines
+    assert "Action rétablie\u00a0: Paiement" in lines
     kinds = [row["kind"] for row in json.loads(run("--db", demo, "history", "--limit", "3", "--json").out)]
     assert kinds == ["redo", "undo", "do"]
 
@@ -618,4 +618,4 @@ def test_import_dry_run_with_json_prints_only_json(run: Run, demo: Path, tmp_pat
     source.write_text("Nom;CP;Ville\nÉpicerie d’essai;79000;Niort\n", encoding="utf-8")
     report = json.loads(run("--db", demo, "members", "import", source, "--dry-run", "--json").out)
     assert report["new"] == 1
-    assert report["dry_run"]
+    assert report["dry_run"] is True
