@@ -95,10 +95,12 @@ def test_each_sample_file_is_imported_with_at_most_one_choice(
     assert files[-1].tool == tool
 
     unknown = [line for line in first.unresolved_lines if line.status is not BallotStatus.UNCLEAR]
-    assert (bool(first.prompts), len(unknown)) == (choice == "words", int(choice in ("who", "aside")))
+    assert bool(first.prompts) is (choice == "words")
+    assert len(unknown) == (1 if choice in ("who", "aside") else 0)
 
     people = {line.id: sample.members[5] if choice == "who" else SET_ASIDE for line in unknown}
-    assert choice != "who" or first.unresolved_lines[0].likely_party_id == sample.members[5]
+    if choice == "who":
+        assert first.unresolved_lines[0].likely_party_id == sample.members[5]
     assert counts(sample.import_votes(*files, meanings=get_proposals(first), people=people)) == totals
 
     polls = sample.app.service(EvotingService).load_import_context(sample.meeting).polls
@@ -124,7 +126,9 @@ def test_a_list_of_who_voted_never_becomes_a_vote(sample: EvotingSample, header:
     preview = sample.examine(
         build_vote_file(f"Numéro;Nom;{header}", "0001;Lucie;Oui", "0002;Hugo;Non", "0003;Inès;Oui")
     )
-    assert (preview.needs_totals, preview.voter_count, counts(preview)) == (True, 2, [])
+    assert preview.needs_totals
+    assert preview.voter_count == 2
+    assert counts(preview) == []
 
 
 @pytest.mark.parametrize(
@@ -139,18 +143,19 @@ def test_a_list_of_who_voted_never_becomes_a_vote(sample: EvotingSample, header:
 )
 def test_a_column_that_may_be_either_a_vote_or_participation_is_asked_about(sample: EvotingSample, header: str) -> None:
     preview = sample.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
-    assert (preview.blocker, get_proposals(preview), counts(preview)) == (
-        VoteImportBlocker.ASKS,
-        {"column|1": None},
-        [],
-    )
+    assert preview.blocker == VoteImportBlocker.ASKS
+    assert get_proposals(preview) == {"column|1": None}
+    assert counts(preview) == []
+
+    # Under the same header, « Pour » and « Contre » can only be votes.
     assert counts(sample.examine(build_vote_file(f"Numéro;{header}", "0001;Pour", "0002;Contre"))) == [(1, 1, 0)]
 
 
 @pytest.mark.parametrize("header", ["Votant", "Présent", "Présence"])
 def test_a_column_that_may_be_eligibility_or_presence_is_asked_about(sample: EvotingSample, header: str) -> None:
     preview = sample.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
-    assert (preview.blocker, get_proposals(preview)) == (VoteImportBlocker.ASKS, {"column|1": None})
+    assert preview.blocker == VoteImportBlocker.ASKS
+    assert get_proposals(preview) == {"column|1": None}
 
 
 def test_a_file_of_separators_alone_is_blocked_for_lack_of_columns(sample: EvotingSample) -> None:
@@ -168,12 +173,18 @@ def test_a_file_of_separators_alone_is_blocked_for_lack_of_columns(sample: Evoti
 )
 def test_a_list_of_voters_without_choices_needs_totals(sample: EvotingSample, lines: tuple[str, ...]) -> None:
     preview = sample.examine(build_vote_file(*lines))
-    assert (preview.needs_totals, preview.voter_count, counts(preview), preview.blocker) == (True, 2, [], None)
+    assert preview.needs_totals
+    assert preview.voter_count == 2
+    assert counts(preview) == []
+    assert preview.blocker is None
 
 
-def test_each_resolution_has_its_own_column(sample: EvotingSample) -> None:
+def test_columns_are_matched_to_resolutions_by_their_number(sample: EvotingSample) -> None:
     file = build_vote_file("Numéro;Vote résolution 2;Vote résolution 1", "0001;Contre;Pour", "2;Contre;Approuve")
     assert counts(sample.examine(file)) == [(2, 0, 0), (0, 2, 0)]
+
+
+def test_ticks_and_crosses_under_the_title_of_a_resolution_are_read_as_votes(sample: EvotingSample) -> None:
     signs = build_vote_file("Text option,Rapport moral,Comptes 2025", "Lucie Vannier,✔,❌", "Brasserie du Gué,✔,✔")
     assert counts(sample.examine(signs)) == [(2, 0, 0), (1, 1, 0)]
 
@@ -193,11 +204,10 @@ def test_a_column_that_does_not_clearly_name_a_resolution_is_asked_about(
 ) -> None:
     file = build_vote_file(f"Numéro;{header}", f"0001;{cell}")
     preview = sample.examine(file)
-    assert (preview.blocker, [prompt.text for prompt in preview.prompts], counts(preview)) == (
-        VoteImportBlocker.ASKS,
-        [header],
-        [],
-    )
+    assert preview.blocker == VoteImportBlocker.ASKS
+    assert [prompt.text for prompt in preview.prompts] == [header]
+    assert counts(preview) == []
+
     assert counts(sample.examine(file, meanings={"column|1": f"r{sample.second}"})) == [(1, 0, 0)]
 
 
@@ -213,7 +223,8 @@ def test_a_response_id_is_not_read_as_a_member_number(sample: EvotingSample) -> 
         "ID,Start time,Email,Rapport moral", *(f"{rank},5/12/26 10:00,anonymous,Pour" for rank in (1, 2))
     )
     preview = sample.examine(file)
-    assert (preview.voter_count, counts(preview)) == (0, [(2, 0, 0)])
+    assert preview.voter_count == 0
+    assert counts(preview) == [(2, 0, 0)]
     assert preview.blocker is VoteImportBlocker.FILE
 
 
@@ -228,20 +239,23 @@ def test_anonymous_ballots_are_imported_as_totals_and_their_file_is_not_stored(s
     context = sample.app.service(EvotingService).load_import_context(sample.meeting)
     assert not may_store_original_file(sample.examine(file), context)
     preview = sample.import_votes(file, build_vote_file("Numéro", "0001", "0002", "0003", "0004"))
-    assert (preview.voter_count, counts(preview)) == (4, [(3, 1, 0), (2, 1, 1)])
+    assert preview.voter_count == 4
+    assert counts(preview) == [(3, 1, 0), (2, 1, 1)]
 
 
 @pytest.mark.parametrize("title", ["Text option", "Sondage"])
 def test_titles_above_the_headers_are_skipped(sample: EvotingSample, title: str) -> None:
     lines = (",Rapport moral,Comptes 2025", "0001,Oui,Oui", "0002,Oui,Non", "0003,Non,Oui")
     preview = sample.examine(build_vote_file(f"{title},,", "Assemblée de décembre,,", *lines))
-    assert (preview.blocker, counts(preview)) == (None, [(2, 1, 0), (2, 1, 0)])
+    assert preview.blocker is None
+    assert counts(preview) == [(2, 1, 0), (2, 1, 0)]
 
 
 def test_a_word_that_is_not_understood_is_asked_once_and_remembered(sample: EvotingSample) -> None:
     file = build_vote_file("Numéro;Rapport moral", "0001;Pour", "0002;Si nécessaire", "0003;Contre")
     preview = sample.examine(file)
-    assert (counts(preview), get_proposals(preview)) == ([(1, 1, 0)], {"word||Si nécessaire": None})
+    assert counts(preview) == [(1, 1, 0)]
+    assert get_proposals(preview) == {"word||Si nécessaire": None}
     sample.import_votes(file, meanings={"word||Si nécessaire": "abstention_count"})
 
     assert counts(sample.examine(file, replaces=True)) == [(1, 1, 1)]
@@ -251,7 +265,12 @@ def test_a_word_that_is_not_understood_is_asked_once_and_remembered(sample: Evot
 def test_a_members_latest_ballot_counts_whatever_the_order_of_lines(sample: EvotingSample) -> None:
     file = build_vote_file("Heure;Numéro;Rapport moral", "13/05/2026 09:00;1;Contre", "12/05/2026 21:00;0001;Pour")
     assert ballot_statuses(sample.examine(file)) == [BallotStatus.COUNTED, BallotStatus.REPLACED]
+
+    # With the latest ballot set aside, the earlier one counts.
     assert counts(sample.examine(file, people={2: SET_ASIDE})) == [(1, 0, 0)]
+
+
+def test_without_times_a_members_last_line_counts(sample: EvotingSample) -> None:
     assert counts(sample.examine(build_vote_file("Numéro;Rapport moral", "1;Contre", "1;Pour"))) == [(1, 0, 0)]
 
 
@@ -273,10 +292,12 @@ def test_unresolved_lines_block_the_import_only_if_they_could_change_a_result(sa
     lines = ("Nom;Rapport moral;Comptes 2025", "Lucie Vannier;Pour;Pour", "Hugo Pelletan;Pour;Pour", "X;Pour;Pour")
 
     preview = sample.examine(build_vote_file(*lines))
-    assert (preview.blocker, preview.aside_count) == (None, 1)
+    assert preview.blocker is None
+    assert preview.aside_count == 1
 
     preview = sample.examine(build_vote_file(*lines, "Omar Sablier;Pour;Contre"))
-    assert (preview.blocker, [poll.number for poll in preview.uncertain_polls]) == (VoteImportBlocker.LINES, [2])
+    assert preview.blocker == VoteImportBlocker.LINES
+    assert [poll.number for poll in preview.uncertain_polls] == [2]
 
 
 def test_a_file_dated_from_another_assembly_needs_confirmation(sample: EvotingSample) -> None:
@@ -318,7 +339,9 @@ def test_the_exported_voter_list_is_not_accepted_as_those_who_voted(sample: Evot
 
 def test_a_result_without_its_questions_is_not_guessed(sample: EvotingSample) -> None:
     preview = sample.examine(load_sample_votes(RECORDS), load_sample_votes("belenios-resultat.json"))
-    assert (preview.blocker, len(preview.prompts), counts(preview)) == (VoteImportBlocker.ASKS, 6, [])
+    assert preview.blocker == VoteImportBlocker.ASKS
+    assert len(preview.prompts) == 6
+    assert counts(preview) == []
 
 
 def test_a_result_that_does_not_fit_its_election_file_is_blocked(sample: EvotingSample) -> None:
@@ -336,7 +359,8 @@ def test_a_result_with_a_negative_count_is_unreadable() -> None:
 
 def test_headers_split_by_an_unquoted_comma_are_asked_about(sample: EvotingSample) -> None:
     preview = sample.examine(build_vote_file(",Rapport moral, Comptes 2025,Divers,", '"Lucie Vannier","Oui","Non",'))
-    assert (len(preview.prompts), counts(preview)) == (2, [])
+    assert len(preview.prompts) == 2
+    assert counts(preview) == []
 
 
 def test_candidates_are_read_from_one_cell_or_a_column_each_and_too_many_spoil_the_ballot(
@@ -379,23 +403,37 @@ def test_a_graded_question_of_belenios_has_no_totals() -> None:
     assert parse_vote_file(b'{"result": [[[1, 2], [2, 2]], [3, 1]]}').results == [[], [3, 1]]
 
 
-def test_the_voter_list_includes_proxy_weights_and_its_tokens_are_recognised_on_import(sample: EvotingSample) -> None:
+def list_voters_with_a_proxy(sample: EvotingSample, tool: VotingTool) -> str:
+    """Give the proxy of member 7 to member 3, Inès Dortignac, and return the voter list for ``tool``."""
     sample.give_proxy(7, 3)
     rows = build_invited_voters(sample.app.service(EvotingService).load_import_context(sample.meeting))
-    lines = format_voter_list(VotingTool.BELENIOS, rows).splitlines()
+    return format_voter_list(tool, rows)
+
+
+def test_the_belenios_voter_list_adds_a_proxy_to_the_weight_of_its_holder(sample: EvotingSample) -> None:
+    lines = list_voters_with_a_proxy(sample, VotingTool.BELENIOS).splitlines()
     assert len(lines) == 7
     assert lines[:2] == ["ines.dortignac@exemple.example,0003,2", "lucie.vannier@exemple.example,0001,1"]
 
-    header, first, *others = (line.split(",") for line in format_voter_list(VotingTool.LIMESURVEY, rows).splitlines())
-    assert header == ["firstname", "lastname", "email", "token", "attribute_1"]
-    assert (first[:2], first[4], len({first[3], *(row[3] for row in others)})) == (["Inès", "Dortignac"], "2", 7)
-    assert counts(sample.examine(build_vote_file("token;Rapport moral", f"{first[3]};Pour"))) == [(2, 0, 0)]
 
-    assert (
-        format_voter_list(VotingTool.FORM, rows).count("@")
-        == len(format_voter_list(VotingTool.BALOTILO, rows).splitlines()) - 1
-        == 7
-    )
+def test_the_limesurvey_voter_list_has_distinct_tokens_that_the_import_recognises(sample: EvotingSample) -> None:
+    lines = list_voters_with_a_proxy(sample, VotingTool.LIMESURVEY).splitlines()
+    header, *voters = (line.split(",") for line in lines)
+    assert header == ["firstname", "lastname", "email", "token", "attribute_1"]
+    assert len({voter[header.index("token")] for voter in voters}) == 7
+
+    first_name, last_name, _email, token, weight = voters[0]
+    assert (first_name, last_name, weight) == ("Inès", "Dortignac", "2")
+    assert counts(sample.examine(build_vote_file("token;Rapport moral", f"{token};Pour"))) == [(2, 0, 0)]
+
+
+def test_the_voter_list_for_a_form_leaves_out_the_giver_of_a_proxy(sample: EvotingSample) -> None:
+    assert list_voters_with_a_proxy(sample, VotingTool.FORM).count("@") == 7
+
+
+def test_the_balotilo_voter_list_leaves_out_the_giver_of_a_proxy(sample: EvotingSample) -> None:
+    _header, *voters = list_voters_with_a_proxy(sample, VotingTool.BALOTILO).splitlines()
+    assert len(voters) == 7
 
 
 @pytest.mark.parametrize(
@@ -413,8 +451,10 @@ def test_a_tools_question_number_is_not_taken_for_a_resolution_number(
 ) -> None:
     add_resolution(sample.app, sample.meeting)
     preview = sample.examine(load_sample_votes(RECORDS), build_vote_file(*lines))
-    assert ([prompt.proposal for prompt in preview.prompts], counts(preview)) == ([None, None], [])
-    assert {dict(prompt.options)[f"r{sample.second}"][-12:] for prompt in preview.prompts} == {"Comptes 2025"}
+    assert [prompt.proposal for prompt in preview.prompts] == [None, None]
+    assert counts(preview) == []
+    labels = [dict(prompt.options)[f"r{sample.second}"] for prompt in preview.prompts]
+    assert all(label.endswith("Comptes 2025") for label in labels)
 
 
 def test_unnamed_totals_follow_the_users_mapping_and_the_next_file_is_asked_about_again(sample: EvotingSample) -> None:

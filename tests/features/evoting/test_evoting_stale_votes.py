@@ -69,13 +69,15 @@ def test_votes_on_a_text_that_changed_need_the_chairs_ruling(
         sample
     )
 
+    # Undoing the ruling brings the question back.
     sample.app.undo()
     assert voting.advance_vote_issues(sample.meeting) == (issue,)
     sample.app.redo()
 
     voting.open_vote(sample.first)
     detail = voting.vote_detail(sample.first)
-    assert (detail.tally.for_count, detail.votes_present) == (left, left + 1)
+    assert detail.tally.for_count == left
+    assert detail.votes_present == left + 1  # member 3 is in the room
 
 
 @pytest.mark.parametrize(
@@ -103,7 +105,8 @@ def test_the_vote_of_a_withdrawn_proxy_needs_the_chairs_ruling(
 
     voting.open_vote(sample.first)
     detail = voting.vote_detail(sample.first)
-    assert (detail.tally, detail.votes_present) == (left, left.total + 1)
+    assert detail.tally == left
+    assert detail.votes_present == left.total + 1  # member 3 is in the room
     assert ("ne pas compter les 3 voix" in read_minutes(sample)) is (method is VoteProcedure.SECRET)
 
 
@@ -125,21 +128,25 @@ def test_an_election_round_cannot_open_before_the_chair_rules_on_doubtful_ballot
 
 
 def test_an_undone_open_import_leaves_no_named_choice_once_the_vote_is_secret(sample: EvotingSample) -> None:
-    def find_named_choices() -> tuple[bool, bool]:
-        """Return whether the journal holds named votes, and whether an attachment holds a choice."""
+    def has_named_votes_in_journal() -> bool:
         with sample.app.store.read() as unit:
-            names = unit.session.scalars(select(journal_change.c.table_name)).all()
+            return "named_vote" in unit.session.scalars(select(journal_change.c.table_name)).all()
+
+    def has_choice_in_attachment() -> bool:
+        with sample.app.store.read() as unit:
             files = unit.session.scalars(select(attachment.c.content)).all()
-        return "named_vote" in names, any(b"Contre" in bytes(content) for content in files)
+        return any(b"Contre" in bytes(content) for content in files)
 
     file = build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour", "2;Contre")
     sample.import_votes(file)
     sample.app.undo()
-    assert find_named_choices() == (True, True)
+    assert has_named_votes_in_journal()
+    assert has_choice_in_attachment()
 
     sample.app.voting.set_method(sample.first, VoteProcedure.SECRET)
     sample.import_votes(file)
-    assert find_named_choices() == (False, False)
+    assert not has_named_votes_in_journal()
+    assert not has_choice_in_attachment()
 
 
 def test_the_minutes_name_the_proxies_used_online_and_those_of_late_arrivals(sample: EvotingSample) -> None:
@@ -171,7 +178,7 @@ def test_a_vote_counted_after_the_meeting_has_a_date_but_no_time_in_the_minutes(
     assert "après la séance, le 22 mai" in " ".join(" ".join(entry.blocks).split())
 
 
-def test_the_convocation_lists_each_election_with_its_candidates_and_mentions_online_voting(
+def test_the_convocation_lists_each_election_with_its_candidates(
     sample: EvotingSample,
 ) -> None:
     sample.add_election("Lucie Vannier", "Hugo Pelletan")
@@ -183,6 +190,10 @@ def test_the_convocation_lists_each_election_with_its_candidates_and_mentions_on
         "Comité d’éthique : 1 poste à pourvoir.",
         "Pour présenter votre candidature, adressez-vous à l’association.",
     ]
+
+
+def test_the_convocation_mentions_online_voting_only_if_the_statutes_allow_it(sample: EvotingSample) -> None:
+    draft = sample.app.meetings.convocation_draft(sample.meeting)
     assert "voter en ligne (art. 9)." in " ".join(format_advance_voting_paragraphs(draft.meeting.statutes)[0].split())
     assert not format_advance_voting_paragraphs(replace(draft.meeting.statutes, electronic_vote_allowed=False))
 

@@ -1,4 +1,4 @@
-"""Test the ``votes_command`` commands."""
+"""Test the ``votes`` commands."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.helpers.services.evoting_sample import EVENING, FILES, prepare_evotin
 
 @pytest.fixture
 def votes_command(tmp_path: Path) -> tuple[object, ...]:
-    """Create a file with a meeting, and return the arguments that start a ``votes_command`` command on it."""
+    """Create a file with a meeting, and return the arguments that start a ``votes`` command on it."""
     clock = FixedClock(EVENING)
     file = tmp_path / "a.secretariat"
     app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="s"))
@@ -24,9 +24,12 @@ def votes_command(tmp_path: Path) -> tuple[object, ...]:
     return "--db", file, "votes", reference
 
 
-def test_the_voters_and_the_questions_are_exported(run: Run, votes_command: tuple[object, ...], tmp_path: Path) -> None:
+def test_the_voters_are_exported(run: Run, votes_command: tuple[object, ...], tmp_path: Path) -> None:
     assert run(*votes_command, "voters", "--tool", "belenios", tmp_path / "voters.txt").code == 0
     assert (tmp_path / "voters.txt").read_text("utf-8").startswith("lucie.vannier@exemple.example,0001,1\n")
+
+
+def test_the_questions_are_printed(run: Run, votes_command: tuple[object, ...]) -> None:
     assert "Comptes 2025\nPour\nContre\nAbstention" in run(*votes_command, "questions").out
 
 
@@ -35,7 +38,8 @@ def test_unknown_words_need_as_proposed_and_a_second_import_needs_replace(
 ) -> None:
     import_command = (*votes_command, "import", FILES / "limesurvey-codes.csv")
     refused = run(*import_command)
-    assert (refused.code, "AO01" in refused.err) == (1, True)
+    assert refused.code == 1
+    assert "AO01" in refused.err
 
     assert "AO01 = Pour" in run(*import_command, "--as-proposed", "--dry-run").out
     assert "5 votants" in run(*import_command, "--as-proposed").out
@@ -49,4 +53,5 @@ def test_a_doubtful_file_is_imported_only_with_confirm(
 ) -> None:
     file = tmp_path / "old.txt"
     file.write_text("2025-05-12T10:03:10 0001\n2025-05-12T11:03:10 0002\n", "utf-8")
-    assert [run(*votes_command, "import", file, *options).code for options in ((), ("--confirm",))] == [1, 0]
+    assert run(*votes_command, "import", file).code == 1
+    assert run(*votes_command, "import", file, "--confirm").code == 0

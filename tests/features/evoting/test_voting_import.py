@@ -53,7 +53,8 @@ def test_an_import_is_one_undo_step_and_its_votes_are_added_to_those_of_the_room
     preview = assert_undoable(
         app, lambda: sample.import_votes(build_vote_file(BOTH_RESOLUTIONS_HEADER, "1;Pour;Contre", "2;Contre;Contre"))
     )
-    assert (preview.voter_count, [box.is_final for box in preview.boxes]) == (2, [False, False])
+    assert preview.voter_count == 2
+    assert [box.is_final for box in preview.boxes] == [False, False]
     assert app.voting.vote_detail(sample.first).tally == VoteTally()  # the box stays shut until the vote is opened
 
     sample.open_meeting(2, 3)  # who voted online and comes all the same votes no second time
@@ -62,7 +63,8 @@ def test_an_import_is_one_undo_step_and_its_votes_are_added_to_those_of_the_room
         app.voting.open_vote(resolution)
         vote_all_for(app, resolution)
         figures = app.voting.proclaim(resolution)
-        assert (figures.tally, figures.ways[VoteChannel.ELECTRONIC].votes) == (tally, 2)
+        assert figures.tally == tally
+        assert figures.ways[VoteChannel.ELECTRONIC].votes == 2
     assert "Vote en ligne : 2 votants, 2 voix." in read_minutes(sample)
 
 
@@ -122,12 +124,16 @@ def test_totals_must_match_a_list_of_voters_and_may_be_imported_after_it(app: Ap
 
     preview = assert_undoable(app, lambda: sample.import_votes(load_sample_votes("ag-vote-resultats.csv")))
     context = app.service(EvotingService).load_import_context(sample.meeting)
-    assert (counts(preview), len(context.imports), len(context.polls[0].cast)) == ([(3, 1, 1), (2, 3, 0)], 1, 5)
+    assert counts(preview) == [(3, 1, 1), (2, 3, 0)]
+    assert len(context.imports) == 1
+    assert len(context.polls[0].cast) == 5
 
 
 def test_totals_without_voters_count_as_the_vote_of_those_present(app: Application, clock: FixedClock) -> None:
     sample = prepare_evoting(app, clock)
     sample.open_meeting(1, 2, 3, 4, 5)
+
+    # The same file imported twice must count once.
     for _twice in range(2):
         sample.import_votes(load_sample_votes("ag-vote-resultats.csv"))
     app.voting.open_vote(sample.first)
@@ -195,6 +201,9 @@ def test_only_the_voting_channels_that_the_statutes_allow_are_imported(app: Appl
     sample.import_votes(file, counted_as=VoteChannel.POSTAL)
     (row,) = app.voting.vote_detail(sample.first).voters
     assert (row.way, row.choice) == (VoteChannel.POSTAL, None)
+
+
+def test_imported_votes_cannot_be_counted_as_cast_in_the_room() -> None:
     with pytest.raises(ValueError, match="in advance"):
         VoteImportOptions(counted_as=VoteChannel.ROOM)
 
@@ -216,7 +225,14 @@ def test_importing_votes_on_a_withdrawn_resolution_is_refused(app: Application, 
         sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour"))
 
 
-@pytest.mark.parametrize(("advance", "represented", "counted"), [(False, True, 1), (True, True, 4), (True, False, 3)])
+@pytest.mark.parametrize(
+    ("advance", "represented", "counted"),
+    [
+        pytest.param(False, True, 1, id="the room only"),
+        pytest.param(True, True, 4, id="advance votes and their proxy"),
+        pytest.param(True, False, 3, id="advance votes without their proxy"),
+    ],
+)
 def test_votes_cast_in_advance_make_the_quorum_only_where_the_statutes_say_so(
     app: Application, clock: FixedClock, advance: bool, represented: bool, counted: int
 ) -> None:
@@ -242,11 +258,14 @@ def test_an_election_round_starts_with_the_online_ballots(app: Application, cloc
         app, lambda: sample.import_votes(build_vote_file(header, "1,Lucie Vannier;Omar Sablier", "2,Omar Sablier"))
     )
 
+    # The kind of the election is fixed once it has votes.
     with pytest.raises(VotesAlreadyCountedError):
         app.voting.set_election_kind(election, ElectionKind.APPROVAL)
 
     sample.open_meeting(3)
     round_id = app.voting.open_round(election)
+
+    # A file that replaces the first one updates the open round.
     sample.import_votes(
         build_vote_file(header, "1,Hugo Pelletan;Omar Sablier", "2,Omar Sablier", "4,Blanc"), replaces=True
     )
@@ -254,6 +273,7 @@ def test_an_election_round_starts_with_the_online_ballots(app: Application, cloc
     assert (row.ballot_count, row.online_ballots, row.blank_count, row.voted_votes) == (3, 3, 1, 3)
     assert row.votes == {lucie: 0, hugo: 1, omar: 2}
 
+    # The count of the round must include the online ballots.
     with pytest.raises(InconsistentCountsError, match="en ligne"):
         app.voting.record_round(RecordRound(round_id=round_id, ballot_count=1, votes={hugo: 1}))
     app.voting.record_round(RecordRound(round_id=round_id, ballot_count=4, blank_count=1, votes={hugo: 2, omar: 2}))
@@ -300,6 +320,7 @@ def test_an_import_after_the_meeting_is_refused_without_the_quorum(app: Applicat
         sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour"))
     assert dump_tables(app.store) == before
 
+    # The vote of member 5, who was absent, makes the quorum.
     sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour", "5;Pour"))
 
 
@@ -324,9 +345,8 @@ def test_restarting_an_election_removes_its_import(app: Application, clock: Fixe
 def test_each_tool_has_its_voters_file(app: Application, clock: FixedClock, tmp_path: Path, tool: VotingTool) -> None:
     sample = prepare_evoting(app, clock)
     target = tmp_path / "voters.csv"
-    assert (
-        app.service(EvotingService).write_voters(sample.meeting, tool, target) == target.read_bytes().count(b"@") == 8
-    )
+    assert app.service(EvotingService).write_voters(sample.meeting, tool, target) == 8
+    assert target.read_bytes().count(b"@") == 8
 
 
 def test_the_minutes_flag_an_election_without_a_result_until_its_file_is_imported(

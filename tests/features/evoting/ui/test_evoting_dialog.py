@@ -111,13 +111,12 @@ def test_a_dropped_file_is_imported_with_at_most_one_choice(
 ) -> None:
     dialog = drop(sitting.page, sitting.settle, FILES / name)
     assert_usable(dialog)
-    assert not keys or not record(dialog, sitting.settle), "a file that needs a choice cannot be recorded yet"
+    if keys:
+        assert not record(dialog, sitting.settle), "a file that needs a choice cannot be recorded yet"
 
     press(dialog, sitting.settle, *keys, ENTER)  # one Entrée too many records nothing
-    assert (
-        load_stored_totals(sitting),
-        "masqué jusqu’au vote en séance" in read_labels(dialog.import_view.result),
-    ) == ([], True)
+    assert load_stored_totals(sitting) == []
+    assert "masqué jusqu’au vote en séance" in read_labels(dialog.import_view.result)
 
     assert record(dialog, sitting.settle)
     assert load_stored_totals(sitting) == totals
@@ -155,6 +154,7 @@ def test_a_list_of_who_voted_asks_for_the_totals(
     )
     assert_usable(dialog)
 
+    # The key « r » fills a box with the remaining votes.
     press(dialog, sitting.settle, "2", ENTER, "r", ENTER, ENTER, "1")
     assert "3 sur 3" in read_labels(dialog.import_view.totals)
     assert "Encore 2 voix à saisir" in read_labels(dialog.import_view.totals)
@@ -247,7 +247,8 @@ def test_importing_is_not_offered_if_the_statutes_allow_no_advance_vote(sitting:
     assert sitting.page.opening.import_button.isHidden()
     dialog = drop(sitting.page, sitting.settle, FILES / "google-forms.csv")
     assert "vos statuts ne prévoient pas le vote électronique" in read_labels(dialog.import_view)
-    assert (record(dialog, sitting.settle), load_stored_totals(sitting)) == (False, [])
+    assert not record(dialog, sitting.settle)
+    assert load_stored_totals(sitting) == []
 
 
 def test_the_vote_step_of_a_meeting_and_a_file_dropped_on_it_open_the_dialog(demo_window: MainWindow) -> None:
@@ -293,6 +294,7 @@ def test_a_file_dropped_anywhere_on_a_meeting_opens_the_vote_import_whatever_the
     assert "statuts" in read_labels(dialog.import_view)
     dialog.reject()
 
+    # The form of a new meeting does not count as being on a meeting.
     page.new_record()
     settle(demo_window)
     assert not page.is_on_meeting()
@@ -350,12 +352,11 @@ def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(sitting: LiveMee
 
     ruling_bar.drop.click()
     sitting.settle()
-    assert (ruling_bar.isVisible(), load_stored_totals(sitting)) == (False, [])
+    assert not ruling_bar.isVisible()
+    assert load_stored_totals(sitting) == []
 
 
-def test_a_small_window_shows_long_addresses_without_scrolling_and_one_row_of_prompts(
-    sitting: LiveMeetingDriver, tmp_path: Path
-) -> None:
+def test_a_small_window_shows_long_addresses_without_scrolling(sitting: LiveMeetingDriver, tmp_path: Path) -> None:
     sitting.page.resize(910, 485)
     lines = ["Horodateur,Adresse e-mail,Résolution 1,Résolution 2,Résolution 3"]
     lines += [f"2026/05/19 9:03:11,secretariat.gen{i}@une-agglomeration.example,x{i},Pour,Pour" for i in range(6)]
@@ -365,6 +366,9 @@ def test_a_small_window_shows_long_addresses_without_scrolling_and_one_row_of_pr
     assert table.horizontalScrollBar().maximum() == 0
     dialog.reject()
 
+
+def test_a_small_window_shows_one_row_of_prompts(sitting: LiveMeetingDriver) -> None:
+    sitting.page.resize(910, 485)
     dialog = drop(sitting.page, sitting.settle, FILES / "belenios-emargement.txt", FILES / "belenios-resultat.json")
     (prompt_bar,) = dialog.findChildren(MappingPromptBar)
     assert len(prompt_bar.combos) == 3
@@ -376,7 +380,8 @@ def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(sitting:
     dialog = drop(sitting.page, sitting.settle, FILES / "limesurvey.csv")
     dialog.flip_button.click()
     press(dialog, sitting.settle, Qt.Key.Key_Escape)
-    assert (find_evoting_dialog(), dialog.flip_button.text()) == (dialog, "Résultat")
+    assert find_evoting_dialog() is dialog
+    assert dialog.flip_button.text() == "Résultat"
 
 
 def test_nothing_is_called_adopted_without_the_quorum(sitting: LiveMeetingDriver) -> None:
@@ -447,12 +452,15 @@ def test_meetings_offer_online_voting_only_if_it_is_switched_on(sitting: LiveMee
         meetings.show_record(sitting.meeting)
         sitting.settle()
         entries = [action.text() for action in list_entries(meetings.record_menus.build_menu())]
-        assert (any("en ligne" in entry for entry in entries), meetings.acceptDrops()) == (is_on, is_on)
+        assert any("en ligne" in entry for entry in entries) is is_on
+        assert meetings.acceptDrops() is is_on
 
     for live in show_page(LiveMeetingPage(context), sitting.settle):
         live.show_record(sitting.meeting)
         sitting.settle()
-        assert (live.opening.import_button.isVisible(), live.acceptDrops()) == (is_on, is_on)
+        assert live.opening.import_button.isVisible() is is_on
+        assert live.acceptDrops() is is_on
         sitting.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sitting.meeting, chaired_by="Claire Aubert"))
         sitting.settle()
-        assert (live.vote.card.import_button.isVisible(), live.vote.card.allows_import) == (is_on, is_on)
+        assert live.vote.card.import_button.isVisible() is is_on
+        assert live.vote.card.allows_import == is_on
