@@ -1,4 +1,4 @@
-"""Identifiers of organisations, accounts and people: worked examples."""
+"""Test the checks of the identifiers of organisations and bank accounts: SIRET, VAT, APE, RNA, RIDET, IBAN, BIC."""
 
 from __future__ import annotations
 
@@ -70,6 +70,9 @@ def test_invalid_vat_numbers_are_refused(vat: str) -> None:
 
 def test_an_ape_code_is_kept_without_its_point() -> None:
     assert check_ape("62.01Z") == check_ape("6201z") == "6201Z"
+
+
+def test_malformed_ape_code_is_refused() -> None:
     for wrong in ("62.01", "6201ZZ", "", "ABCDE"):
         with pytest.raises(InvalidIdentifierError, match="code d’activité"):
             check_ape(wrong)
@@ -96,6 +99,9 @@ def test_malformed_rna_number_is_refused() -> None:
 def test_a_ridet_is_padded_to_ten_digits() -> None:
     for typed in ("0 123 456.001", "123456 001", "123456001", "0123456001"):
         assert check_ridet(typed) == "0123456001"
+
+
+def test_malformed_ridet_is_refused() -> None:
     for wrong in ("12345", "1234567", "01234567001", "A123456001", ""):
         with pytest.raises(InvalidIdentifierError, match="RIDET"):
             check_ridet(wrong)
@@ -131,9 +137,12 @@ def test_invalid_ibans_say_why(iban: str, reason: str) -> None:
         check_iban(iban)
 
 
-def test_a_bic_has_eight_or_eleven_characters() -> None:
+def test_bic_of_eight_or_eleven_characters_is_kept_in_capitals_without_spaces() -> None:
     assert check_bic("psst fr pp xxx") == "PSSTFRPPXXX"
     assert check_bic("PSSTFRPP") == "PSSTFRPP"
+
+
+def test_malformed_bic_is_refused() -> None:
     for wrong in ("PSSTFRP", "PSSTFRPPXX", "1SSTFRPP", ""):
         with pytest.raises(InvalidIdentifierError, match="BIC"):
             check_bic(wrong)
@@ -164,8 +173,10 @@ def test_fast_and_full_iban_checks_agree(country: str, body: str, key_error: int
     bank = int(body[:5])
     branch = int(body[5:10])
     account = int(body[10:])
+
+    # An error of 0 gives a valid number; one of 97 keeps the remainder modulo 97 unless it wraps at 100.
     key = (97 - (89 * bank + 15 * branch + 3 * account) % 97 + key_error) % 100
-    letters = {"FR": "1527", "MC": "2212"}[country]
+    letters = {"FR": "1527", "MC": "2212"}[country]  # the country's letters as numbers, from A = 10
     check = (98 - int(f"{body}{key:02d}{letters}00") % 97 + check_error) % 100
     number = f"{country}{check:02d}{body}{key:02d}"
 
@@ -206,6 +217,7 @@ def test_column_of_valid_sirets_passes_the_bulk_check(column: list[str]) -> None
 def test_column_passes_the_bulk_check_only_if_each_siret_passes_unchanged(column: list[str], other: str) -> None:
     def is_kept(text: str) -> bool:
         try:
+            # The SIRETs of La Poste have their own check rule, so the bulk check does not pass them.
             return check_siret(text) == text and not text.startswith("356000000")
         except InvalidIdentifierError:
             return False

@@ -57,8 +57,11 @@ def test_fast_and_full_checks_agree_on_any_address(address: str) -> None:
     assert _check_or_none(check_email, address) == _check_or_none(check_email_fully, address)
 
 
-def test_addresses_keep_their_case_before_the_at_sign() -> None:
+def test_address_is_trimmed_and_only_its_domain_is_lower_cased() -> None:
     assert check_email(" Jean.Dupont@Orange.FR ") == "Jean.Dupont@orange.fr"
+
+
+def test_accented_domain_and_apostrophe_are_kept() -> None:
     assert check_email("elise@café.fr") == "elise@café.fr"
     assert check_email("o'brien@example.ie") == "o'brien@example.ie"
 

@@ -46,7 +46,7 @@ def system_keyring() -> Iterator[MemoryKeyring]:
     keyring.set_keyring(before)
 
 
-def test_only_the_right_password_opens_a_stored_key() -> None:
+def test_stored_key_opens_only_with_the_right_password_and_is_not_written_in_clear() -> None:
     key_storage.save_key(KEY, PASSWORD)
     forget_keys()
 
@@ -129,4 +129,6 @@ def test_spooled_values_are_encrypted_while_an_association_is_protected(is_prote
     spool = MessageSpool()
     spool.append("Camille Morel")
     spool._file.seek(0)
-    assert (b"Morel" in spool._file.read(), *spool) == (not is_protected, "Camille Morel")
+    is_readable_on_disk = b"Morel" in spool._file.read()
+    assert is_readable_on_disk is not is_protected
+    assert list(spool) == ["Camille Morel"]

@@ -1,4 +1,4 @@
-"""Check what reading a hook imports, and the order of its contributions."""
+"""Test what reading a hook imports, and the order of its contributions."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Formatted text is stored as Markdown and read back as it was written."""
+"""Test formatted text: its round trip through Markdown, its links and its plain form for the search."""
 
 from __future__ import annotations
 

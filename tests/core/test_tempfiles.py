@@ -47,7 +47,7 @@ def test_the_next_start_removes_what_a_killed_program_left(tmp_path: Path) -> No
     subprocess.run(
         [sys.executable, "-c", _WRITE_TEMP_FILES, str(tmp_path), "killed"], check=False, stdout=subprocess.DEVNULL
     )
-    assert len(_list_names(tmp_path)) == 5
+    assert len(_list_names(tmp_path)) == 5  # the four entries that the script names, and the partial copy of kept.csv
 
     remove_stale_temp_files()
     assert _list_names(tmp_path) == ["kept.csv"]
@@ -82,6 +82,6 @@ def test_temporary_files_of_a_running_program_are_kept(tmp_path: Path) -> None:
         mine.write_text("Morel")
 
         remove_stale_temp_files()
-        assert len(_list_names(tmp_path)) == 6
+        assert len(_list_names(tmp_path)) == 6  # the five entries of the other program, and "mine"
         other.communicate(b"")
     assert (tmp_path / "kept.csv").read_text() == "Morel"

@@ -75,7 +75,8 @@ def test_a_category_figure_filters_the_transactions_until_the_page_is_left(
     window.go_to(FinancialReportRoute(2025))
     window.subtabs.buttons[0].click()
     settle(window)
-    assert (window.current_page(), book.transactions.filter.category_id) == (book, None)
+    assert window.current_page() == book
+    assert book.transactions.filter.category_id is None
 
 
 def test_clicking_the_amount_owed_opens_the_list_of_unpaid_dues(window: MainWindow, page: FinancialReportPage) -> None:
@@ -118,12 +119,16 @@ def test_enter_saves_a_budget_and_goes_down_the_column(window: MainWindow, page:
     QTest.keyClick(first, Qt.Key.Key_Return)
     QTest.keyClicks(page.focusWidget(), "5")
     settle(window)
-    assert (page.focusWidget(), second.text()) == (second, "5")
+    assert page.focusWidget() == second
+    assert second.text() == "5"
 
+    # A text that is not an amount keeps the focus and is not saved.
     QTest.keyClicks(second, "0x")
     QTest.keyClick(second, Qt.Key.Key_Return)
     settle(window)
-    assert (page.focusWidget(), second.text(), second.property("state")) == (second, "50x", "error")
+    assert page.focusWidget() == second
+    assert second.text() == "50x"
+    assert second.property("state") == "error"
     assert [row.next_budget for row in page.detail.report.categories if row.next_budget] == [Decimal(300)]
     assert find_cell(page, "Total des recettes · Budget 2026-2027").text().startswith("300,00")
 
@@ -147,7 +152,8 @@ def test_attaching_the_report_fills_the_assemblys_accounts_document_and_can_upda
         settle(window)
         assert page.attach_button.text().startswith("Joint à")
         auditors, accounts = app.meetings.detail(meeting_id).documents
-        assert (auditors.digest, accounts.file_name.startswith("Rapport financier")) == (None, True)
+        assert auditors.digest is None
+        assert accounts.file_name.startswith("Rapport financier")
         digests.add(accounts.digest)
 
         # A new expense makes the attached report out of date.
@@ -168,7 +174,8 @@ def test_a_negative_cash_box_is_shown_above_the_report(window: MainWindow, page:
     settle(window)
     shown = window.current_page().transactions
     cash = shown.host.book.find_account(AccountKind.CASH)
-    assert (shown.filter.account_id, shown.filter.first_on) == (cash.id, page.detail.report.period.first_on)
+    assert shown.filter.account_id == cash.id
+    assert shown.filter.first_on == page.detail.report.period.first_on
 
 
 def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: FinancialReportPage) -> None:
@@ -178,6 +185,7 @@ def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: Fin
     settle(window)
     section = dialog.section("closing")
 
+    # A new closing month needs a transition year to be chosen.
     section.month.set_value(12)
     section.save()
     assert list(section.form.invalid_keys()) == ["transition"]
@@ -192,6 +200,7 @@ def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: Fin
     settle(window)
     assert window.current_page().accounts.span.last_on.month == 12
 
+    # The report and the transactions follow the new financial years.
     window.go_to(FinancialReportRoute(2025))
     settle(window)
     assert page.years.currentText().split() == ["2025", "(4", "mois)"]

@@ -74,6 +74,8 @@ def add_alice(book: BookDriver) -> None:
 @pytest.mark.quick
 def test_an_expense_is_entered_by_keyboard_corrected_deleted_and_restored_by_undo(book: BookDriver) -> None:
     book.user.press("Ctrl+N")
+
+    # Date, amount, label, then the first letters of the category and of the account.
     for text in ("12/03", "600", "Location", "Loy", "B"):
         book.user.type(text)
         book.user.press("Return")
@@ -81,7 +83,8 @@ def test_an_expense_is_entered_by_keyboard_corrected_deleted_and_restored_by_und
         "12/03/2027 Location Loyers et salles Banque 600"
     ]
     assert book.balances() == "−600 · 0"
-    assert (book.form.value("paid_on"), book.form.value("amount")) == (date(2027, 3, 12), None)
+    assert book.form.value("paid_on") == date(2027, 3, 12)
+    assert book.form.value("amount") is None
 
     book.user.press("Esc", "F2")
     book.save(amount="650")
@@ -104,11 +107,13 @@ def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: 
     for text in ("01/09/2026", "1200", "45", "3000"):
         book.user.type(text)
         book.user.press("Return")
-    assert (book.balances(), book.page.opening_strip.isVisible()) == ("1200 · 3000 · 45", False)
+    assert book.balances() == "1200 · 3000 · 45"
+    assert not book.page.opening_strip.isVisible()
     assert {row.opened_on for row in book.app.ledger.accounts()} == {date(2026, 9, 1), None}
 
     book.user.press("Ctrl+Z")
-    assert (book.balances(), book.page.opening_strip.isVisible()) == ("0 · 0", True)
+    assert book.balances() == "0 · 0"
+    assert book.page.opening_strip.isVisible()
 
 
 def test_ticking_updates_the_cleared_balance_and_each_side_of_a_transfer_is_ticked_separately(book: BookDriver) -> None:
@@ -119,10 +124,12 @@ def test_ticking_updates_the_cleared_balance_and_each_side_of_a_transfer_is_tick
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=1)))
     assert book.footer().startswith("Solde vérifié : 0 · Entrées : 300 · Sorties : 600")
 
+    # Space ticks the selected line.
     book.select("Dépôt")
     book.user.press("Space")
     assert book.footer().startswith("Solde vérifié : 300 ")
 
+    # A click in the last column ticks the rent, and undo unticks it.
     table = book.page.transactions.list.table
     model = book.page.transactions.list.model
     book.user.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
@@ -144,9 +151,11 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
     form.name.accept_text()
     form.update_hints()
 
+    # Her due is mentioned, but none of the money goes to it yet.
     assert "40" in form.fields[form.name].message
     assert form.read_entry().split_own_amount(form.cache).parts == {}
 
+    # Once the due is chosen, the remaining 60 need a category.
     form.income.is_whole.click()
     assert form.income.field.message == "60,00\xa0€"
     form.submit()
@@ -154,7 +163,8 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
 
     save_payment(book.window, category="Dons")
     assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
-    assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")
+    assert book.page.book.owed == ()
+    assert book.balances() == "0 · 0 · 100"
     assert book.app.dues.undeposited_cheques().total == 100
 
 
@@ -176,16 +186,20 @@ def test_a_cheque_requires_a_payer_name_and_accepts_one_without_a_record(book: B
     )
 
 
-def test_a_claim_is_offered_in_the_expense_form_and_paid_from_the_receivables_list(book: BookDriver) -> None:
+def test_a_claim_is_offered_in_the_expense_form_paid_from_the_receivables_list_and_owed_again_if_underpaid(
+    book: BookDriver,
+) -> None:
     show_book(book.window, NewReceivableRoute())
     book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
     assert book.footer() == "1 ligne · À recevoir : 0 · À payer : 36"
 
+    # The expense form offers the claim for the same amount.
     book.click(book.page.expense_button)
     book.fill(amount="36")
     assert book.form.fields["receivable_id"].isVisible()
     book.page.transactions.pane.form().discard_and_close()
 
+    # Paying the claim moves it from the receivables to the transactions.
     show_book(book.window, ReceivablesRoute())
     book.select("Essence")
     book.user.press("Return", "Ctrl+Return")
@@ -193,6 +207,7 @@ def test_a_claim_is_offered_in_the_expense_form_and_paid_from_the_receivables_li
     show_book(book.window)
     assert book.lines("label", "category", "expense") == ["Essence · Paul Déplacements 36"]
 
+    # Lowering the payment leaves the difference owed.
     book.run_action("Essence", "Modifier")
     book.save(amount="30")
     assert [row.balance for row in book.page.book.owed] == [-6]
@@ -211,6 +226,8 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
 
     book.click(book.page.expense_button)
     form = book.form
+
+    # The entry "+" opens the form of a new category.
     book.fill(amount="100", category_id="+")
     book.save(name="Partitions")
     form.window().activateWindow()
@@ -218,6 +235,7 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     form.split_button.click()
     form.fields["receipt"].control.click()
 
+    # A part cannot exceed the whole amount.
     book.save(category_1="Réceptions", amount_1="130", event_id="Concert")
     assert form.invalid_keys() == ("amount",)
 
@@ -225,10 +243,12 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     (row,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
     assert [(split.destination, split.amount) for split in row.splits] == [("Partitions", -70), ("Réceptions", -30)]
 
+    # A correction keeps the parts and the receipt.
     book.run_action("Partitions", "Modifier")
     book.save(description="Courses")
     (corrected,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
-    assert (corrected.splits, corrected.description) == (row.splits, "Courses")
+    assert corrected.splits == row.splits
+    assert corrected.description == "Courses"
 
     book.run_action("Courses", "Ouvrir le justificatif")
     assert Path(opened[0].toLocalFile()).read_bytes() == b"scan"
@@ -268,7 +288,8 @@ def test_a_report_figure_lists_its_transactions_under_removable_filter_chips(boo
     chips = book.page.transactions.list.chips
     chips.chip("other").removed.emit()
     settle(book.window)
-    assert (book.footer(), chips.chip("other").isVisible()) == ("1 ligne · Total : 15", False)
+    assert book.footer() == "1 ligne · Total : 15"
+    assert not chips.chip("other").isVisible()
 
     show_book(book.window, TransactionsRoute(TransactionFilter(**year, account_id=1, figure=BookFigure.BALANCE)))
     assert book.footer() == "2 lignes · Solde final : −22"
@@ -300,7 +321,8 @@ def test_collected_vat_is_paid_from_the_receivables_list(book: BookDriver) -> No
 
     book.run_action("TVA", "Saisir un paiement")
     book.save()
-    assert (book.lines("label"), book.balances()) == ([], "100 · 0")
+    assert book.lines("label") == []
+    assert book.balances() == "100 · 0"
 
 
 def test_an_account_is_closed_only_when_empty_and_the_form_omits_closed_accounts_and_hidden_categories(
@@ -331,7 +353,8 @@ def test_conversion_notes_show_on_the_home_page_and_above_the_list_until_read(bo
 
     show_book(book.window, ConversionNotesRoute())
     dialog = book.window.findChild(ConversionNotesDialog)
-    assert ("VERSEMENT" in dialog.text.toPlainText(), book.page.notes_strip.isVisible()) == (True, True)
+    assert "VERSEMENT" in dialog.text.toPlainText()
+    assert book.page.notes_strip.isVisible()
 
     book.click(dialog.read_button)
     assert not book.page.notes_strip.isVisible()
@@ -353,6 +376,7 @@ def test_the_search_finds_the_forms_the_balances_and_a_transaction_by_its_label(
         book.user.wait(600)
         assert book.window.search_palette.results_view.sections[0].hits[0].title.text == title
 
+    # With a second transaction in the book, opening the last hit must list only the one found.
     add_rent(book, 5)
     book.user.press("Return")
     assert book.lines("label") == ["Location du gymnase"]
@@ -401,7 +425,7 @@ def test_dues_of_the_next_season_are_not_listed_as_receivable_before_it_starts(b
     assert len(book.lines("label")) == 1
 
 
-def test_a_refund_by_cheque_lowers_its_expense_and_awaits_a_slip(book: BookDriver) -> None:
+def test_a_refund_by_cheque_is_limited_to_its_expense_lowers_it_and_awaits_a_slip(book: BookDriver) -> None:
     add_rent(book, 100)
     book.run_action("Salle", "Enregistrer un remboursement")
     book.save(amount="140", account_id="Chèques", cheque_number="123")
@@ -409,7 +433,9 @@ def test_a_refund_by_cheque_lowers_its_expense_and_awaits_a_slip(book: BookDrive
 
     book.save(amount="40")
     report = book.app.ledger.report()
-    assert (report.income, report.expenses, book.app.dues.undeposited_cheques().total) == (0, 60, 40)
+    assert report.income == 0
+    assert report.expenses == 60
+    assert book.app.dues.undeposited_cheques().total == 40
 
 
 def test_the_same_refund_is_recorded_again_once_confirmed(book: BookDriver) -> None:
@@ -418,12 +444,14 @@ def test_the_same_refund_is_recorded_again_once_confirmed(book: BookDriver) -> N
     questions: list[str] = []
     book.window.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)
 
+    # Only the second, identical refund asks for confirmation.
     for _time in range(2):
         book.page.transactions.start_refund(rent)
         settle(book.window)
         book.save(amount="10")
 
-    assert (len(questions), book.app.ledger.report().expenses) == (1, 80)
+    assert len(questions) == 1
+    assert book.app.ledger.report().expenses == 80
 
 
 def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -> None:
@@ -434,14 +462,19 @@ def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -
     show_book(book.window, NewReceivableRoute())
     book.form.fields["receipt"].control.click()
     book.fill(amount="36", party_id="Paul", description="Essence")
+
+    # The category picker completes what is typed, and does not offer the write-offs.
     book.form.focus("category_id")
     book.user.type("dep")
     picker = book.form.fields["category_id"].control
-    assert (picker.currentText(), picker.findText("Impayés abandonnés")) == ("Déplacements", -1)
+    assert picker.currentText() == "Déplacements"
+    assert picker.findText("Impayés abandonnés") == -1
 
+    # The receipt is saved with the claim.
     book.save()
     assert book.app.ledger.receipt(book.select("Essence").id, is_receivable=True).content == b"scan"
 
+    # A waived claim counts as an expense and as a gift.
     book.run_action("Essence", "Transformer en don")
     book.save()
     show_book(book.window)
@@ -520,7 +553,7 @@ def test_the_picker_is_wide_enough_for_the_name_of_a_means(book: BookDriver) -> 
     assert picker.named.width() >= picker.named.fontMetrics().horizontalAdvance("Chèques-vacances") + arrow_width
 
 
-def test_refunds_cannot_exceed_their_expense(book: BookDriver) -> None:
+def test_refunds_together_cannot_exceed_their_expense(book: BookDriver) -> None:
     add_rent(book, 100)
     rent = book.select("Salle").transaction
 
@@ -532,9 +565,11 @@ def test_refunds_cannot_exceed_their_expense(book: BookDriver) -> None:
 
     book.save(amount="30")
 
+    # The limit also applies when a refund is corrected.
     book.run_action("Remboursement", "Modifier")
     book.save(amount="71")
-    assert (book.form.invalid_keys(), book.app.ledger.report().expenses) == (("amount",), 0)
+    assert book.form.invalid_keys() == ("amount",)
+    assert book.app.ledger.report().expenses == 0
 
 
 def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -> None:
@@ -560,10 +595,8 @@ def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -
     book.save(category_1="Dons", amount_1="30")
 
     (row,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
-    assert ([(split.destination, split.amount) for split in row.splits], row.share) == (
-        [("Buvette", 70), ("Dons", 30)],
-        100,
-    )
+    assert [(split.destination, split.amount) for split in row.splits] == [("Buvette", 70), ("Dons", 30)]
+    assert row.share == 100
 
 
 @pytest.mark.parametrize("has_past_season", [False, True])
@@ -587,7 +620,8 @@ def test_a_repeated_expense_that_is_declined_stays_in_the_form(
 
     book.save(amount="600", description="Location")
     assert "une seconde fois" in labels(book.page)
-    assert (book.lines("expense"), book.form.value("amount")) == (["600"], 600)
+    assert book.lines("expense") == ["600"]
+    assert book.form.value("amount") == 600
 
 
 def test_the_income_button_is_beside_the_expense_button(book: BookDriver) -> None:
