@@ -82,7 +82,7 @@ def test_submitted_and_approved_minutes_become_drafts_and_all_minutes_can_be_fin
         app.close_without_backup()
 
 
-def test_votes_that_were_never_held_are_marked_dropped_only_where_minutes_were_begun(
+def test_items_without_a_vote_are_marked_dropped_where_minutes_were_begun(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"

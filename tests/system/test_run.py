@@ -76,6 +76,7 @@ def test_interrupted_setup_starts_again(setup_commands: Commands, extra: str, mo
         if "pip" in command:
             raise KeyboardInterrupt
 
+    # With an extra, it is the addition to an existing environment that is interrupted.
     if extra:
         run.ensure_environment("")
     with monkeypatch.context() as patch:
@@ -108,6 +109,8 @@ def test_setup_command_gets_the_install_and_build_constraints(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.chdir(ROOT)
+
+    # The script fails, and the call raises, unless each variable names an existing file.
     script = "import os, sys; sys.exit(not all(os.path.exists(os.environ[n]) for n in sys.argv[1:]))"
     run.run_setup_command(sys.executable, "-c", script, "PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT")
 
@@ -118,8 +121,11 @@ def test_failed_setup_command_asks_to_try_again(monkeypatch: pytest.MonkeyPatch)
         run.run_setup_command(sys.executable, "-c", "raise SystemExit(3)")
 
 
-def test_python_that_is_too_old_is_refused_in_one_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_script_has_a_syntax_that_an_old_python_can_read() -> None:
     ast.parse((ROOT / "run.py").read_text("utf-8"), feature_version=(3, 6))
+
+
+def test_python_that_is_too_old_is_refused_in_one_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "version_info", (3, 10, 13, "final", 0))
     with pytest.raises(SystemExit, match=r"demande Python 3\.11 ou plus récent ; celui-ci est Python 3\.10\.$"):
         runpy.run_path(str(ROOT / "run.py"))["main"]([])
@@ -131,7 +137,7 @@ def test_unknown_command_names_the_two_valid_commands() -> None:
 
 
 @pytest.fixture
-def missing_libraries(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+def system_commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """Simulate Debian without Qt's system libraries and record commands instead of running them."""
     commands: list[str] = []
     plugins = tmp_path / "lib" / "python3.11" / "site-packages" / "PySide6" / "Qt" / "plugins" / "platforms"
@@ -150,31 +156,33 @@ def missing_libraries(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[s
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Qt needs no system library on Windows")
 def test_missing_qt_libraries_are_installed_for_root(
-    missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
+    system_commands: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
+
+    # Only the xcb plugin is one that cannot be loaded here.
     run.ensure_qt_libraries("offscreen")
-    assert missing_libraries == []
+    assert system_commands == []
 
     run.ensure_qt_libraries("xcb")
-    assert missing_libraries[0].startswith("apt-get update")
-    assert "libxcb-cursor0" in missing_libraries[1]
+    assert system_commands[0].startswith("apt-get update")
+    assert "libxcb-cursor0" in system_commands[1]
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Qt needs no system library on Windows")
 def test_missing_qt_libraries_give_other_users_the_command_to_type(
-    missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
+    system_commands: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     with pytest.raises(SystemExit, match=r'(?m)^    sudo sh -c "apt-get update; apt-get install .*libegl1.*"$'):
         run.ensure_qt_libraries("xcb")
-    assert missing_libraries == []
+    assert system_commands == []
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
-@pytest.mark.parametrize(("user", "installed"), [(0, True), (1000, False)])
+@pytest.mark.parametrize(("user", "installed"), [(0, True), (1000, False)], ids=["root", "other user"])
 def test_missing_postgresql_is_installed_for_root_and_skipped_for_other_users(
-    missing_libraries: list[str],
+    system_commands: list[str],
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
     user: int,
@@ -182,24 +190,24 @@ def test_missing_postgresql_is_installed_for_root_and_skipped_for_other_users(
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: user)
     run.ensure_postgresql()
-    assert missing_libraries == []  # already installed
+    assert system_commands == []  # already installed
 
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name == "initdb" else f"/usr/bin/{name}")
     monkeypatch.setattr(run.Path, "glob", lambda *_: iter(()))
     run.ensure_postgresql()
-    assert any(line.endswith(" postgresql") for line in missing_libraries) == installed
+    assert any(line.endswith(" postgresql") for line in system_commands) == installed
     assert ("laissés de côté" in capsys.readouterr().err) != installed
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
-def test_missing_browser_is_installed_for_root(missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_browser_is_installed_for_root(system_commands: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     run.ensure_browser()
-    assert missing_libraries == []  # already installed
+    assert system_commands == []  # already installed
 
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name in run.BROWSERS else f"/usr/bin/{name}")
     run.ensure_browser()
-    assert missing_libraries[-1].endswith(" chromium")
+    assert system_commands[-1].endswith(" chromium")
 
 
 @pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium", "cups"])])
@@ -216,7 +224,7 @@ def test_only_the_full_level_installs_postgresql_chromium_and_cups(options: list
 
 
 def test_python_without_venv_names_the_package_to_install(
-    setup_commands: Commands, missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
+    setup_commands: Commands, system_commands: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000, raising=False)
     monkeypatch.setattr(run.importlib.util, "find_spec", lambda name: None)

@@ -122,9 +122,13 @@ def test_self_test_does_not_touch_the_settings_of_the_workstation(
 
 @pytest.mark.parametrize(
     ("python", "sqlite", "code"),
-    [((3, 13, 15), (3, 51, 3), PASSED), ((3, 13, 2), (3, 53, 4), FAILED), ((3, 13, 15), (3, 45, 3), FAILED)],
+    [
+        pytest.param((3, 13, 15), (3, 51, 3), PASSED, id="both recent"),
+        pytest.param((3, 13, 2), (3, 53, 4), FAILED, id="old Python"),
+        pytest.param((3, 13, 15), (3, 45, 3), FAILED, id="old SQLite"),
+    ],
 )
-def test_the_windows_program_refuses_an_old_python_or_sqlite(
+def test_only_the_windows_program_refuses_an_old_python_or_sqlite(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, python: tuple[int, ...], sqlite: tuple[int, ...], code: int
 ) -> None:
     monkeypatch.setattr(selftest, "sys", SimpleNamespace(**vars(sys) | {"version_info": python}))

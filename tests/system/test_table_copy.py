@@ -82,6 +82,7 @@ def read_last_payment(target: object) -> tuple[Any, ...]:
 
 
 def test_the_demonstration_goes_to_a_server_and_back_unchanged(run: Any, demo: Path, url: str) -> None:
+    # An undone payment leaves a used id without a row, and an action to redo.
     payment = ("dues", "pay", "0001", "10", "--credit")
     assert run("--db", demo, *payment).code == 0
     deleted_id, _number = read_last_payment(demo)
@@ -99,10 +100,12 @@ def test_the_demonstration_goes_to_a_server_and_back_unchanged(run: Any, demo: P
         (cents,) = connection.execute("SELECT sum(amount) FROM payment").fetchone()
     assert report["tables"]["payment"] == {"rows": len(original["payment"]), "totals": {"amount": f"{cents / 100:.2f}"}}
 
+    # The three copies then behave alike, and none reuses the id.
     results = []
     for target in (demo, url, returned_file):
         check = json.loads(run("--db", target, "check", "--json").out)
-        assert (check["register"], check["register_sealed"] > 0) == ("ok", True)
+        assert check["register"] == "ok"
+        assert check["register_sealed"] > 0
         history = run("--db", target, "history", "--json", "--limit", "10000").out
         assert run("--db", target, "redo").code == 0
         assert run("--db", target, "undo").code == 0
@@ -206,7 +209,7 @@ def test_the_copy_is_one_snapshot_while_others_write(
     assert dump_file(small_file.with_stem("copy")) == dump_file(small_file)
 
 
-def test_a_copy_holds_its_queued_mail_until_its_first_action(small_file: Path, url: str) -> None:
+def test_a_copy_is_known_as_such_until_its_first_action(small_file: Path, url: str) -> None:
     copy_tables(str(small_file), url)
     copy_tables(url, str(small_file.with_stem("copy")))
     for target in (url, small_file.with_stem("copy")):
@@ -242,7 +245,8 @@ def test_copy_of_an_encrypted_file_keeps_its_key_or_warns_that_a_server_is_not_p
     assert dump_file(file) == dump_file(small_file)
 
     copied = run("copy", file, url)
-    assert (copied.code, "ne protège ni le serveur" in copied.err) == (0, True)
+    assert copied.code == 0
+    assert "ne protège ni le serveur" in copied.err
 
 
 def write_action(app: Application, number: int) -> None:
@@ -268,16 +272,19 @@ def test_a_server_is_backed_up_once_a_day_if_it_changed(
     assert first.path.parent == find_backup_folder(small_file)
     assert dump_file(first.path) == dump_file(small_file)
 
+    # A day later, nothing has changed: no backup.
     clock.instant += timedelta(days=1)
     manager.back_up_if_due()
     assert manager.list_local() == [first]
 
+    # After a change, the backup is made and mirrored.
     write_action(app, 1)
     stick = tmp_path / "stick"
     stick.mkdir()
     manager.set_mirror(stick)
     manager.back_up_if_due()
 
+    # Another change on the same day waits.
     write_action(app, 2)
     clock.instant += timedelta(hours=1)
     manager.back_up_if_due()
@@ -293,6 +300,7 @@ def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) 
         migrate.run_migrations(connection, "0030")
         connection.exec_driver_sql("INSERT INTO counter VALUES ('PAI-2027', 12)")
 
+    # No backup can be written, so the upgrade is refused.
     backups_root().parent.mkdir(parents=True, exist_ok=True)
     backups_root().write_text("not a folder")
     with pytest.raises(InfrastructureError, match="pas pu passer à la nouvelle version"):
@@ -312,8 +320,10 @@ def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) 
 def test_check_of_a_server_states_its_limits_and_finds_a_missing_column(run: Any, small_file: Path, url: str) -> None:
     copy_tables(str(small_file), url)
     checked = run("--db", url, "check")
-    assert (checked.code, "un autre programme" in checked.out) == (0, True)
+    assert checked.code == 0
+    assert "un autre programme" in checked.out
 
     execute_on(url, "ALTER TABLE hour_rate DROP COLUMN amount")
     checked = run("--db", url, "check")
-    assert (checked.code, "hour_rate" in checked.err) == (1, True)
+    assert checked.code == 1
+    assert "hour_rate" in checked.err

@@ -49,7 +49,14 @@ def import_both_files(app: Application, order: SampleOrder, files: str) -> list[
     return notes
 
 
-@pytest.mark.parametrize(("files", "is_locked"), [("tpt", False), ("ptp", False), ("pt", True)])
+@pytest.mark.parametrize(
+    ("files", "is_locked"),
+    [
+        pytest.param("tpt", False, id="tickets, payments, tickets"),
+        pytest.param("ptp", False, id="payments, tickets, payments"),
+        pytest.param("pt", True, id="payments, tickets, in a locked period"),
+    ],
+)
 def test_upgraded_tickets_count_once(tmp_path: Path, files: str, is_locked: bool) -> None:
     file = tmp_path / "club.secretariat"
     file.write_bytes(lzma.decompress((Path(__file__).parent / "tickets_0048/club.secretariat.xz").read_bytes()))
@@ -67,6 +74,7 @@ def test_upgraded_tickets_count_once(tmp_path: Path, files: str, is_locked: bool
         assert [note.split()[2] for note in notes if "comptée deux fois" in note] == ["30", "50"]
 
         report = app.ledger.report(2026)
-        assert ([account.closing for account in report.accounts], report.income, report.expenses) == ([300], 300, 0)
+        assert [account.closing for account in report.accounts] == [300]
+        assert (report.income, report.expenses) == (300, 0)
         assert [row.paid for row in app.events.registrations(EVENT_ID) if row.paid] == [25] * 12
         assert app.service(BankService).unmatched_lines() == ()

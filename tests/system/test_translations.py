@@ -37,7 +37,8 @@ def test_every_message_of_the_sources_has_its_french_and_none_is_stale(tmp_path:
     copy = tmp_path / "fr.po"
     copy.write_bytes(FRENCH.read_bytes())
     assert not update_catalogue(copy, extract_messages(ROOT / "secretariat"))
-    assert copy.read_bytes().splitlines()[16:] == FRENCH.read_bytes().splitlines()[16:]
+    header_length = 16
+    assert copy.read_bytes().splitlines()[header_length:] == FRENCH.read_bytes().splitlines()[header_length:]
     assert not any(entry.fuzzy for entry in _read_entries())
 
 

@@ -30,6 +30,7 @@ def test_each_question_is_asked_once_and_the_form_waits_for_a_single_end(app_the
     def submit():
         return submit_form_command(context, form, 1, save, on_done=events.append, on_refused=events.append, owner=form)
 
+    # Submitting again while a question is open starts no second job.
     def choose(_parent, question):
         assert submit() is job
         asked.append(question)

@@ -18,6 +18,8 @@ from tests.helpers.ui.menus import click_entry, list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
+TODAY = date(2027, 6, 17)
+
 
 def test_backup_mirror_is_chosen_in_the_settings_and_shown_on_the_home_page(
     demo_window: MainWindow, home: Path, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
@@ -29,6 +31,7 @@ def test_backup_mirror_is_chosen_in_the_settings_and_shown_on_the_home_page(
     settle(demo_window)
     (section,) = dialog.findChildren(BackupsSection)
 
+    # Choose the stick with the last entry of the button's menu.
     user.click(section.backup_button)
     menu = QApplication.activePopupWidget()
     click_entry(user, menu, list_entries(menu)[-1])
@@ -49,6 +52,7 @@ def test_backup_mirror_is_chosen_in_the_settings_and_shown_on_the_home_page(
     assert section.copy_status.property("strip") == "warn"
     assert "Branchez" in section.copy_status.detail.text()
 
+    # With the stick back, the home page names it.
     (home / "drawer").rename(stick)
     dialog.close()
     (page,) = demo_window.findChildren(HomePage)
@@ -58,16 +62,19 @@ def test_backup_mirror_is_chosen_in_the_settings_and_shown_on_the_home_page(
     assert "CLE USB" in page.header.subtitle.toolTip()
 
 
-def test_backup_status_describes_a_missing_an_old_and_a_damaged_backup() -> None:
-    today = date(2027, 6, 17)
-    assert format_last_backup(BackupStatus(), today) == "pas encore de sauvegarde"
+def test_backup_status_says_that_there_is_no_backup_yet() -> None:
+    assert format_last_backup(BackupStatus(), TODAY) == "pas encore de sauvegarde"
 
+
+def test_backup_status_dates_an_old_backup_and_asks_to_plug_in_its_mirror() -> None:
     status = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), mirror=Path("/media/CLE"))
-    assert format_last_backup(status, today).replace("\xa0", " ") == "sauvegarde vérifiée le 3 juin"
+    assert format_last_backup(status, TODAY).replace("\xa0", " ") == "sauvegarde vérifiée le 3 juin"
     assert "Branchez" in format_backup_status(status)
 
+
+def test_backup_status_says_that_the_last_backup_is_damaged() -> None:
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
-    assert format_last_backup(damaged, today) == "dernière sauvegarde endommagée"
+    assert format_last_backup(damaged, TODAY) == "dernière sauvegarde endommagée"
     assert "endommagée" in format_backup_status(damaged)
 
 
@@ -91,6 +98,7 @@ def test_a_backup_of_a_server_is_listed_and_viewed_but_not_restored(
     settle(window)
     (viewer,) = window.backup_viewers
     settle(viewer)
-    assert (viewer.context.app.store.is_read_only, viewer.context.app.association.detail().name) == (True, "Les Amis")
+    assert viewer.context.app.store.is_read_only
+    assert viewer.context.app.association.detail().name == "Les Amis"
     viewer.close()
     dialog.close()

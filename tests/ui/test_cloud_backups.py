@@ -138,7 +138,8 @@ def test_with_every_default_a_new_computer_gets_the_association_back(
     assert "Chorale" in _read_visible_text(window)
     _click(window, RECOVER)
     app = window.context.opened
-    assert (app.association.detail().name, list_amounts(app)) == ("Chorale", [130])
+    assert app.association.detail().name == "Chorale"
+    assert list_amounts(app) == [130]
     assert app.store.file.is_relative_to(laptop.home)
     assert ONLY_HERE not in _read_visible_text(window)
     assert RECOVER not in _read_visible_text(laptop.start())
@@ -216,6 +217,8 @@ def test_the_previous_backup_is_offered_when_the_last_is_damaged(laptop: Laptop)
     last.write_bytes(last.read_bytes()[:50_000])
 
     window = laptop.replace()
+
+    # The first attempt fails on the damaged backup, and offers the one of 2020.
     _click(window, RECOVER)
     assert "2020" in _read_visible_text(window)
     _click(window, RECOVER)
@@ -240,10 +243,10 @@ def test_a_shared_association_is_recovered_only_if_its_folder_is_lost(laptop: La
     window.context.ask = lambda *_question, **_options: True
     _click(window, "Le dossier partagé est perdu…")
     assert window.context.opened.association.detail().name == "Club"
-    pay(window.context.opened, 85)
+    pay(window.context.opened, 85)  # raises unless the recovered file can be written
 
 
-def test_an_erasure_names_a_former_mirror_until_it_is_emptied(laptop: Laptop) -> None:
+def test_a_former_mirror_is_listed_among_the_remaining_copies_until_it_is_deleted(laptop: Laptop) -> None:
     window = laptop.start(create_club(laptop.home / "club.secretariat", Settings()))
     _click(window, ACCEPT)
     manager = window.context.opened.backup_manager

@@ -51,7 +51,8 @@ def test_save_shortcuts_submit_the_form_while_completions_are_shown(
 
     with qtbot.waitSignal(form.submitted):
         user.press(key)
-    assert (field.text(), field.completer().popup().isVisible()) == ("BNP", False)
+    assert field.text() == "BNP"
+    assert not field.completer().popup().isVisible()
 
 
 @pytest.mark.parametrize("key", ["Ctrl+K", "F1", "Alt+Left"])
@@ -73,4 +74,6 @@ def test_window_shortcuts_work_while_completions_are_shown(qtbot: QtBot, user: S
 
     user.type("BN", into=field)
     user.press(key)
-    assert (len(triggers), field.text(), field.completer().popup().isVisible()) == (1, "BN", False)
+    assert len(triggers) == 1
+    assert field.text() == "BN"
+    assert not field.completer().popup().isVisible()

@@ -117,17 +117,17 @@ def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(demo
 @pytest.mark.leaves_home
 def test_ctrl_a_selects_all_rows_and_ctrl_c_copies_them_for_excel(table: RowTableView, qtbot: QtBot) -> None:
     qtbot.keyClick(table, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier)
-    allows_several = table.has_ticks()
-    assert not allows_several or len(table.selected_rows()) == len(table.shown_rows())
-    if not allows_several:
-        table.step(1)
+    if table.has_ticks():
+        assert len(table.selected_rows()) == len(table.shown_rows())
+    else:
+        table.step(1)  # this list selects one row at a time
 
     qtbot.keyClick(table, Qt.Key.Key_C, Qt.KeyboardModifier.ControlModifier)
     text = QGuiApplication.clipboard().text()
     lines = text.split("\r\n")
     assert lines[-1] == ""
     assert lines[0].split("\t") == [column.title() for column in table.shown_columns()]
-    assert len(lines) == len(table.selected_rows()) + 2
+    assert len(lines) == len(table.selected_rows()) + 2  # the titles and the empty end
     assert {line.count("\t") for line in lines[:-1]} == {len(table.shown_columns()) - 1}
     assert "\n" not in text.replace("\r\n", "")
 
@@ -136,7 +136,7 @@ def test_ctrl_a_selects_all_rows_and_ctrl_c_copies_them_for_excel(table: RowTabl
 
 
 @pytest.mark.leaves_home
-def test_every_sortable_column_sorts_in_both_directions(table: RowTableView) -> None:
+def test_amounts_sort_by_value_and_the_main_column_sorts_in_both_directions(table: RowTableView) -> None:
     model = table.rows_model()
     for column in table.shown_columns():
         if not column.is_sortable:
@@ -200,7 +200,7 @@ def test_double_click_and_enter_open_the_row(demo_window: MainWindow, qtbot: QtB
 
     for name in LISTS:
         view = show_list(demo_window, name)
-        row = next(row for row in view.shown_rows())
+        row = view.shown_rows()[0]
         view.select_id(row.id)
         with qtbot.waitSignal(view.activated_row):
             qtbot.keyClick(view, Qt.Key.Key_Return)
