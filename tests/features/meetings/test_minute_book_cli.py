@@ -14,8 +14,10 @@ def test_check_command_exits_with_one_and_describes_a_broken_minute_book(run: Ru
     file = tmp_path / "broken.secretariat"
     shutil.copy(demo, file)
     intact = run("--db", file, "check", "--json")
-    assert (intact.code, json.loads(intact.out)["register"]) == (0, "ok")
+    assert intact.code == 0
+    assert json.loads(intact.out)["register"] == "ok"
 
+    # Mark the draft minutes as sealed without adding them to the minute book.
     with sqlite3.connect(file) as connection:
         connection.execute("UPDATE meeting SET minutes_state = 'sealed' WHERE minutes_state = 'draft'")
     connection.close()
@@ -33,20 +35,33 @@ def test_register_commands_finish_correct_approve_and_verify_minutes(run: Run, d
     def register(*arguments: object) -> CliResult:
         return run("--db", demo, "register", *arguments)
 
-    assert "brouillon" in register("correct", draft).err
+    # A draft cannot be corrected: it must be finished first.
+    refused = register("correct", draft)
+    assert refused.code != 0
+    assert "brouillon" in refused.err
     fingerprint = register("finish", draft).out.partition(" code ")[2].strip()
-    assert "--on" in register("approve", draft).err  # The date of approval does not default to today.
 
+    # The date of approval does not default to today.
+    refused = register("approve", draft)
+    assert refused.code != 0
+    assert "--on" in refused.err
+
+    # Correct, finish again, approve, and write the filing pack.
     day = next(row["starts_at"] for row in meetings if row["reference"] == draft)[:10]
     for step, *more in (("correct",), ("finish",), ("approve", "--on", day), ("pack", str(tmp_path))):
         assert register(step, draft, *more).code == 0
 
+    # Both the pack's minutes and the fingerprint of the first version match the minute book.
     (minutes,) = tmp_path.glob("*/01 *.pdf")
     result = register("verify", minutes, "--fingerprint", fingerprint)
-    assert (result.code, result.out.count("correspond au registre")) == (0, 2)
+    assert result.code == 0
+    assert result.out.count("correspond au registre") == 2
 
+    # An unknown fingerprint does not.
     result = register("verify", "--fingerprint", "0" * 16)
-    assert (result.code, "ne correspond à aucun document" in result.err) == (1, True)
+    assert result.code == 1
+    assert "ne correspond à aucun document" in result.err
 
+    # With nothing left to compare with, the verdict warns that a complete forgery would not show.
     assert register("forget").code == 0
     assert "entièrement falsifié" in register("verify").out

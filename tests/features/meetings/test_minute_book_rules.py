@@ -37,10 +37,18 @@ def test_fingerprint_is_extracted_however_its_lines_are_broken(digest: bytes, sp
         FingerprintEvidence(fingerprint=fingerprint)
     ]
     assert parse_typed_fingerprint(quoted.upper()).fingerprint == fingerprint
-    assert extract_fingerprints(f"https://visio.example/{fingerprint}") == []
 
 
-@pytest.mark.parametrize("text", ["", "0123 4567 89ab cde", "0123456789abcdeg", "0" * 65])
+@given(st.binary(min_size=32, max_size=32))
+def test_hexadecimal_text_in_a_link_is_not_taken_for_a_fingerprint(digest: bytes) -> None:
+    assert extract_fingerprints(f"https://visio.example/{digest.hex()}") == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["", "0123 4567 89ab cde", "0123456789abcdeg", "0" * 65],
+    ids=["empty", "too short", "not hexadecimal", "too long"],
+)
 def test_fingerprint_of_wrong_length_or_with_other_characters_is_refused(text: str) -> None:
     with pytest.raises(NoFingerprintError):
         parse_typed_fingerprint(text)
@@ -98,6 +106,9 @@ def test_chain_stays_valid_when_tables_and_columns_are_added() -> None:
     assert links[0].facts is not None
     later = replace(links[0], facts={**links[0].facts, "new_table": [1], "minutes": {"body": "Texte 1", "new": None}})
     assert find_first_broken_link((later, *links[1:]), 3) is None
+
+
+def test_empty_chain_is_valid() -> None:
     assert find_first_broken_link((), 0) is None
 
 

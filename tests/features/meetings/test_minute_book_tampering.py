@@ -103,6 +103,8 @@ def test_forgery_is_detected_by_a_workstation_that_only_opened_the_file(
     assert check_from_other_workstation() == ()
 
     forge_minute_book(app, meeting)
+
+    # Checking must not make the workstation accept the forgery: the second check reports it too.
     for _again in range(2):
         (fault,) = check_from_other_workstation()
         assert "« Registre des procès-verbaux, n° 1 » a été modifié" in fault.replace("\u00a0", " ")
@@ -135,7 +137,9 @@ def test_minute_book_with_a_legacy_seal_accepts_new_entries_and_detects_changes(
 
     finish_again(app, meeting)
     seal_minutes(app, finish_later_minutes(app))
-    assert (app.minute_book.entries()[:1], len(app.minute_book.entries())) == (before, 3)
+    entries = app.minute_book.entries()
+    assert entries[:1] == before
+    assert len(entries) == 3
     assert [document.number for document in app.minute_book.approval(meeting).documents] == [1, 2]
     assert app.minute_book.verify_against([document]).faults == ()
 

@@ -12,7 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening
-from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesFixTarget
+from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
 from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -37,7 +37,7 @@ def close_meeting(sample: EvotingSample) -> None:
     sample.clock.instant += 60 * MINUTE
 
 
-def test_online_vote_after_the_meeting_is_not_affected_by_a_corrected_arrival(
+def test_online_vote_after_the_meeting_ignores_a_corrected_arrival_and_limits_the_closing_time(
     app: Application, clock: FixedClock
 ) -> None:
     sample = prepare_evoting(app, clock)
@@ -51,8 +51,10 @@ def test_online_vote_after_the_meeting_is_not_affected_by_a_corrected_arrival(
     after = app.voting.resolutions(sample.meeting)[0].figures
     assert before is not None
     assert after is not None
-    assert (after.votes_present, after.ways) == (2, before.ways)
+    assert after.votes_present == 2
+    assert after.ways == before.ways
 
+    # The meeting cannot be made to close after the online vote, which took place at 20:30.
     clock.instant += 60 * MINUTE
     with pytest.raises(UserError, match=r"20.h.30"):
         app.minutes.correct_opening(
@@ -71,13 +73,14 @@ def test_correction_that_removes_the_quorum_of_a_vote_gives_a_warning(app: Appli
     app.voting.proclaim(sample.first, explanation="Un membre ne vote pas.")
     close_meeting(sample)
 
-    def quorum_checks() -> list[bool]:
-        return [check.is_required for check in app.minutes.checks(sample.meeting) if "quorum au vote" in check.text]
+    def list_quorum_checks() -> list[MinutesCheck]:
+        return [check for check in app.minutes.checks(sample.meeting) if "quorum au vote" in check.text]
 
-    assert quorum_checks() == []
+    assert list_quorum_checks() == []
 
     add_forgotten_movement(sample, 6, MovementKind.LEFT)
-    assert quorum_checks() == [False], "only a warning: minutes must be able to report a vote without quorum"
+    (warning,) = list_quorum_checks()
+    assert not warning.is_required, "only a warning: minutes must be able to report a vote without quorum"
 
 
 def test_minutes_checks_flag_an_election_without_quorum_and_link_to_the_elected_member(
@@ -97,10 +100,12 @@ def test_minutes_checks_flag_an_election_without_quorum_and_link_to_the_elected_
     add_forgotten_movement(sample, 6, MovementKind.LEFT)
     unmet = [check for check in app.minutes.checks(sample.meeting) if not check.is_met]
     assert any("quorum à l’élection" in check.text for check in unmet)
-    person_checks = [
-        (check.subject_id, "éligibilité" in check.text) for check in unmet if check.goal is MinutesFixTarget.PERSON
-    ]
-    assert person_checks == [(sample.members[1], True), (sample.members[1], False)], "she stood in her own name"
+
+    # She stood in her own name, so both checks about a person lead to her own record.
+    eligibility, other = (check for check in unmet if check.goal is MinutesFixTarget.PERSON)
+    assert eligibility.subject_id == other.subject_id == sample.members[1]
+    assert "éligibilité" in eligibility.text
+    assert "éligibilité" not in other.text
 
 
 def test_forgotten_arrival_gives_a_warning_about_the_missing_vote(app: Application, clock: FixedClock) -> None:
@@ -114,15 +119,13 @@ def test_forgotten_arrival_gives_a_warning_about_the_missing_vote(app: Applicati
     app.voting.proclaim(sample.first)
     close_meeting(sample)
 
-    def uncounted_vote_checks() -> tuple[list[bool], bool]:
-        missed = [
-            check.is_required
-            for check in app.minutes.checks(sample.meeting)
-            if "voix qui manquent au décompte" in check.text
-        ]
-        return missed, "4 voix peuvent s’exprimer" in generate_minutes(app, sample.meeting)
+    def list_missing_vote_checks() -> list[MinutesCheck]:
+        return [check for check in app.minutes.checks(sample.meeting) if "voix qui manquent au décompte" in check.text]
 
-    assert uncounted_vote_checks() == ([], False)
+    assert list_missing_vote_checks() == []
+    assert "4 voix peuvent s’exprimer" not in generate_minutes(app, sample.meeting)
 
     add_forgotten_movement(sample, 6, MovementKind.ARRIVED)
-    assert uncounted_vote_checks() == ([False], True)
+    (warning,) = list_missing_vote_checks()
+    assert not warning.is_required
+    assert "4 voix peuvent s’exprimer" in generate_minutes(app, sample.meeting)

@@ -76,13 +76,13 @@ def test_continuous_typing_is_merged_into_few_undo_steps(app: Application, clock
     meeting = held(app, clock)
     app.minutes.save_text(meeting, "", "Un\n")
 
-    lines = len(app.history(limit=200))
+    history_length = len(app.history(limit=200))
     for word in ("a", "b", "c", "d"):
         clock.instant += timedelta(minutes=2)
         text = app.meetings.minutes(meeting).body
         app.minutes.save_text(meeting, text, f"{text.strip()} {word}\n")
 
-    assert len(app.history(limit=200)) == lines + 2
+    assert len(app.history(limit=200)) == history_length + 2
     app.undo()
     assert app.meetings.minutes(meeting).body == "Un a b\n"
     app.redo()
@@ -132,6 +132,7 @@ def test_each_correction_appears_in_the_minutes_is_undoable_and_is_refused_once_
         assert expected_text in flat(read_rendered_minutes(app, meeting))
     assert "**rejetée** : 6 voix pour et 10 contre" in flat(read_rendered_minutes(app, meeting))
 
+    # Complete and finish the minutes: every correction is then refused.
     sent_on = at(9, 0).date()
     minutes.record_external_convocation(
         RecordExternalConvocation(meeting_id=meeting, sent_on=sent_on, channel=Channel.EMAIL)
@@ -144,6 +145,7 @@ def test_each_correction_appears_in_the_minutes_is_undoable_and_is_refused_once_
         with pytest.raises(MinutesLockedError):
             action()
 
+    # The printed minutes show the times in the left margin (20 mm, in points), and no leftover markup.
     app.minute_book.print_minutes(meeting, tmp_path / "pv.pdf")
     with pypdfium2.PdfDocument(tmp_path / "pv.pdf") as pdf:
         margins = " ".join(page.get_textpage().get_text_bounded(right=20 / 25.4 * 72) for page in pdf)
@@ -159,21 +161,26 @@ def test_removed_movements_pauses_annexes_and_notes_leave_the_minutes_with_their
     meeting = held(app, clock)
     minutes = app.minutes
     detail = app.live_meeting.detail(meeting)
+
+    # Karim's departure cannot be removed while his return is recorded.
     return_id, departure_id = [
         movement.id for movement in reversed(detail.movements) if movement.name.startswith("Karim")
     ][:2]
     with pytest.raises(UserError, match="déjà notée présente"):
         minutes.remove_movement(departure_id)
 
+    # Without his departure, Hugo counts among those present for the later votes.
     hugo = build_departure_correction(app, meeting, "Hugo", at(15, 20)).movement_id
     assert hugo is not None
     assert_undoable(app, lambda: minutes.remove_movement(hugo))
     assert [row.figures.votes_present for row in app.voting.resolutions(meeting) if row.figures] == [17, 17, 17, 15, 16]
 
+    # Karim's proxy goes with his departure.
     minutes.remove_movement(return_id)
     minutes.remove_movement(departure_id)
     assert app.live_meeting.detail(meeting).proxies == ()
 
+    # Add a pause and an annex, then remove them and the note.
     minutes.remove_pause(minutes.correct_pause(CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))))
     annex = minutes.add_annex(AddAnnex(meeting_id=meeting, title="Budget", file_name="b.pdf", content=b"%PDF"))
     minutes.rename_annex(annex, "Comptes")
@@ -273,7 +280,9 @@ def test_corrected_departure_that_would_reverse_a_result_is_refused(app: Applica
         app.minutes.correct_movement(build_departure_correction(app, meeting, "Hugo", at(16, 30)))
 
 
-def test_a_vote_is_added_to_a_meeting_whose_attendance_was_typed(app: Application, clock: FixedClock) -> None:
+def test_vote_added_to_a_meeting_with_typed_attendance_takes_its_quorum_from_that_attendance(
+    app: Application, clock: FixedClock
+) -> None:
     meeting, people = prepare_board(app)
     clock.instant = at(18, 0)
     app.meetings.end_meeting(meeting, MeetingState.CLOSED)
@@ -285,6 +294,7 @@ def test_a_vote_is_added_to_a_meeting_whose_attendance_was_typed(app: Applicatio
     without_quorum = "Le vote a lieu sans quorum (8 présents ou représentés sur 17, pour 9 requis)."
     assert without_quorum in flat(read_rendered_minutes(app, meeting))
 
+    # Two more members typed as present give the vote its quorum.
     app.meetings.record_presences(tuple(people.values())[:10], present)
     app.minutes.correct_vote(build_vote_correction(meeting, at(15, 30), 8, 2, resolution))
     text = flat(read_rendered_minutes(app, meeting))

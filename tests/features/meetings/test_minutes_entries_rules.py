@@ -32,6 +32,7 @@ def entries(*keys: str) -> list[MinutesEntry]:
 
 
 def body(*parts: str) -> str:
+    """Build a text in which a capitalised part is a typed paragraph, and any other part the key of a fact."""
     return join_paragraphs(part if part[0].isupper() else format_fact_reference(part) for part in parts)
 
 
@@ -74,6 +75,7 @@ def test_items_are_ordered_as_they_were_discussed_and_a_resumed_item_is_marked()
         meeting(items=(item(1, 20), item(2), item(3, 10, 30, notes=(note,)), item(4)), pauses=(pause,))
     )
 
+    # The first five entries and the last one are not part of the agenda.
     assert [entry.key for entry in entries][5:-1] == [
         "item 3",
         "note 1",
@@ -87,7 +89,8 @@ def test_items_are_ordered_as_they_were_discussed_and_a_resumed_item_is_marked()
         "item 4",
     ]
     resumed_item, vote = entries[-4:-2]
-    assert (resumed_item.blocks, vote.at) == (("## 3. Point (suite)",), time(19, 30))
+    assert resumed_item.blocks == ("## 3. Point (suite)",)
+    assert vote.at == time(19, 30)
 
 
 def test_time_typed_near_midnight_belongs_to_the_nearest_day() -> None:

@@ -1,4 +1,4 @@
-"""Test the sentences of the minutes that are generated from a meeting's record."""
+"""Test the minutes that are generated from a meeting's record: their sentences, order and missing content."""
 
 from __future__ import annotations
 
@@ -163,7 +163,8 @@ def test_switch_between_room_and_video_is_reported_without_repeating_the_quorum(
         MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"], mode=ParticipationMode.REMOTE)
     )
     after = app.live_meeting.snapshot(meeting).quorum
-    assert (after.counted, after.remote, before.remote) == (before.counted, 1, 0)
+    assert after.counted == before.counted
+    assert (before.remote, after.remote) == (0, 1)
 
     clock.instant = at(16, 5)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"], mode=ParticipationMode.ROOM))

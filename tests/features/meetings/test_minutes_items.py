@@ -37,7 +37,7 @@ def test_a_change_of_statutes_among_other_votes_has_its_own_rules_and_is_declare
     app.minute_book.finish(assembly.id)
 
     guide, _minutes, extract, _officers = read_pack(app, assembly.id)
-    assert "13972" in guide
+    assert "13972" in guide  # the number of the form that declares a change of statutes
     for phrase in ("prend le nom", "deux tiers", "trois quarts"):
         assert phrase in extract
     assert "logo" not in extract

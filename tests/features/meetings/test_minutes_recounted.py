@@ -1,4 +1,7 @@
-"""Test correcting announced results from the minutes, which is allowed as long as the same people are elected."""
+"""Test correcting announced results from the minutes, and the convocation, annexes, rules and ballots of an assembly.
+
+A result can be corrected as long as the same people are elected.
+"""
 
 from __future__ import annotations
 
@@ -76,6 +79,8 @@ def test_round_can_be_recounted_unless_others_would_be_elected(sample: EvotingSa
     against = {hugo: 1, omar: 5}
     typed = RecordRound(round_id=voting.open_round(election), ballot_count=7, votes=votes, against=against)
     voting.record_round(typed)
+
+    # A round that is still open cannot be corrected from the minutes.
     with pytest.raises(VoteStateError):
         minutes_service.correct_round(typed)
 
@@ -84,10 +89,12 @@ def test_round_can_be_recounted_unless_others_would_be_elected(sample: EvotingSa
     assert voting.election(election).round_rows[0].figures is None  # one proclamation, one step
     sample.app.redo()
 
+    # After the meeting, a recount that elects the same people is accepted.
     sample.app.live_meeting.close_meeting(sample.meeting)
     minutes_service.correct_round(replace(typed, against={hugo: 2, omar: 5}))
     assert "Hugo Pelletan (5 oui, 2 non)" in read_minutes(sample)
 
+    # Electing others, or counting more ballots than voters, is refused.
     with pytest.raises(ResultWouldChangeError):
         minutes_service.correct_round(replace(typed, votes={lucie: 6, hugo: 1, omar: 2}))
     with pytest.raises(InconsistentCountsError):
@@ -110,6 +117,8 @@ def test_vote_on_a_whole_list_can_be_recounted_only_if_the_list_stays_elected(sa
     assert "ensemble par 5 voix pour et 2 contre" in read_minutes(sample)
     with pytest.raises(ResultWouldChangeError):
         correct(sample, list_vote, for_count=2, against_count=5)
+
+    # The list is still elected, so the minutes ask when its mandates end.
     assert any(check.reason[0] == "the end date of the mandates" for check in sample.app.minutes.checks(sample.meeting))
 
 
@@ -127,32 +136,54 @@ def test_correcting_a_roll_call_answer_recomputes_the_result(sample: EvotingSamp
     call = CorrectRollCall(resolution_id=sample.first, party_id=members[2], choice=BallotChoice.AGAINST)
     sample.app.minutes.correct_roll_call(call)
     assert voting.resolutions(sample.meeting)[0].state is ResolutionState.REJECTED
+
+    # A member who was absent has no answer to correct.
     with pytest.raises(NotAVoterError):
         sample.app.minutes.correct_roll_call(replace(call, party_id=members[5]))
 
 
-def test_external_convocation_is_recorded_and_finished_minutes_embed_their_annexes(sample: EvotingSample) -> None:
+@pytest.fixture
+def closed_sample(sample: EvotingSample) -> EvotingSample:
+    """Return the sample once its meeting is closed and has a chair, a secretary and an annex."""
     app = sample.app
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting, title="Questions diverses"))
     sample.open_meeting(1, 2)
     app.live_meeting.close_meeting(sample.meeting)
     app.minutes.correct_opening(CorrectOpening(meeting_id=sample.meeting, chaired_by=NAMES[0], secretary=NAMES[1]))
     app.minutes.add_annex(AddAnnex(meeting_id=sample.meeting, title="Budget (été)", file_name="b.csv", content=b"1;2"))
+    return sample
 
-    unmet = [check for check in app.minutes.checks(sample.meeting) if not check.is_met and "convocation" in check.text]
+
+def test_minutes_report_only_the_last_external_convocation_recorded(closed_sample: EvotingSample) -> None:
+    app = closed_sample.app
+    meeting = closed_sample.meeting
+
+    # A missing convocation only gives warnings.
+    unmet = [check for check in app.minutes.checks(meeting) if not check.is_met and "convocation" in check.text]
     assert [check.is_required for check in unmet] == [False, False]
 
-    command = RecordExternalConvocation(meeting_id=sample.meeting, sent_on=date(2026, 5, 4), channel=None)
+    # It cannot have been sent after the meeting.
+    command = RecordExternalConvocation(meeting_id=meeting, sent_on=date(2026, 5, 4), channel=None)
     with pytest.raises(ValidationError):
         app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 21)))
+
+    # A correction replaces both the day and the channel.
     app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 19), channel=Channel.EMAIL))
-    app.minutes.record_external_convocation(command)  # a correction replaces the day and the way
-    text = " ".join(read_rendered_minutes(app, sample.meeting).split())
+    app.minutes.record_external_convocation(command)
+    text = " ".join(read_rendered_minutes(app, meeting).split())
     assert "envoyée le 4 mai 2026 oralement." in text
     assert "19 mai" not in text
     assert "e-mail" not in text
 
-    signed = app.minute_book.finish(sample.meeting, EVENING.date())
+
+def test_finished_minutes_embed_their_annexes(closed_sample: EvotingSample) -> None:
+    app = closed_sample.app
+    app.minutes.record_external_convocation(
+        RecordExternalConvocation(meeting_id=closed_sample.meeting, sent_on=date(2026, 5, 4), channel=None)
+    )
+
+    signed = app.minute_book.finish(closed_sample.meeting, EVENING.date())
+
     pdf = pypdfium2.PdfDocument(app.minute_book.signed_document_pdf(signed))
     attachments = map(pdf.get_attachment, range(pdf.count_attachments()))
     files = {attachment.get_name(): bytes(attachment.get_data()) for attachment in attachments}

@@ -57,24 +57,32 @@ def list_officers(app: Application, on: date | None = None) -> list[str]:
     return sorted(row.first_name for row in app.committees.officers(on))
 
 
-def test_upgrade_adds_signed_minutes_and_their_erratum_to_the_minute_book_unchanged(old_app: Application) -> None:
+def test_upgraded_minute_book_holds_the_signed_minutes_and_their_erratum_and_still_verifies(
+    old_app: Application,
+) -> None:
     book = old_app.minute_book
     verification = book.verify_against()
-    assert (verification.count, verification.faults) == (3, ())
+    assert verification.count == 3
+    assert verification.faults == ()
+
+    # The upgrade cannot be undone.
     with pytest.raises(UserError, match="avant la mise à jour"):
         old_app.undo()
 
+    # Finishing the signed minutes again keeps their documents, the erratum included.
     approval = book.approval(SIGNED)
     assert not approval.asks_approval
     book.finish(SIGNED)
     assert [row.pdf_digest for row in book.entries(SIGNED)] == [row.pdf_digest for row in approval.documents]
     assert "02 Rectificatif 1.pdf" in dict(book.build_filing_pack(SIGNED).files)
 
+    # A correction of the sealed minutes can be started and discarded.
     book.correct(SEALED)
     assert "correction est en cours pour 2025-AGO-01" in book.verify_against().verdict
     book.discard_correction(SEALED)
     assert book.verify() is None
 
+    # Tampering with them is still detected.
     change(old_app, "UPDATE minutes SET approved_on = '2026-01-01' WHERE meeting_id = :id", id=SEALED)
     assert "informations de la réunion" in str(book.verify())
 
@@ -83,6 +91,8 @@ def test_the_mandates_the_extract_and_the_declaration_follow_a_corrected_name(ol
     book = old_app.minute_book
     book.correct(SIGNED)
     elect_treasurer(old_app, SIGNED, "Étienne Abeille")
+
+    # The correction has changed the mandates, so it can no longer be discarded.
     with pytest.raises(UserError, match="terminez la correction"):
         book.discard_correction(SIGNED)
 
@@ -96,7 +106,8 @@ def test_the_mandates_the_extract_and_the_declaration_follow_a_corrected_name(ol
         assert "Étienne" in text
         assert "Bruno" not in text
     assert "Pour le vérifier" not in extract
-    assert (len(book.entries(SIGNED)), book.verify()) == (3, None)
+    assert len(book.entries(SIGNED)) == 3
+    assert book.verify() is None
 
 
 def test_correcting_an_older_election_leaves_the_present_officers(old_app: Application) -> None:

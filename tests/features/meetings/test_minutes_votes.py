@@ -46,9 +46,9 @@ def test_minutes_count_a_member_who_voted_in_advance(app: Application, clock: Fi
     app.voting.proclaim(resolution)
 
     text = written(app, sample.meeting_id)
-    assert ("2 membres présents, un autre ayant voté à l’avance et 2 absents") in text
+    assert "2 membres présents, un autre ayant voté à l’avance et 2 absents" in text
     assert "Résolution **adoptée** à l’unanimité (3 voix)." in text
-    assert ("3 voix peuvent s’exprimer : 2 en séance et une en ligne.") in text
+    assert "3 voix peuvent s’exprimer : 2 en séance et une en ligne." in text
     assert "pris part au vote" not in text
 
 
@@ -110,6 +110,8 @@ def test_minutes_give_the_figures_of_a_quorum_lost_during_the_meeting(app: Appli
     board = board_in_session(app, clock)
     add_resolution(app, board.meeting, "Siège")
     names = list(board.people)
+
+    # Nine of the 17 members leave, which is one too many for the quorum.
     leave(board, clock, at(15, 10), *names[5:14])
     clock.instant = at(15, 20)
     app.voting.mark_not_put_to_vote(board.resolution, "La séance est abrégée")
@@ -258,6 +260,8 @@ def test_resolution_unvoted_for_lack_of_quorum_is_reported_after_those_that_were
     app.voting.open_vote(voted)
     vote_all_for(app, voted)
     app.voting.proclaim(voted)
+
+    # Nine of the 17 members leave, which is one too many for the quorum.
     leave(board, clock, at(15, 40), *list(board.people)[5:14])
     clock.instant = at(15, 50)
     app.live_meeting.close_meeting(board.meeting)

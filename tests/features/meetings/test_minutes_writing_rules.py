@@ -114,7 +114,7 @@ def test_preposition_de_is_contracted_or_elided_before_a_name(name: str, expecte
     assert prefix_with_of(name) == expected
 
 
-LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, counted=39, is_reached=False)
+LOST_QUORUM = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, counted=39, is_reached=False)
 
 
 @pytest.mark.parametrize(
@@ -164,11 +164,28 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (vote(state=ResolutionState.WITHDRAWN), f"est retirée{NARROW}; elle n’est pas mise aux voix."),
         (
-            vote(state=ResolutionState.NOT_PUT, quorum=LOST),
+            vote(state=ResolutionState.NOT_PUT, quorum=LOST_QUORUM),
             "Le quorum n’étant plus atteint (39 présents ou représentés sur 178, pour 45 requis), cette résolution"
             " n’est pas mise aux voix.",
         ),
         (vote(state=ResolutionState.PENDING), "Cette résolution n’est pas mise aux voix."),
+    ],
+    ids=[
+        "every kind of ballot",
+        "one against",
+        "one of each kind",
+        "unanimous",
+        "an abstention prevents unanimity",
+        "blank and null ballots",
+        "rejected",
+        "majority not reached",
+        "no vote for",
+        "tie",
+        "casting vote",
+        "only abstentions",
+        "withdrawn",
+        "quorum lost",
+        "pending",
     ],
 )
 def test_each_result_has_its_sentence(fact: ResolutionFact, sentence: str) -> None:
@@ -263,7 +280,7 @@ def test_required_majority_is_stated_with_its_article(fact: ResolutionFact, rule
 def test_each_movement_has_its_sentence(movement: MovementFact, sentence: str) -> None:
     movement_text = format_movement_sentence(movement)
     assert sentence in movement_text.replace(NBSP, " ").replace(NARROW, " ")
-    assert f"{NARROW};" in movement_text or ";" not in movement_text
+    assert movement_text.count(";") == movement_text.count(f"{NARROW};"), "a narrow space precedes each semicolon"
 
 
 def test_recused_members_and_those_who_did_not_vote_are_named() -> None:
@@ -399,11 +416,9 @@ def test_shared_majority_is_stated_once_and_an_unknown_voting_method_is_omitted(
     )
 
     text = minutes_text(meeting(items=items)).replace(NBSP, " ")
-    assert [text.count(words) for words in ("Majorité requise", "Vote à bulletin secret.", "Comptes 2026")] == [
-        1,
-        2,
-        2,  # in the agenda and as a heading
-    ]
+    assert text.count("Majorité requise") == 1
+    assert text.count("Vote à bulletin secret.") == 2
+    assert text.count("Comptes 2026") == 2  # in the agenda and as a heading
     assert "sont votées" not in text
     assert "## 2. Divers" in text
 
@@ -414,7 +429,7 @@ def test_closing_after_midnight_is_reported_with_its_date() -> None:
 
 
 def test_without_a_quorum_the_minutes_are_those_of_a_failed_meeting() -> None:
-    text = minutes_text(meeting(quorum=LOST, has_failed=True)).replace(NBSP, " ")
+    text = minutes_text(meeting(quorum=LOST_QUORUM, has_failed=True)).replace(NBSP, " ")
     assert (
         "Le quorum n’étant pas atteint (39 présents ou représentés sur 178, pour 45 requis), l’assemblée ne peut pas "
         "valablement délibérer. Une seconde assemblée sera convoquée sur le même ordre du jour." in text
@@ -438,7 +453,7 @@ def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
     assert "Le quorum est atteint" in text
 
 
-def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
+def test_mixed_meeting_reports_each_vote_and_its_method_under_its_part() -> None:
     items = tuple(
         ItemFact(
             number=rank, title=f"Point {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
@@ -503,11 +518,14 @@ def test_the_text_of_a_resolution_may_be_written_into_the_minutes() -> None:
     )
 
 
-def test_resolution_or_result_cut_from_the_text_is_reported_missing() -> None:
+def test_resolution_cut_from_the_text_is_reported_missing() -> None:
     facts = meeting()
     text = minutes_text(facts).replace("L’assemblée approuve les comptes.", "")
     assert ("in the text: resolution {number} in full", {"number": 1}) in find_missing_content(facts, text)
 
+
+def test_result_cut_from_the_text_is_reported_missing() -> None:
+    facts = meeting()
     without_votes = minutes_text(facts).replace("52 voix", "des voix").replace("52", "x")
     assert ("in the text: the result of resolution {number}", {"number": 1}) in find_missing_content(
         facts, without_votes
@@ -552,12 +570,13 @@ def test_quorum_fraction_takes_the_right_french_preposition(fraction: Fraction, 
     ],
 )
 def test_attendance_of_one_is_in_the_singular(by_votes: bool, with_proxies: bool, expected: str) -> None:
-    alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
+    alone = replace(LOST_QUORUM, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
     assert format_quorum_numbers(alone).startswith(f"1 {expected} sur 178")
 
 
 @pytest.mark.parametrize(("voted", "expected"), [("152", "15234"), ("153", "12534"), ("135", "12345"), ("42", "14235")])
 def test_item_voted_out_of_turn_moves_no_other_item_ahead(voted: str, expected: str) -> None:
+    """Both strings list the numbers of the five items: in the order of the votes, then of the minutes."""
     votes = {
         point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, minute, tzinfo=UTC)),)
         for minute, point in enumerate(voted)

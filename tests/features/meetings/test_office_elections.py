@@ -38,10 +38,12 @@ def test_an_election_in_an_empty_file_creates_the_bureau_and_is_one_undo_step(cl
     assert club.changes_to_declare() == [club.day]
 
     club.app.undo()
-    assert (club.officers(), club.signatories(), club.app.voting.elections(club.meeting_id)) == ({}, [], ())
+    assert club.officers() == {}
+    assert club.signatories() == []
+    assert club.app.voting.elections(club.meeting_id) == ()
 
 
-@pytest.mark.parametrize("is_entered_first", [True, False])
+@pytest.mark.parametrize("is_entered_first", [True, False], ids=["officers entered first", "election entered first"])
 def test_election_changes_only_the_offices_it_fills_and_removing_it_restores_them(club, is_entered_first):
     if is_entered_first:
         club.name_first_officers()
@@ -54,14 +56,16 @@ def test_election_changes_only_the_offices_it_fills_and_removing_it_restores_the
     assert club.signatories() == [("Denise Roy", "Présidente")]
 
     club.remove(election_id)
-    assert (club.officers(), club.changes_to_declare()) == (FIRST_OFFICERS, [])
+    assert club.officers() == FIRST_OFFICERS
+    assert club.changes_to_declare() == []
     assert club.signatories() == [("Alice Zola", "Présidente")]
 
 
 def test_reelected_officers_need_no_declaration_unless_marked_as_newcomers(club):
     club.name_first_officers()
     election_id = club.elect((Office.PRESIDENT, club.alice))
-    assert (len(club.app.committees.mandates()), club.changes_to_declare()) == (3, [])
+    assert len(club.app.committees.mandates()) == 3
+    assert club.changes_to_declare() == []
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is None
 
     club.elect(
@@ -113,7 +117,8 @@ def test_an_election_typed_after_a_later_one_ends_where_that_one_starts(club):
     assert club.signatories() == [("Étienne Abeille", "Président")]
 
     club.remove(later_id)
-    assert (next(iter(club.officers())), club.signatories()) == ("Denise", [("Denise Roy", "Présidente")])
+    assert next(iter(club.officers())) == "Denise"
+    assert club.signatories() == [("Denise Roy", "Présidente")]
 
 
 def test_offices_follow_a_corrected_meeting_date(club):
@@ -149,8 +154,8 @@ def test_election_sentence_states_only_what_was_entered(club):
 @pytest.mark.parametrize(
     "fields",
     [
-        {"stated": StatedResult(is_unanimous=True), "against_count": 1},
-        {"against_count": 1},
+        pytest.param({"stated": StatedResult(is_unanimous=True), "against_count": 1}, id="unanimous with one against"),
+        pytest.param({"against_count": 1}, id="votes against without votes for"),
     ],
 )
 def test_inconsistent_figures_are_refused(club, fields):
@@ -211,9 +216,12 @@ def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
         "Elle élit M. Étienne Abeille. "
         "Vote sur toute la liste : 5 voix pour. Camille Morel quitte ses fonctions."
     )
+
+    # The next board meeting expects the four members, and no committee has a warning.
     assert len(club.app.meetings.attendance(club.add_meeting(club.app.today, MeetingKind.BOARD))) == 4
     assert not any(detail.warnings for detail in club.app.committees.overview())
 
+    # Removing the election restores the first board.
     club.remove(election_id)
     assert club.seats() == ["Alice", "Bruno", "Camille", "Denise"]
 
@@ -235,6 +243,8 @@ def test_officers_entered_on_the_board_belong_to_the_bureau(club):
 
 def test_the_user_says_whether_a_replaced_officer_remains_a_member(club):
     club.name_first_officers()
+
+    # Alice is listed as staying, but accepting the question asked on saving takes her off the bureau.
     with answering(lambda _question: True):
         election_id = club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}))
     assert "Alice" not in club.officers()
@@ -307,7 +317,7 @@ def test_correcting_an_election_leaves_the_officers_of_a_later_assembly(club, ki
     assert club.officers() == before
 
 
-@pytest.mark.parametrize("is_erased", [True, False])
+@pytest.mark.parametrize("is_erased", [True, False], ids=["erased", "merged"])
 def test_a_correction_keeps_someone_erased_or_merged_since(club, is_erased):
     app = club.app
     election_id = club.elect((Office.PRESIDENT, "Paul Neuf"))

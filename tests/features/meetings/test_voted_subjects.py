@@ -62,7 +62,7 @@ def assembly(app: Application) -> PaperAssembly:
         ("Elle décide de ne pas modifier les statuts et de transférer le siège social.", "head_office"),
     ],
 )
-def test_a_change_that_is_refused_or_left_for_later_is_no_change(text: str, subject: str) -> None:
+def test_subject_of_a_voted_text_ignores_changes_that_are_refused_or_left_for_later(text: str, subject: str) -> None:
     assert guess_voted_subject(text, MeetingKind.ORDINARY) is AgendaSubject(subject)
 
 
@@ -88,7 +88,7 @@ def test_type_confirmed_for_an_item_applies_only_to_its_own_vote(app: Applicatio
     assembly.vote(item_id, STUDY)
     assembly.vote(item_id, AMENDMENT, title="Objet")
 
-    assert app.minute_book.post_meeting_tasks(assembly.id).amending == (3,)
+    assert app.minute_book.post_meeting_tasks(assembly.id).amending == (3,)  # the number of the amendment's resolution
 
 
 def test_type_confirmed_for_a_renamed_item_is_kept(app: Application, assembly: PaperAssembly) -> None:

@@ -55,7 +55,10 @@ def test_a_vote_is_opened_counted_and_proclaimed_and_each_step_undone(app: Appli
     (row,) = app.voting.resolutions(board.meeting)
     assert row.figures == figures
     assert row.state is ResolutionState.ADOPTED
-    assert (figures.votes_present, figures.base_count, figures.needed, figures.difference) == (17, 16, 9, 0)
+    assert figures.votes_present == 17
+    assert figures.base_count == 16  # the abstention is left out
+    assert figures.needed == 9
+    assert figures.difference == 0
     assert (figures.quorum.base, figures.quorum.threshold, figures.quorum.counted) == (17, 9, 17)
     assert figures.ways[VoteChannel.ROOM].people_count == 17
     assert figures.tally == VoteTally(for_count=11, against_count=5, abstention_count=1)
@@ -64,13 +67,13 @@ def test_a_vote_is_opened_counted_and_proclaimed_and_each_step_undone(app: Appli
 def test_each_resolution_counts_the_votes_present_at_its_time(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     ids = [board.resolution, *(add_resolution(app, board.meeting, f"Point {rank}") for rank in range(2, 6))]
-    seen = []
+    votes_present = []
 
     def decide(rank: int) -> None:
         app.voting.open_vote(ids[rank])
         vote_all_for(app, ids[rank])
         figures = app.voting.proclaim(ids[rank])
-        seen.append((figures.votes_present, sum(way.people_count for way in figures.ways.values())))
+        votes_present.append(figures.votes_present)
         assert figures.is_unanimous
 
     decide(0)
@@ -84,19 +87,22 @@ def test_each_resolution_counts_the_votes_present_at_its_time(app: Application, 
         MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Karim"], holder_id=board.people["Léa"])
     )
     decide(2)
-    proxy = app.voting.resolutions(board.meeting)[2].figures
-    assert proxy is not None
-    assert proxy.ways[VoteChannel.PROXY].votes == 1
+    figures_with_proxy = app.voting.resolutions(board.meeting)[2].figures
+    assert figures_with_proxy is not None
+    assert figures_with_proxy.ways[VoteChannel.PROXY].votes == 1
 
+    # Léa leaves, and Karim's proxy lapses with her.
     clock.instant = at(16, 10)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Léa"]))
     decide(3)
 
-    assert [votes for votes, _people in seen] == [17, 16, 16, 14]
+    assert votes_present == [17, 16, 16, 14]
 
 
 def test_search_ranks_an_exact_resolution_title_before_longer_ones(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
+
+    # Two resolutions share the longer title, which is listed once.
     for title in ("Dépassement du budget 2028 et report", "Dépassement du budget 2028 et report"):
         add_resolution(app, board.meeting, title)
     app.voting.open_vote(board.resolution)
@@ -158,7 +164,9 @@ def test_vote_times_must_lie_between_the_opening_and_now_and_be_in_order(app: Ap
         app.voting.proclaim(board.resolution, at(15, 1))
 
 
-def test_one_vote_is_open_at_a_time_and_none_opens_twice(app: Application, clock: FixedClock) -> None:
+def test_while_a_vote_is_open_no_vote_opens_and_no_other_is_counted_or_proclaimed(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     other = add_resolution(app, board.meeting, "Autre")
     app.voting.open_vote(board.resolution)
@@ -179,6 +187,7 @@ def test_counts_never_exceed_the_votes_present(app: Application, clock: FixedClo
     with pytest.raises(TooManyVotesError):
         app.voting.proclaim(board.resolution, explanation="Erreur")
 
+    # Nobody attends remotely, so one remote vote is already too many.
     board.vote(1, way=VoteChannel.REMOTE)
     with pytest.raises(TooManyVotesError):
         app.voting.proclaim(board.resolution, explanation="Erreur")
@@ -191,7 +200,9 @@ def test_votes_that_are_not_counted_need_an_explanation_and_are_no_abstentions(
     app.voting.open_vote(board.resolution)
     board.vote(10, 5)
     detail = app.voting.vote_detail(board.resolution)
-    assert (detail.votes_present, detail.difference, detail.needs_explanation) == (17, 2, True)
+    assert detail.votes_present == 17
+    assert detail.difference == 2
+    assert detail.needs_explanation
     assert detail.decision is not None
     assert detail.decision.is_adopted
 
@@ -200,7 +211,8 @@ def test_votes_that_are_not_counted_need_an_explanation_and_are_no_abstentions(
     assert error.value.values == {"missing": 2}
 
     figures = app.voting.proclaim(board.resolution, explanation="Deux administrateurs sont sortis un instant")
-    assert (figures.difference, figures.tally.abstention_count) == (2, 0)
+    assert figures.difference == 2
+    assert figures.tally.abstention_count == 0
     assert figures.explanation.startswith("Deux")
 
 
@@ -212,7 +224,7 @@ def test_message_about_one_uncounted_vote_is_singular(app: Application, clock: F
         app.voting.proclaim(board.resolution)
 
 
-def test_a_tie_is_rejected(app: Application, clock: FixedClock) -> None:
+def test_tie_is_rejected_when_the_statutes_give_no_casting_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     app.voting.open_vote(board.resolution)
     board.vote(8, 8, 1)
@@ -220,7 +232,9 @@ def test_a_tie_is_rejected(app: Application, clock: FixedClock) -> None:
         app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
 
     figures = app.voting.proclaim(board.resolution)
-    assert (figures.is_tie, figures.is_adopted, figures.verdict) == (True, False, Verdict.TIE)
+    assert figures.is_tie
+    assert not figures.is_adopted
+    assert figures.verdict == Verdict.TIE
     assert app.voting.resolutions(board.meeting)[0].state is ResolutionState.REJECTED
 
 
@@ -234,7 +248,8 @@ def test_the_chair_decides_a_tie_where_the_statutes_say_so(app: Application, clo
         app.voting.proclaim(board.resolution)
 
     figures = app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
-    assert (figures.is_adopted, figures.casting) == (True, BallotChoice.FOR)
+    assert figures.is_adopted
+    assert figures.casting == BallotChoice.FOR
 
 
 def test_chair_who_has_left_has_no_casting_vote(app: Application, clock: FixedClock) -> None:
@@ -244,7 +259,8 @@ def test_chair_who_has_left_has_no_casting_vote(app: Application, clock: FixedCl
     app.voting.open_vote(board.resolution)
     board.vote(8, 8)
     detail = app.voting.vote_detail(board.resolution)
-    assert (detail.obstacle, detail.resolution.rule.has_casting_vote) == (None, False)
+    assert detail.obstacle is None
+    assert not detail.resolution.rule.has_casting_vote
     with pytest.raises(NoCastingVoteError, match="son remplaçant"):
         app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
     assert app.voting.proclaim(board.resolution).verdict is Verdict.TIE
@@ -258,12 +274,16 @@ def test_recused_chair_has_no_casting_vote(app: Application, clock: FixedClock) 
     with pytest.raises(NoCastingVoteError, match="son remplaçant"):
         app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
     figures = app.voting.proclaim(board.resolution)
-    assert (figures.verdict, figures.is_adopted, figures.rule.has_casting_vote) == (Verdict.TIE, False, False)
+    assert figures.verdict == Verdict.TIE
+    assert not figures.is_adopted
+    assert not figures.rule.has_casting_vote
 
 
 def test_tied_roll_call_is_decided_by_the_vote_of_the_chair(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
     open_vote_by(board)
+
+    # Eight for, the chair among them, eight against and one abstention.
     people = list(board.people.values())
     choices = {
         party_id: BallotChoice.FOR if rank < 8 else BallotChoice.AGAINST for rank, party_id in enumerate(people[:16])
@@ -272,7 +292,9 @@ def test_tied_roll_call_is_decided_by_the_vote_of_the_chair(app: Application, cl
     app.voting.record_named_votes(RecordNamedVotes(resolution_id=board.resolution, choices=choices))
 
     figures = app.voting.proclaim(board.resolution)
-    assert (figures.is_adopted, figures.verdict, figures.casting) == (True, Verdict.CASTING_FOR, BallotChoice.FOR)
+    assert figures.is_adopted
+    assert figures.verdict == Verdict.CASTING_FOR
+    assert figures.casting == BallotChoice.FOR
 
 
 def test_roll_call_records_names_and_a_holder_also_votes_for_the_giver(app: Application, clock: FixedClock) -> None:
@@ -282,9 +304,12 @@ def test_roll_call_records_names_and_a_holder_also_votes_for_the_giver(app: Appl
         MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Karim"], holder_id=board.people["Léa"])
     )
     open_vote_by(board)
+
+    # A roll call takes names, not counts.
     with pytest.raises(VoteStateError):
         board.vote(17)
 
+    # Léa's choice also counts for Karim, whose proxy she holds.
     léa, karim, hugo = (board.people[name] for name in ("Léa", "Karim", "Hugo"))
     record = RecordNamedVotes(
         resolution_id=board.resolution, choices={léa: BallotChoice.AGAINST, hugo: BallotChoice.FOR}
@@ -297,6 +322,7 @@ def test_roll_call_records_names_and_a_holder_also_votes_for_the_giver(app: Appl
         léa,
     )
 
+    # She may also vote one way for herself and another for him.
     split = RecordNamedVotes(
         resolution_id=board.resolution, choices={léa: BallotChoice.FOR, karim: BallotChoice.AGAINST}
     )
@@ -340,12 +366,12 @@ def test_a_secret_ballot_keeps_who_voted_and_never_how(app: Application, clock: 
     with pytest.raises(AlreadyVotedError):
         app.voting.mark_voted(MarkVoted(resolution_id=board.resolution, party_ids=everybody[:1]))
 
-    board.vote(9, 6, 0, 1, 1)
+    board.vote(9, 6, 0, 1, 1)  # for, against, abstentions, blank, null
     figures = app.voting.proclaim(board.resolution)
     assert figures.tally.total == 17
     detail = app.voting.vote_detail(board.resolution)
     assert detail.voted_votes == 17
-    assert all(row.has_voted and row.choice is None for row in detail.voters)
+    assert {(row.has_voted, row.choice) for row in detail.voters} == {(True, None)}
 
     with app.store.read() as unit:
         assert unit.session.query(NamedVote).count() == 0
@@ -373,6 +399,7 @@ def test_more_votes_in_the_box_than_voters_marked_need_an_explanation(app: Appli
     with pytest.raises(VoteCountMismatchError):
         app.voting.proclaim(board.resolution)
 
+    # Marks can be removed and added again; once all 17 are marked, the count needs no explanation.
     mark = MarkVoted(resolution_id=board.resolution, party_ids=people[:1])
     assert_undoable(app, lambda: app.voting.unmark_voted(mark))
     app.voting.mark_voted(MarkVoted(resolution_id=board.resolution, party_ids=(people[0], people[16])))
@@ -397,7 +424,9 @@ def test_recused_member_is_left_out_of_the_voters_and_of_the_base(app: Applicati
 
     board.vote(8, 6)
     figures = app.voting.proclaim(board.resolution)
-    assert (figures.base_count, figures.needed, figures.is_adopted) == (14, 8, True)
+    assert figures.base_count == 14
+    assert figures.needed == 8
+    assert figures.is_adopted
     assert {voter.name for voter in figures.recused} == {"Hugo Delmas", "Léa Guérin"}
 
 
@@ -418,6 +447,7 @@ def test_recused_member_cannot_vote_and_a_member_who_voted_cannot_be_recused(
     with pytest.raises(AlreadyVotedError):
         app.voting.recuse(board.resolution, inès)
 
+    # A recusal can be lifted, but only once.
     assert_undoable(app, lambda: app.voting.unrecuse(board.resolution, hugo))
     with pytest.raises(NotAVoterError):
         app.voting.unrecuse(board.resolution, hugo)
@@ -467,6 +497,15 @@ def test_resolution_keeps_its_own_majority_rule_when_edited(app: Application, cl
     )
     assert app.voting.resolutions(meeting)[0].rule == rule
 
+
+def test_resolution_edited_meanwhile_on_another_workstation_is_not_overwritten(app: Application) -> None:
+    meeting, _people = prepare_board(app)
+    resolution = add_resolution(app, meeting)
+    version = app.voting.resolutions(meeting)[0].version
+    app.voting.save_resolution(
+        SaveResolution(meeting_id=meeting, title="Autre titre", resolution_id=resolution, version=version)
+    )
+
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.voting.save_resolution(
             SaveResolution(meeting_id=meeting, title="Encore", resolution_id=resolution, version=version)
@@ -479,20 +518,34 @@ def test_majority_of_zero_or_above_one_is_invalid(fraction: Fraction) -> None:
         SaveResolution(meeting_id=1, title="X", rule=MajorityRule(fraction=fraction))
 
 
-def test_invalid_voting_commands_are_refused() -> None:
+def test_resolution_with_a_blank_title_is_invalid() -> None:
     with pytest.raises(ValidationError):
         SaveResolution(meeting_id=1, title=" ")
+
+
+def test_majority_of_more_than_all_the_votes_is_invalid() -> None:
     with pytest.raises(ValidationError):
         SaveResolution(meeting_id=1, title="X", rule=MajorityRule(fraction=Fraction(1)))
+
+
+def test_named_votes_without_a_choice_are_invalid() -> None:
     with pytest.raises(ValidationError):
         RecordNamedVotes(resolution_id=1, choices={})
+
+
+@pytest.mark.parametrize(
+    "second_count",
+    [
+        pytest.param(GroupTally(tally=VoteTally()), id="two overall counts"),
+        pytest.param(GroupTally(tally=VoteTally(), counted_as=VoteChannel.ROOM), id="overall and room counts"),
+    ],
+)
+def test_counts_that_overlap_are_invalid(second_count: GroupTally) -> None:
     with pytest.raises(ValidationError):
-        RecordCounts(resolution_id=1, counts=(GroupTally(tally=VoteTally()), GroupTally(tally=VoteTally())))
-    with pytest.raises(ValidationError):
-        RecordCounts(
-            resolution_id=1,
-            counts=(GroupTally(tally=VoteTally()), GroupTally(tally=VoteTally(), counted_as=VoteChannel.ROOM)),
-        )
+        RecordCounts(resolution_id=1, counts=(GroupTally(tally=VoteTally()), second_count))
+
+
+def test_marking_voters_needs_a_vote_to_mark_them_for() -> None:
     with pytest.raises(ValueError, match="one resolution or"):
         MarkVoted(party_ids=(1,))
 
