@@ -53,6 +53,10 @@ class DataSubjectRow:
         """Return whether the person has a party record."""
         return is_party_id(self.id)
 
+    def is_expired(self, on: date) -> bool:
+        """Return whether the person's retention period ended before a day."""
+        return self.until is not None and self.until < on
+
     @property
     def search_key(self) -> str:
         return search_key(self.name, self.email, self.number, self.organisation)

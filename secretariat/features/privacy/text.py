@@ -17,7 +17,7 @@ def format_retention(person: DataSubjectRow, today: date) -> str:
 
     until = format_date(person.until)
     since = format_date(person.since)
-    if person.until < today:
+    if person.is_expired(today):
         return _("Last activity on {since}. The retention period ended on {until}.", since=since, until=until)
     if person.extension_reason is not None:
         return _("Last activity on {since}. You chose to keep the data until {until}.", since=since, until=until)

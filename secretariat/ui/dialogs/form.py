@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from PySide6.QtCore import QSize
 
@@ -13,6 +13,9 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    from secretariat.ui.kit.settings_section import SettingsSection
 
 T = TypeVar("T")
 
@@ -31,7 +34,7 @@ class FormDialog(ModalDialog, FormFrame):
 
     def __init__(
         self,
-        page: Page,
+        page: Page | SettingsSection,
         form: FormWidget,
         *,
         title: str,

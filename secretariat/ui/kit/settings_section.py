@@ -95,6 +95,9 @@ class SettingsSection(QWidget):
         """Focus the section's first control."""
         focus_into(self.body)
 
+    def show_pending_drafts(self) -> None:
+        """Do nothing when a ``FormDialog`` closes: the form restores its draft when it is reopened."""
+
     def run_query(self, work: Callable[[Application], Any], then: Callable[[Any], Any]) -> None:
         """Run a query in the background and pass its result to ``then``.
 

@@ -104,7 +104,7 @@ from secretariat.features.press.ui.contact_list import PressContactList
 from secretariat.features.press.ui.coverage_list import PressCoverageList
 from secretariat.features.press.ui.release_list import PressReleaseList
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
-from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
+from secretariat.features.privacy.ui.data_request_dialog import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any
 
-from sqlalchemy import Column, Table, or_, select
+from sqlalchemy import Column, Select, Table, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
@@ -234,8 +234,7 @@ class PersonalDataScan:
 
         for spec in IDENTIFYING_SPECS:
             owners = self.owners[spec.name]
-            # An anonymised row has an empty folded name.
-            rows = {id_: row for id_, row in self._get_owned_rows(spec.name).items() if row.get("folded_name") != ""}
+            rows = {id_: row for id_, row in self._get_owned_rows(spec.name).items() if not _is_anonymised(row)}
             for row_id, row in rows.items():
                 self._add_traces(owners[row_id], _iter_traces(spec, row))
 
@@ -418,7 +417,12 @@ class PersonalDataScan:
         return matches[0].person_id if matches else None
 
 
-def load_rows_by_column(session: Session, table: Table, ids: Any, column: str = "id") -> dict[int, Values]:
+def _is_anonymised(row: Values) -> bool:
+    """Return whether a row's folded name was emptied. It is False in a table without that column."""
+    return row.get("folded_name") == ""
+
+
+def load_rows_by_column(session: Session, table: Table, ids: Collection[int], column: str = "id") -> dict[int, Values]:
     """Load the rows of a table whose ``column`` is one of ``ids``, as dicts keyed by row id."""
     rows: dict[int, Values] = {}
     for chunk in chunk_ids(ids):
@@ -445,7 +449,7 @@ def _get_linked_table(attribute: Attribute) -> str:
     return Contact.__tablename__ if attribute is Message.contact_id else _get_target_table(get_mapped_column(attribute))
 
 
-def _select_identifiers(spec: PersonalDataSpec) -> Any:
+def _select_identifiers(spec: PersonalDataSpec) -> Select[Any]:
     """Build a SELECT of the columns that ``_iter_traces`` reads."""
     columns = [fact.attribute for fact in spec.facts if fact.is_identifier]
     kind: Any = spec.kind

@@ -45,13 +45,14 @@ class ErasureDialog(ModalDialog):
         self._then = then
         self._ids = [person.id for person in people]
         self._contact_ids: Sequence[int] = ()
+        self._is_erasing = False
 
         self.strip = ResultStrip("info", _("Looking through the file"))
         self.plan_panel = Panel("surface", margins=(0, 0, 8, 0), spacing=12)
-        self.documents = QCheckBox(_("Remove these documents too"), self)
-        self.documents.hide()
-        self.firm_details = QCheckBox(_("These are personal: erase them too"), self)
-        self.firm_details.hide()
+        self.documents_box = QCheckBox(_("Remove these documents too"), self)
+        self.documents_box.hide()
+        self.firm_details_box = QCheckBox(_("These are personal: erase them too"), self)
+        self.firm_details_box.hide()
         self.body.addWidget(self.strip)
         self.body.addWidget(ScrollColumn(self.plan_panel), 1)
 
@@ -116,12 +117,12 @@ class ErasureDialog(ModalDialog):
 
         if plan.firm_details:
             title = _("Contact details that stay on the organisation’s record")
-            self.plan_panel.add(_build_section(title, plan.firm_details), self.firm_details)
-            self.firm_details.show()
+            self.plan_panel.add(_build_section(title, plan.firm_details), self.firm_details_box)
+            self.firm_details_box.show()
         if plan.documents:
             title = _("Kept documents that mention this name")
-            self.plan_panel.add(_build_section(title, plan.documents), self.documents)
-            self.documents.show()
+            self.plan_panel.add(_build_section(title, plan.documents), self.documents_box)
+            self.documents_box.show()
 
         sections = [_build_section(title, sentences) for title, sentences in describe_erasure_plan(plan, copies)]
         self.plan_panel.add(*sections, None)
@@ -133,8 +134,8 @@ class ErasureDialog(ModalDialog):
         work = partial(
             app.anonymise,
             self._ids,
-            with_documents=self.documents.isChecked(),
-            with_firm_details=self.firm_details.isChecked(),
+            with_documents=self.documents_box.isChecked(),
+            with_firm_details=self.firm_details_box.isChecked(),
         )
 
         self.erase.setEnabled(False)
@@ -146,15 +147,17 @@ class ErasureDialog(ModalDialog):
             title=_("Erasing"),
             owner=self,
         )
+        self._is_erasing = True
         self.cancel.setEnabled(False)
-        job.ended.connect(self._enable_buttons)
+        job.ended.connect(self._on_erasure_ended)
 
     def reject(self) -> None:
         """Close the dialog, except during erasure, which is cancelled from the progress bar."""
-        if self.cancel.isEnabled():
+        if not self._is_erasing:
             super().reject()
 
-    def _enable_buttons(self) -> None:
+    def _on_erasure_ended(self) -> None:
+        self._is_erasing = False
         self.cancel.setEnabled(True)
         self.erase.setEnabled(True)
 

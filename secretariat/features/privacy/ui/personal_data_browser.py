@@ -2,27 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QWidget
 
-from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.locale_formatting import join_details
+from secretariat.core.i18n import _, for_document
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.rules.kinds import ACCESS_ANSWER_KIND
 from secretariat.features.members.ui.shared.consent_dialog import open_consent_dialog
-from secretariat.features.members.ui.shared.consents import ConsentHistoryWidget, list_unused_purposes
+from secretariat.features.members.ui.shared.consents import list_unused_purposes
 from secretariat.features.privacy.routes import PersonalDataRoute
-from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
-from secretariat.features.privacy.text import format_retention
-from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
+from secretariat.features.privacy.rows import DataSubjectRow, PersonalDataDossier
+from secretariat.features.privacy.ui.data_request_dialog import open_data_request_dialog
 from secretariat.features.privacy.ui.erasure_dialog import open_erasure_dialog
+from secretariat.features.privacy.ui.personal_data_summary import PersonalDataSummary
 from secretariat.features.privacy.ui.section_base import PERSON_COLUMNS, PrivacySection, fill_remaining_height
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -30,113 +27,13 @@ from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.basic_controls import (
-    Avatar,
-    Pill,
     button,
-    clear_layout,
-    column,
-    divider_line,
     fill_layout,
     label,
-    row,
-    show_added_widgets,
-    wrap_layout,
 )
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import SectionTitle
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
-
-_MAX_ROWS = 3
-_MAX_CHARS = 160
-
-
-class PersonalDataSummary(QWidget):
-    """Show a dossier. ``consent`` is called with (purpose, is_refused); None means read-only."""
-
-    def __init__(
-        self, consent: Callable[[str, bool], Any] | None, request: Callable[[], Any], unused_purposes: Collection[str]
-    ) -> None:
-        super().__init__()
-        self._consent = consent
-        self._request = request
-        self._unused_purposes = unused_purposes
-        self._box = column(spacing=10)
-        self.setLayout(self._box)
-        self._dossier: PersonalDataDossier | None = None
-
-    def show_loading(self) -> None:
-        """Replace the content with a loading message."""
-        self._dossier = None
-        clear_layout(self._box)
-        fill_layout(self._box, label(_("Looking through the file"), "muted"), None)
-
-    def show_dossier(self, dossier: PersonalDataDossier) -> None:
-        """Show a person's data; an unchanged dossier is not redrawn."""
-        if dossier == self._dossier:
-            return
-
-        self._dossier = dossier
-        clear_layout(self._box)
-        self._add_header(dossier)
-
-        if dossier.person.has_record:
-            consents = ConsentHistoryWidget(dossier.consents, self._consent, self._unused_purposes)
-            self._add_section(_("Consents"), consents)
-
-        identity, *others = dossier.parts
-        self._add_section(identity.title, _build_field_grid(identity))
-        for part in others:
-            if part.title != _("Consents"):
-                self._add_section(f"{part.title} ({len(part.rows)})", _build_latest_rows(part))
-
-        fill_layout(self._box, None)
-        show_added_widgets(self._box)
-
-    def _add_header(self, dossier: PersonalDataDossier) -> None:
-        person = dossier.person
-        is_expired = person.until is not None and person.until < dossier.on
-        state = Pill(person.standing, "warn" if is_expired else "neutral", small=True)
-        subtitle = join_details(person.organisation, person.email)
-        name = column(label(person.name, "sub", wrap=True), label(subtitle, "small", wrap=True), spacing=1)
-        fill_layout(self._box, wrap_layout(row(Avatar(person.name, 40), (name, 1), state, spacing=12)))
-
-        if person.standing:
-            fill_layout(self._box, label(format_retention(person, dossier.on), "muted", wrap=True))
-        if self._consent is not None:
-            request_button = button(_("Add a request…"), "link", icon="plus", compact=True, on=self._request)
-            fill_layout(self._box, wrap_layout(row(request_button, None)))
-
-    def _add_section(self, title: str, content: QWidget) -> None:
-        fill_layout(self._box, divider_line(), SectionTitle(title), content)
-
-
-def _build_field_grid(part: DossierSection) -> QWidget:
-    grid = QGridLayout()
-    grid.setContentsMargins(0, 0, 0, 0)
-    grid.setHorizontalSpacing(16)
-    grid.setVerticalSpacing(4)
-    grid.setColumnStretch(1, 1)
-
-    for index, (title, value) in enumerate(part.rows):
-        grid.addWidget(label(title, "muted"), index, 0)
-        grid.addWidget(label(_truncate(value), wrap=True), index, 1)
-    return wrap_layout(grid)
-
-
-def _build_latest_rows(part: DossierSection) -> QWidget:
-    labels = [label(_truncate(join_details(*cells)), wrap=True) for cells in reversed(part.rows[-_MAX_ROWS:])]
-    if (more := len(part.rows) - _MAX_ROWS) > 0:
-        labels.append(label(ngettext("and {count} other, in the PDF", "and {count} others, in the PDF", more), "small"))
-    return wrap_layout(column(*labels, spacing=4))
-
-
-def _truncate(text: str) -> str:
-    text = text.replace("\n", ", ")
-    if len(text) <= _MAX_CHARS:
-        return text
-    whole_words, _space, _cut_word = text[:_MAX_CHARS].rpartition(" ")
-    return f"{whole_words} …"
 
 
 class PersonalDataBrowserSection(PrivacySection):
@@ -176,9 +73,9 @@ class PersonalDataBrowserSection(PrivacySection):
 
         self.erase = button(_("Anonymise…"), "quiet", icon="trash", on=self._erase)
         self.pdf_button = button(_("See the PDF"), on=self._preview_pdf)
-        self.data = button(_("Data file…"), on=self._save_data, tip=_("Data that another program can read"))
+        self.data_file_button = button(_("Data file…"), on=self._save_data, tip=_("Data that another program can read"))
         self.write = button(_("Send the data…"), "primary", icon="send", on=self._compose_answer)
-        self.summary_foot = self.add_footer(self.erase, None, self.data, self.pdf_button, self.write)
+        self.summary_foot = self.add_footer(self.erase, None, self.data_file_button, self.pdf_button, self.write)
         self._update_visibility()
 
     def load(self) -> None:

@@ -60,6 +60,3 @@ class PrivacySection(SettingsSection):
         """Show an informational message in the section's strip."""
         self.strip.set_result("info", text)
         self.strip.show()
-
-    def show_pending_drafts(self) -> None:
-        """Do nothing: a closed form restores its draft when it is reopened."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize
 
@@ -15,9 +16,18 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
+if TYPE_CHECKING:
+    from secretariat.ui.kit.settings_section import SettingsSection
+
 
 def open_consent_dialog(
-    page: Page, party_id: int, name: str, purpose: str, *, is_refused: bool, then: Callable[[], object] | None = None
+    page: Page | SettingsSection,
+    party_id: int,
+    name: str,
+    purpose: str,
+    *,
+    is_refused: bool,
+    then: Callable[[], object] | None = None,
 ) -> FormDialog:
     """Open the dialog that records a consent (date and exact text) or an opt-out (date only)."""
     context = page.context
