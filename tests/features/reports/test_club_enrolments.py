@@ -70,7 +70,8 @@ def test_a_member_who_paid_and_left_counts_for_that_season(app: Application, clu
 
 def test_a_season_without_enrolments_counts_the_members(app: Application, club: RenewingClub) -> None:
     report = app.reports.report(2027)
-    assert (report.value("members"), report.counts_enrolments) == (8, False)
+    assert report.value("members") == 8
+    assert not report.counts_enrolments
 
 
 def test_the_paper_gives_members_by_activity_age_sex_and_town(app: Application, club: RenewingClub) -> None:
@@ -99,5 +100,6 @@ def test_a_report_frozen_without_enrolment_figures_stays_as_it_was(app: Applicat
                 unit.delete(figure)
 
     detail = app.reports.detail(2026)
-    assert (detail.changed, detail.report.get_card_figures(ReportCard.AGES)) == ((), ())
+    assert detail.changed == ()
+    assert detail.report.get_card_figures(ReportCard.AGES) == ()
     assert "venus au moins une fois" in print_report(app, 2026)

@@ -79,7 +79,8 @@ def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: A
 
     switch_all_off(app)
     detail = app.reports.detail(year)
-    assert (detail.report, detail.changed) == (frozen, ())
+    assert detail.report == frozen
+    assert detail.changed == ()
     assert "hours" in list_keys(frozen) - detail.lines.keys()
     assert "subventions" in read_pdf(app, detail.report)
 
@@ -104,4 +105,5 @@ def test_the_report_names_labelled_projects_and_no_other(app: Application) -> No
     with app.store.read() as unit:
         titles = set(unit.session.scalars(select(Project.title)))
     printed = read_pdf(app, app.reports.report(year))
-    assert {title for title in titles if " ".join(title.split()).lower() in printed} == labelled != titles
+    assert {title for title in titles if " ".join(title.split()).lower() in printed} == labelled
+    assert labelled != titles

@@ -128,14 +128,16 @@ def test_officers_are_named_unless_they_refuse_publication(app: Application) -> 
 
     text = read_pdf_text(app)
     assert "Le mot de la présidente Merci à tous." in text
-    assert ("Présidente : Anne Allain" in text, "Briand" in text) == (True, False)
+    assert "Présidente : Anne Allain" in text
+    assert "Briand" not in text
 
 
 def test_a_photo_is_resized_stripped_of_its_metadata_and_captioned(app: Application, tmp_path: Path) -> None:
     add_photo(app, "president", tmp_path)
     (photo,) = app.reports.chapters(app.reports.report(YEAR))[0].photos
     with Image.open(io.BytesIO(photo.content)) as stored:
-        assert (stored.width, dict(stored.getexif())) == (1400, {})
+        assert stored.width == 1400
+        assert dict(stored.getexif()) == {}
     assert "Le chœur [au complet]" in read_pdf_text(app)
     assert "Figure" in str(read_tagged_elements(render_pdf(app)))
 
@@ -169,7 +171,10 @@ def test_a_report_frozen_before_chapters_existed_prints_its_figures(app: Applica
     app.reports.freeze(YEAR)
     with app.store.write() as unit:
         unit.session.execute(delete(ReportChapter))
-    assert ("Événements tenus 33" in read_pdf_text(app), "Noël" in read_pdf_text(app)) == (True, False)
+
+    text = read_pdf_text(app)
+    assert "Événements tenus 33" in text
+    assert "Noël" not in text
 
 
 def test_the_word_file_has_the_paragraphs_and_photos_of_the_pdf(app: Application, tmp_path: Path) -> None:

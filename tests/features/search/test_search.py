@@ -118,16 +118,12 @@ def test_clearing_the_index_removes_an_old_name_from_results_and_corrections(app
     with app.store.write() as unit:
         unit.session.execute(update(Party).where(Party.name == "Karim Khelifi").values(name="Anonyme"))
     app.search.clear_index()
-    assert (search_lines(app, "khelifi"), search_lines(app, "kelifi"), search_lines(app, "anonyme")) == (
-        [],
-        [],
-        ["Anonyme"],
-    )
+    assert search_lines(app, "khelifi") == []
+    assert search_lines(app, "kelifi") == []
+    assert search_lines(app, "anonyme") == ["Anonyme"]
 
 
-def test_a_phone_number_finds_its_owner_first_and_the_last_call_is_in_the_briefing(
-    app: Application, caillou: int
-) -> None:
+def test_a_phone_number_finds_its_owner_before_a_note_that_mentions_it(app: Application, caillou: int) -> None:
     note = app.notes.add_note(AddNote(party_id=caillou, text="Rappeler au 06 39 98 12 01", kind=NoteKind.CALL))
     caller, noted = app.search.find("+33 6 39 98").results
     assert (caller.group, caller.matched_phone[1], caller.detail.text) == (
@@ -138,8 +134,14 @@ def test_a_phone_number_finds_its_owner_first_and_the_last_call_is_in_the_briefi
     assert caller.route == MemberRoute(caillou, app.members.member(caillou).contacts[0].person_id)
     assert noted.route == MemberJournalRoute(caillou, note_id=note)
 
+
+def test_the_end_of_a_phone_number_finds_its_owner_from_four_digits(app: Application, caillou: int) -> None:
     assert search_lines(app, "7710") == ["05 36 49 77 10 · Caillou & Fils"]
     assert search_lines(app, "710") == []
+
+
+def test_the_caller_briefing_gives_the_last_call(app: Application, caillou: int) -> None:
+    app.notes.add_note(AddNote(party_id=caillou, text="Rappeler au 06 39 98 12 01", kind=NoteKind.CALL))
 
     assert [" ".join(f"{fact.text} {fact.when}".split()) for fact in app.search.caller_briefing(caillou)] == [
         "Dernier appel : Rappeler au 06 39 98 12 01 1er juin"
@@ -159,28 +161,44 @@ def test_whole_words_rank_before_parts_of_words_and_archived_records_last(app: A
     assert len(section.results) == 2 < section.count
 
 
-def test_sentences_rank_by_whole_word_then_by_date_with_synonyms_last(app: Application, caillou: int) -> None:
+@pytest.fixture
+def april_meeting(app: Application, caillou: int) -> int:
+    """Write the minutes of three meetings about reminders, and return the meeting of 13 April."""
     add_minutes(app, date(2027, 5, 11), "Un rappel suffit.\n\nLe relanceur est en panne.")
     add_minutes(app, date(2027, 3, 2), "Il faut espacer les relances.")
-    april = add_minutes(app, date(2027, 4, 13), "## 2. Cotisations\n\nOn attend. Une **relance** partira.\n\nD’accord.")
+    return add_minutes(app, date(2027, 4, 13), "## 2. Cotisations\n\nOn attend. Une **relance** partira.\n\nD’accord.")
 
+
+@pytest.mark.usefixtures("april_meeting")
+def test_sentences_rank_by_whole_word_then_by_date_with_synonyms_last(app: Application) -> None:
     assert search_lines(app, "relancer") == [
         "Une relance partira.",
         "Il faut espacer les relances.",
         "Un rappel suffit.",
     ]
 
-    first, _second, begun, near = app.search.find("relance").results
-    assert (begun.sentence, near.quality) == ("Le relanceur est en panne.", MatchQuality.NEAR)
+    _first, _second, begun, near = app.search.find("relance").results
+    assert begun.sentence == "Le relanceur est en panne."
+    assert near.quality == MatchQuality.NEAR
+
+
+@pytest.mark.usefixtures("april_meeting")
+def test_a_sentence_comes_with_its_neighbours_its_item_and_the_day_of_its_meeting(app: Application) -> None:
+    first = app.search.find("relance").results[0]
     assert [line.text for line in first.context_sentences] == ["On attend.", "Une relance partira.", "D’accord."]
     assert first.detail.text.endswith("point 2")
     assert "mardi 13 avril 2027" in " ".join(first.quotation.split())
 
-    # Words match in any order, unless they are quoted.
+
+@pytest.mark.usefixtures("april_meeting")
+def test_words_match_in_any_order_unless_they_are_quoted(app: Application) -> None:
     for typed in ("partira relance", '"relance partira"', "relance avril"):
         assert search_lines(app, typed) == ["Une relance partira."], typed
     assert search_lines(app, '"partira relance"') == []
-    assert [answer.route for answer in app.search.find("13/4").results] == [MeetingRoute(april)]
+
+
+def test_a_day_finds_its_meeting(app: Application, april_meeting: int) -> None:
+    assert [answer.route for answer in app.search.find("13/4").results] == [MeetingRoute(april_meeting)]
 
 
 def test_draft_minutes_are_found_by_the_sentences_generated_from_a_vote(app: Application, clock: FixedClock) -> None:
@@ -195,12 +213,17 @@ def test_draft_minutes_are_found_by_the_sentences_generated_from_a_vote(app: App
 
 def test_a_typo_is_corrected_only_when_nothing_else_is_found(app: Application, caillou: int) -> None:
     guess = app.search.find("cailou")
-    assert (guess.corrected_text, [answer.entry.title for answer in guess.results]) == ("caillou", ["Caillou & Fils"])
-    assert search_lines(app, "fils") != []
-    assert search_lines(app, "fuls") == []
+    assert guess.corrected_text == "caillou"
+    assert [answer.entry.title for answer in guess.results] == ["Caillou & Fils"]
 
     add_member(app, "Cailou")
-    assert (app.search.find("cailou").corrected_text, search_lines(app, "cailou")) == ("", ["Cailou"])
+    assert app.search.find("cailou").corrected_text == ""
+    assert search_lines(app, "cailou") == ["Cailou"]
+
+
+def test_a_typo_in_a_short_word_is_not_corrected(app: Application, caillou: int) -> None:
+    assert search_lines(app, "fils") != []
+    assert search_lines(app, "fuls") == []
 
 
 def test_an_amount_finds_payments_and_sentences_of_that_amount_only(app: Application, caillou: int) -> None:
@@ -232,6 +255,7 @@ def test_the_text_of_a_document_is_extracted_once_searchable_and_deleted_with_it
         answer.entry.title for answer in app.search.search_index("scanné", group=SearchGroup.DOCUMENTS).results
     ] == ["Courrier scanné"]
 
+    # A file opened read-only finds the extracted text too.
     read_only_app = Application(Store.open(app.store.target, clock=app.clock, read_only=True))
     assert search_lines(read_only_app, "vacance")
     read_only_app.close_without_backup()
@@ -239,10 +263,13 @@ def test_the_text_of_a_document_is_extracted_once_searchable_and_deleted_with_it
     before = app.history()
     (page,) = app.search.find("vacance").results
     assert page.sentence.startswith("En cas de vacance")
-    assert (page.detail.text, page.entry.file and page.entry.file.page) == ("Statuts · page 1", 1)
+    assert page.detail.text == "Statuts · page 1"
+    assert page.entry.file is not None
+    assert page.entry.file.page == 1
     assert "texte non lisible (image)" in app.search.find("scanné", group=SearchGroup.DOCUMENTS).results[0].detail.text
     assert app.history() == before
 
+    # Another workstation has nothing left to extract.
     with other_workstation(app) as colleague:
         assert colleague.search.update_index() == 0
 
@@ -289,11 +316,13 @@ def test_words_with_a_date_find_the_events_of_that_day(app: Application, caillou
         app.events.create_event(CreateEvent(title=title, starts_on=held, starts=time(9), ends_on=held, ends=time(11)))
 
     for typed in ("atelier 14/12", "14/12/26 atelier", "atelier du 14 décembre", "atelier 14.12"):
-        assert (search_lines(app, typed), app.search.find(typed).corrected_text) == (["Atelier cyber"], "")
+        assert search_lines(app, typed) == ["Atelier cyber"]
+        assert app.search.find(typed).corrected_text == ""
     for typed in ("15.12", "15.12.2026", "15-12-26"):
         assert search_lines(app, typed) == ["Atelier export"]
 
-    # A fraction or the start of a phone number is still found as text.
+
+def test_a_fraction_or_the_start_of_a_phone_number_is_still_found_as_text(app: Application, caillou: int) -> None:
     add_minutes(app, date(2026, 1, 8), "La majorité des 2/3 est atteinte.")
     assert search_lines(app, "majorité 2/3") == ["La majorité des 2/3 est atteinte."]
     add_minutes(app, date(2026, 2, 8), "Appeler le 06 12 34 56 78.")
@@ -308,7 +337,8 @@ def test_a_date_with_a_year_matches_only_that_year(app: Application, caillou: in
 
 def test_unknown_words_are_ignored_and_named(app: Application, caillou: int) -> None:
     results = app.search.find("Coordonnées complètes de Caillou")
-    assert (results.results[0].entry.title, results.ignored_words) == ("Caillou & Fils", ("Coordonnées", "complètes"))
+    assert results.results[0].entry.title == "Caillou & Fils"
+    assert results.ignored_words == ("Coordonnées", "complètes")
     assert app.search.find("caillou fils").ignored_words == ()
 
 
@@ -316,7 +346,8 @@ def test_the_rarer_word_is_kept_when_no_record_has_both(app: Application, caillo
     for name in ("Atelier Nord", "Atelier Sud", "Atelier Est"):
         add_member(app, name)
     results = app.search.find("atelier caillou")
-    assert (results.results[0].entry.title, results.ignored_words) == ("Caillou & Fils", ("atelier",))
+    assert results.results[0].entry.title == "Caillou & Fils"
+    assert results.ignored_words == ("atelier",)
 
 
 def test_several_typos_are_corrected_together(app: Application, caillou: int) -> None:

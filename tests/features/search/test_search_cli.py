@@ -16,15 +16,16 @@ def test_results_are_listed_by_group(run: Run, demo: Path) -> None:
 
 def test_a_corrected_typo_is_announced_before_the_results(run: Run, demo: Path) -> None:
     lines = run("--db", demo, "search", "cotisatoins", "--in", "decisions").out.splitlines()
-    assert [" ".join(lines[0].split()), lines[1][:9]] == [
-        "Aucun résultat pour « cotisatoins ». Voici les résultats pour « cotisations ».",
-        "Décisions",
-    ]
+    assert (
+        " ".join(lines[0].split()) == "Aucun résultat pour « cotisatoins ». Voici les résultats pour « cotisations »."
+    )
+    assert lines[1].startswith("Décisions")
 
 
 def test_a_search_without_a_result_is_no_error(run: Run, demo: Path) -> None:
     nothing = run("--db", demo, "search", "zzzyx")
-    assert (nothing.code, "zzzyx" in nothing.out) == (0, True)
+    assert nothing.code == 0
+    assert "zzzyx" in nothing.out
 
 
 def test_the_ignored_word_is_named(run: Run, demo: Path) -> None:

@@ -33,6 +33,9 @@ def test_digits_written_in_groups_make_one_token() -> None:
 )
 def test_the_forms_of_a_word_cover_its_family(family: str) -> None:
     assert all(set(family.split()) <= generate_word_forms(word) for word in family.split())
+
+
+def test_the_forms_of_a_word_leave_out_an_unrelated_word_that_starts_alike() -> None:
     assert "votre" not in generate_word_forms("vote")
 
 

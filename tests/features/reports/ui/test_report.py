@@ -64,10 +64,8 @@ def test_the_report_opens_from_its_tab_and_from_the_agenda_of_an_assembly(
     item = next(row for row in app.meetings.detail(past_assembly.id).agenda if row.subject is AgendaSubject.ACTIVITY)
     choose(demo_window.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le rapport d’activité")  # type: ignore[attr-defined]
     head = get_report_page(demo_window).head
-    assert (head.title.text(), head.pill.text.split()[0]) == (
-        f"Rapport d’activité {past_assembly.held_on.year - 1}",
-        "Approuvé",
-    )
+    assert head.title.text() == f"Rapport d’activité {past_assembly.held_on.year - 1}"
+    assert head.pill.text.split()[0] == "Approuvé"
 
 
 def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
@@ -77,13 +75,16 @@ def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
     kinds = page.detail.report.get_card_figures(ReportCard.KINDS)
     lines = page.cards.cards[ReportCard.KINDS].lines
 
+    # Tab from the first tile to the card of the kinds, open its rows, and go down to its second figure.
     user.press(*["Tab"] * 6, "Return", "Down")
-    assert (page.key, lines.hasFocus()) == (kinds[1].key, True)
+    assert page.key == kinds[1].key
+    assert lines.hasFocus()
     assert page.panel.table is not None
     assert sum(row.value for row in page.panel.table.shown_rows()) == kinds[1].value
 
     user.press("Return", "Esc")
-    assert (page.panel.isVisible(), lines.hasFocus()) == (False, True)
+    assert not page.panel.isVisible()
+    assert lines.hasFocus()
 
     user.press("Return", "Return", "Return")
     assert isinstance(demo_window.current_page(), EventsPage)
@@ -113,7 +114,8 @@ def test_a_sentence_is_saved_discarded_validated_protected_from_conflicts_and_re
     user.press("Return", "F2")
     user.type(" non")
     user.press("Tab", "Tab", "Space")  # « Effacer la saisie »
-    assert (card.sentence.text_label.text(), card.sentence.pencil.hasFocus()) == ("Oui", True)
+    assert card.sentence.text_label.text() == "Oui"
+    assert card.sentence.pencil.hasFocus()
 
     # A text that is too long is refused. Leaving the field saves a valid one.
     user.press("F2")
@@ -132,7 +134,8 @@ def test_a_sentence_is_saved_discarded_validated_protected_from_conflicts_and_re
     page.context.opened.reports.save_sentence(concurrent_edit)
     user.press("Return")
     user.click(page.cards.tiles["jobs"])
-    assert (card.sentence.text_label.text(), card.sentence.field.foot.isVisible()) == ("De Basile", True)
+    assert card.sentence.text_label.text() == "De Basile"
+    assert card.sentence.field.foot.isVisible()
     card.sentence.start_editing()
     user.press("Return")
     assert card.sentence.text_label.text() == "Oui !!"
@@ -151,17 +154,20 @@ def test_an_attached_report_is_frozen_shows_later_changes_and_gets_a_new_version
     demo_window.context.ask = lambda *_question, **_options: True
 
     user.double_click(head.attach_button)
-    assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Finalisé", False)
+    assert head.pill.text.split()[0] == "Finalisé"
+    assert not head.attach_button.isVisible()
     assert [document.title for document in app.meetings.detail(assembly(app)).documents if document.digest] == [
         "Rapport d’activité"
     ]
 
+    # Cancelling an event leaves the frozen figure as it is.
     assert page.detail is not None
     events = page.cards.tiles["events"].figure.whole_text()
     app.events.cancel_event(page.detail.lines["events"][0].lead_id or 0)
     user.wait()
     assert page.cards.tiles["events"].figure.whole_text() == events
 
+    # The panel gives today's count beside it, and fits a small window.
     user.click(head.changed_button)
     demo_window.resize(911, 512)
     walk(demo_window)
@@ -170,7 +176,8 @@ def test_an_attached_report_is_frozen_shows_later_changes_and_gets_a_new_version
 
     choose(page.build_more_menu(page.detail), "Créer une nouvelle version")
     user.wait()
-    assert (head.pill.text, page.cards.tiles["events"].figure.whole_text()) == ("Brouillon", str(int(events) - 1))
+    assert head.pill.text == "Brouillon"
+    assert page.cards.tiles["events"].figure.whole_text() == str(int(events) - 1)
     walk(demo_window)
 
     choose(page.build_years_menu(page.detail), "Version 1")
@@ -187,6 +194,7 @@ def export(page: ReportPage, choice: str) -> None:
 def test_the_page_exports_previews_changes_year_and_writes_to_members_who_never_came(
     demo_window: MainWindow, page: ReportPage, tmp_path: Path
 ) -> None:
+    # Export the figures and preview the PDF.
     demo_window.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
     export(page, "Les chiffres, pour Excel")
     page.show_pdf()
@@ -194,11 +202,13 @@ def test_the_page_exports_previews_changes_year_and_writes_to_members_who_never_
     preview_shown().reject()
     assert (tmp_path / "bilan.xlsx").is_file()
 
+    # A year before the file began has no figure.
     page.show_year(get_app(demo_window).today.year - 6)
     settle(demo_window)
     assert page.cards.empty.isVisible()
     assert {tile.figure.whole_text() for tile in page.cards.tiles.values()} == {NOTHING}
 
+    # The link of last year's card of attendance opens the mail composer.
     page.show_year(get_app(demo_window).today.year - 1)
     settle(demo_window)
     page.cards.cards[ReportCard.COMERS].link.click()
@@ -282,7 +292,9 @@ def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
     service.save_chapter(SaveReportChapter(year=report.year, key="president", text="De Basile"))
     editor.save_pending()
     settle(demo_window)
-    assert (editor.text.markdown(), service.chapters(report)[0].text) == ("De moi", "De Basile")
+    assert editor.text.markdown() == "De moi"
+    assert service.chapters(report)[0].text == "De Basile"
 
     user.click(editor.keep_button)
-    assert (editor.conflict_bar.isVisible(), service.chapters(report)[0].text) == (False, "De moi")
+    assert not editor.conflict_bar.isVisible()
+    assert service.chapters(report)[0].text == "De moi"

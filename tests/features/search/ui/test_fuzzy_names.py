@@ -78,7 +78,8 @@ def test_the_global_search_says_when_it_corrected_a_name(
     assert palette.message.text().startswith(f"Aucun résultat pour «\u00a0{typed}\u00a0». Voici")
 
     demo_window.find_everywhere(name)
-    assert (palette.results_view.hits[0].title.text, palette.message.isVisible()) == (name, False)
+    assert palette.results_view.hits[0].title.text == name
+    assert not palette.message.isVisible()
 
 
 def test_the_payer_picker_finds_a_member_by_its_contact_and_says_when_nobody_matches(

@@ -408,7 +408,8 @@ def test_tab_shows_each_group_of_results_in_full_then_all_groups_again(
 
     for group in (group for group in SearchGroup if group in counts):
         user.press("Tab")
-        assert (palette.chips.current(), len(titles(palette))) == (group, counts[group])
+        assert palette.chips.current() == group
+        assert len(titles(palette)) == counts[group]
         assert palette.field.hasFocus()
 
     user.press("Tab")
@@ -423,7 +424,8 @@ def test_in_a_narrow_window_the_arrows_switch_between_results_and_preview(
 
     for key, shows_preview in (("End", False), ("Right", True), ("Left", False)):
         user.press(key)
-        assert (palette.preview.isVisible(), palette.results_view.isVisible()) == (shows_preview, not shows_preview)
+        assert palette.preview.isVisible() == shows_preview
+        assert palette.results_view.isVisible() != shows_preview
         assert demo_window.rect().contains(palette.frame.geometry())
         assert_no_cut_text(palette.frame, allow_elided=True)
 
@@ -498,7 +500,8 @@ def test_escape_clears_the_query_then_closes_the_palette_and_restores_the_focus(
     assert palette is not None
 
     user.press("Esc")
-    assert (palette.isVisible(), palette.field.text()) == (True, "")
+    assert palette.isVisible()
+    assert palette.field.text() == ""
 
     user.press("Esc")
     assert not palette.isVisible()
@@ -526,7 +529,7 @@ def test_a_click_outside_the_palette_closes_it(demo_window: MainWindow, user: Si
     assert palette is not None
     assert palette.isVisible()
 
-    user.click(palette, QPoint(4, 700))
+    user.click(palette, QPoint(4, 700))  # on the backdrop, at the left edge of the window
 
     assert not palette.isVisible()
 

@@ -1,6 +1,7 @@
-"""Test sixty everyday questions: the right answer must be among the first three at least 57 times.
+"""Test the global search on a generated archive: everyday questions, repainting and skipped groups.
 
-With ``SECRETARIAT_PROOFS=full`` they are typed at a person's speed on 5 000 members and twenty years of minutes.
+Of sixty questions, at least 57 must have the right answer among the first three. With ``SECRETARIAT_PROOFS=full`` they
+are typed at a person's speed on 5 000 members and twenty years of minutes.
 """
 
 from __future__ import annotations
@@ -38,9 +39,9 @@ def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Pat
     missed = {}
     assert palette is not None
     for question, answer in QUESTIONS:
-        by_hand = rounds(0, len(question))
-        palette.field.setText(question[by_hand:])
-        user.type(question[:by_hand])
+        typed_count = rounds(0, len(question))  # only the full run types the question key by key
+        palette.field.setText(question[typed_count:])
+        user.type(question[:typed_count])
         first = [" ".join(f"{hit.title.text} / {hit.detail.text}".split()) for hit in palette.results_view.hits[:3]]
         if not any(answer in result for result in first):
             missed[question] = first
