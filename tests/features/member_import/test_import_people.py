@@ -72,10 +72,10 @@ def test_guardian_keeps_the_family_name_of_the_child(app: Application, tmp_path:
 @pytest.mark.parametrize(
     ("cells", "readers"),
     [
-        (("Oui", "", "x"), ["Alice", "Chloé"]),
-        (("01/02/2025", "", ""), ["Alice"]),
-        (("Oui", "", "Non"), ["Alice", "Bruno"]),
-        (("", "", ""), ["Alice", "Bruno", "Chloé"]),
+        pytest.param(("Oui", "", "x"), ["Alice", "Chloé"], id="ticks only"),
+        pytest.param(("01/02/2025", "", ""), ["Alice"], id="dates only"),
+        pytest.param(("Oui", "", "Non"), ["Alice", "Bruno"], id="yes and no"),
+        pytest.param(("", "", ""), ["Alice", "Bruno", "Chloé"], id="empty column"),
     ],
 )
 def test_empty_cell_refuses_only_in_a_column_of_ticks(
@@ -116,9 +116,21 @@ def test_a_later_list_of_ticks_warns_of_the_recorded_answers_that_it_does_not_ch
 @pytest.mark.parametrize(
     ("first", "second", "doubtful"),
     [
-        ("Léa;t@example.org;1 rue Haute;02/08/1985", "Mila;t@example.org;1 rue Haute;17/03/2016", 0),
-        ("Jules;a@example.org;1 rue Haute;", "Julie;b@example.org;9 rue Basse;", 0),
-        ("Nathalie;a@example.org;1 rue Haute;02/08/1985", "Natalie;b@example.org;9 rue Basse;02/08/1985", 1),
+        pytest.param(
+            "Léa;t@example.org;1 rue Haute;02/08/1985",
+            "Mila;t@example.org;1 rue Haute;17/03/2016",
+            0,
+            id="other birth dates",
+        ),
+        pytest.param(
+            "Jules;a@example.org;1 rue Haute;", "Julie;b@example.org;9 rue Basse;", 0, id="other email and street"
+        ),
+        pytest.param(
+            "Nathalie;a@example.org;1 rue Haute;02/08/1985",
+            "Natalie;b@example.org;9 rue Basse;02/08/1985",
+            1,
+            id="same birth date",
+        ),
     ],
 )
 def test_similar_first_names_are_two_people_if_their_details_differ(
@@ -137,13 +149,16 @@ def test_possible_duplicate_left_out_is_created_once_when_asked(app: Application
     import_lines(app, tmp_path, *lines)
     assert names(app) == ["Nathalie Roy"]
 
+    # The second import must add neither a member nor a payment.
     for _attempt in range(2):
         import_lines(app, tmp_path, *lines, takes_doubtful=True)
         assert [(row.first_name, row.own_paid) for row in app.overview.rows()] == [("Natalie", 30), ("Nathalie", 20)]
 
 
 @pytest.mark.parametrize(("other", "state"), [("Membres actifs", State.RESIGNED), ("Nouveaux membres", State.ACTIVE)])
-def test_category_of_former_members_owes_nothing(app: Application, tmp_path: Path, other: str, state: State) -> None:
+def test_a_category_of_former_members_ends_the_membership_unless_it_is_opposed_to_new_members(
+    app: Application, tmp_path: Path, other: str, state: State
+) -> None:
     lines = ("Allard;Luc;05/09/2024;Anciens membres", f"Roy;Anne;05/09/2024;{other}")
     import_lines(app, tmp_path, "Nom;Prénom;Date d'inscription;Catégorie", *lines)
 
@@ -179,6 +194,8 @@ def test_earlier_of_two_joining_columns_gives_the_date(app: Application, tmp_pat
 
 def test_former_member_without_a_date_is_not_of_this_season(app: Application, tmp_path: Path) -> None:
     lines = ("Allard;Luc;05/09/2024;Anciens membres", "Roy;Anne;05/09/2024;Membres actifs")
+
+    # Importing the list again gives the same totals and changes nothing.
     for _attempt in range(2):
         report = import_lines(app, tmp_path, "Nom;Prénom;Date d'inscription;Catégorie", *lines)
         assert format_import_totals(report).startswith("1 adhérent · 1 ancien")

@@ -102,7 +102,8 @@ def test_a_headcount_that_was_corrected_stays(importer: ListImporter, counted: s
     importer.app.members.set_headcount(SetHeadcount(party_id=importer["Alpha"].id, count=45, counted_on=today))
 
     report = importer.import_lines("Société;Ville;Effectif", "Alpha;Niort;41", "Beta;Pau;3")
-    assert (counts(report), report.warnings) == ({"unchanged": 1, "new": 1}, 1)
+    assert counts(report) == {"unchanged": 1, "new": 1}
+    assert report.warnings == 1
 
 
 FIRM_HEADER = "Société;Contact;Fonction;E-mail du contact;Ville;Domaines;Statut;Adresse de facturation"
@@ -154,9 +155,12 @@ def test_a_corrected_address_is_kept_whole_unless_the_line_is_merged(importer: L
     importer.import_lines(headers, "Alpha;a@example.org;1 rue A;79000;Niort")
     importer.correct("Alpha", street="9 rue B")
 
-    for choices, street, city in (({}, "9 rue B", "Niort"), ({2: MemberImportAction.MERGE}, "5 rue C", "Brest")):
-        importer.import_lines(headers, "Alpha;a@example.org;5 rue C;29200;Brest", choices=choices)
-        assert (importer["Alpha"].street, importer["Alpha"].city) == (street, city)
+    moved_line = "Alpha;a@example.org;5 rue C;29200;Brest"
+    importer.import_lines(headers, moved_line)
+    assert (importer["Alpha"].street, importer["Alpha"].city) == ("9 rue B", "Niort")
+
+    importer.import_lines(headers, moved_line, choices={2: MemberImportAction.MERGE})
+    assert (importer["Alpha"].street, importer["Alpha"].city) == ("5 rue C", "Brest")
 
 
 def test_a_line_that_fits_two_namesakes_is_asked_about(importer: ListImporter) -> None:
@@ -175,23 +179,36 @@ def test_cells_that_hold_two_values_are_split_into_their_fields(importer: ListIm
     luc = importer["Luc FABRE"]
     assert (sophie.civility, sophie.email, sophie.extra["second_email"]) == ("Mme", "a@example.org", "b@example.org")
     assert date(2015, 1, 1) in [row.joined_on for row in importer.app.overview.rows()]
-    assert (luc.street, luc.city, importer.state("Luc FABRE")) == ("3 rue Haute", "Oyonnax", State.DECEASED)
+    assert luc.street == "3 rue Haute"
+    assert luc.city == "Oyonnax"
+    assert importer.state("Luc FABRE") == State.DECEASED
     assert "8 quai Sud 83000 Toulon" in luc.notes
 
 
-def test_a_foreign_town_with_its_postcode_and_an_approximate_headcount_are_parsed(importer: ListImporter) -> None:
+def test_a_foreign_town_with_its_postcode_and_country_is_parsed(importer: ListImporter) -> None:
     importer.import_lines("Société;CP Ville;Effectif", "Léman;1204 Genève (Suisse);env. 15")
-    assert (importer["Léman"].postcode, importer["Léman"].city, importer["Léman"].country) == ("1204", "Genève", "CH")
+    firm = importer["Léman"]
+    assert (firm.postcode, firm.city, firm.country) == ("1204", "Genève", "CH")
+
+
+def test_an_approximate_headcount_is_parsed(importer: ListImporter) -> None:
+    importer.import_lines("Société;CP Ville;Effectif", "Léman;1204 Genève (Suisse);env. 15")
     assert 15 in [row.headcount for row in importer.app.overview.rows()]
 
 
-def test_a_numbered_person_among_firms_is_a_member_and_only_a_duplicate_number_is_replaced(
-    importer: ListImporter,
-) -> None:
+def import_numbered_firms(importer: ListImporter) -> ImportReport:
+    """Import five firms, of which the last two have the number 5, and a person with the number 8."""
     firms = (f"{number};Firme {letter};Vidal;Jean" for number, letter in zip("12355", "ABCDE", strict=True))
-    report = importer.import_lines("N°;Entreprise;Nom du responsable;Prénom du responsable", *firms, "8;;Aubert;Claire")
-    assert counts(report) == {"new": 6}
+    return importer.import_lines("N°;Entreprise;Nom du responsable;Prénom du responsable", *firms, "8;;Aubert;Claire")
+
+
+def test_a_numbered_person_among_firms_is_a_member(importer: ListImporter) -> None:
+    assert counts(import_numbered_firms(importer)) == {"new": 6}
     assert importer["Claire Aubert"].kind is PartyKind.PERSON
+
+
+def test_only_a_duplicate_number_is_replaced(importer: ListImporter) -> None:
+    import_numbered_firms(importer)
     assert sorted(row.number for row in importer.app.overview.rows()) == ["1", "2", "3", "5", "8", "9"]
 
 
@@ -207,7 +224,8 @@ def test_a_merge_choice_is_remembered_for_later_lists(importer: ListImporter) ->
 def test_importing_an_older_file_again_reverts_nothing(importer: ListImporter) -> None:
     for town in ("Niort", "Pau", "Niort"):
         report = importer.import_lines("Société;E-mail;Ville", f"Alpha;a@example.org;{town}")
-    assert (report.was_imported, importer["Alpha"].city) == (True, "Pau")
+    assert report.was_imported
+    assert importer["Alpha"].city == "Pau"
 
 
 def test_a_skipped_line_is_not_created_when_its_file_is_imported_again(importer: ListImporter) -> None:
@@ -273,9 +291,13 @@ def test_a_repeated_line_adds_its_extra_values_to_the_first(importer: ListImport
     assert jean.notes.splitlines() == ["allergie", "Activité\u00a0: Yoga"]
 
 
-def test_two_columns_with_one_header_and_two_phones_in_a_cell_are_all_kept(importer: ListImporter) -> None:
+def test_two_columns_with_one_header_become_two_custom_fields(importer: ListImporter) -> None:
     importer.import_lines("Société;Activité;Activité;Tél", "Alpha;Judo;Yoga;05 45 12 34 01, 05 45 12 34 02")
     assert importer["Alpha"].extra == {"Activité": "Judo", "Activité (2)": "Yoga"}
+
+
+def test_the_second_phone_of_a_cell_goes_to_the_notes(importer: ListImporter) -> None:
+    importer.import_lines("Société;Activité;Activité;Tél", "Alpha;Judo;Yoga;05 45 12 34 01, 05 45 12 34 02")
     assert "05 45 12 34 02" in importer["Alpha"].notes
 
 
@@ -327,6 +349,8 @@ def test_dashes_placeholder_words_and_subtotals_are_not_read_as_names(importer: 
     assert {importer[name].kind for name in ("Karim Benali", "Anne Leroy")} == {PartyKind.PERSON}
     alpha = importer["Alpha SAS"]
     assert (alpha.contacts[0].last_name, alpha.street, alpha.postcode, alpha.country) == ("Roux", "", "1003", "CH")
+
+    # « Alpha » may be the « Alpha SAS » of the first line.
     assert report.lines[-1].needs_choice
 
 
@@ -352,7 +376,9 @@ def test_a_line_with_another_members_number_is_offered_the_member_of_its_name(im
     report = importer.import_lines(
         "N°;Société;Ville", "1;Brume;Pau", "3;Dune;Pau", choices={2: MemberImportAction.SKIP}
     )
-    assert getattr(report.lines[0].duplicate, "name", "") == "Brume"
+    duplicate = report.lines[0].duplicate
+    assert duplicate is not None
+    assert duplicate.name == "Brume"
 
 
 def test_approximate_firm_names_are_doubtful_unless_the_town_differs(importer: ListImporter) -> None:
@@ -373,7 +399,9 @@ def test_a_firm_in_capitals_without_details_is_not_read_as_a_section_title(impor
     assert importer.import_lines(headers, lines[0], "SNF;;", "Dumas Frères;;", *lines[1:]).to_create == 5
     assert importer.import_lines(headers, lines[0], "SNF;;", *lines[1:]).unchanged == 4
 
-    # A person who is already a firm's contact gets a warning.
+
+def test_a_person_who_is_already_the_contact_of_a_firm_gets_a_warning(importer: ListImporter) -> None:
+    importer.import_lines("Société;Contact;Ville", "Acier;Luc Roy;Lyon", "Bois;Eva Gil;Lille", "Carton;Max Rey;Vienne")
     (line,) = importer.import_lines("Nom;Prénom", "Roy;Luc").lines
     assert "Acier" in line.warnings[0]
 
@@ -383,26 +411,42 @@ def test_a_column_exported_as_a_custom_field_is_imported_as_one(importer: ListIm
     assert importer["Alpha"].extra == {"Date de la commande": "03/09/2026"}
 
 
-def test_a_member_column_mixes_people_and_firms_and_a_status_column_marks_the_deceased(importer: ListImporter) -> None:
-    importer.import_lines(
-        "Adhérent;Adresse 1;Adresse 2;Année d’adhésion;Statut",
-        "Jean Dupont;Rés. Les Pins;12 rue Hoche;2015;Actif",
-        "Boulangerie Martin;;;;Bienfaiteur",
-        "Anne Le Bihan;;;;Décédée",
-        "Saint-Gobain;;;;Bienfaiteur",
-        "Cycles SA;;;;",
-    )
+MIXED_LIST = (
+    "Adhérent;Adresse 1;Adresse 2;Année d’adhésion;Statut",
+    "Jean Dupont;Rés. Les Pins;12 rue Hoche;2015;Actif",
+    "Boulangerie Martin;;;;Bienfaiteur",
+    "Anne Le Bihan;;;;Décédée",
+    "Saint-Gobain;;;;Bienfaiteur",
+    "Cycles SA;;;;",
+)
 
+
+def test_people_are_told_from_firms_in_a_member_column(importer: ListImporter) -> None:
+    importer.import_lines(*MIXED_LIST)
     people = [row.name for row in importer.app.overview.rows() if row.kind is PartyKind.PERSON]
     assert sorted(people) == ["Anne Le Bihan", "Jean Dupont"]
+
+
+def test_a_status_column_marks_the_deceased(importer: ListImporter) -> None:
+    importer.import_lines(*MIXED_LIST)
     assert importer.state("Anne Le Bihan") is State.DECEASED
+
+
+def test_a_person_in_a_mixed_list_gets_the_street_and_the_joining_year(importer: ListImporter) -> None:
+    importer.import_lines(*MIXED_LIST)
     jean = importer["Jean Dupont"]
-    assert (jean.street, getattr(jean.membership, "joined_on", None)) == ("12 rue Hoche", date(2015, 1, 1))
+    assert jean.street == "12 rue Hoche"
+    assert jean.membership is not None
+    assert jean.membership.joined_on == date(2015, 1, 1)
+
+
+def test_a_town_hall_in_a_list_of_people_is_an_organisation(importer: ListImporter) -> None:
+    importer.import_lines("Nom;Prénom;Né le", "France;Marie;01/01/2001", "Mairie de Bron;;")
+    assert importer["Mairie de Bron"].kind is PartyKind.ORGANISATION
 
 
 def test_another_last_name_with_the_same_first_name_and_birth_date_is_doubtful(importer: ListImporter) -> None:
     importer.import_lines("Nom;Prénom;Né le", "France;Marie;01/01/2001", "Mairie de Bron;;")
-    assert importer["Mairie de Bron"].kind is PartyKind.ORGANISATION
     report = importer.import_lines("Nom;Prénom;Né le", "Legrand;Marie;01/01/2001", "Legrand;Hugo;01/01/2001")
     assert [line.needs_choice for line in report.lines] == [True, False]
 
@@ -451,30 +495,38 @@ def test_a_siret_that_belongs_to_another_member_is_doubtful_and_renames_nobody(i
     assert importer["Ancre Réseaux"].city == "Bressuire"
 
 
-def test_lines_below_a_firm_are_its_contacts_and_a_corrected_name_creates_no_duplicate(importer: ListImporter) -> None:
+def test_a_list_that_corrects_the_name_of_one_of_a_firms_contacts_creates_no_duplicate(importer: ListImporter) -> None:
     headers = "Société;Nom;Prénom;Fonction;Mail;Ville"
+
+    # Eva is a second contact of the firm above her. Tom, in another town, is a member.
     importer.import_lines(headers, "Acier;Roy;Luc;DG;royer@example.org;Lyon", ";Gil;Eva;RH;;", ";Seul;Tom;;;Nice")
     importer.import_lines(headers, "Acier;Royer;Luc;DG;royer@example.org;Lyon")
     assert names(importer.app) == ["Acier", "Tom Seul"]
     assert [contact.name for contact in importer["Acier"].contacts] == ["Luc Royer", "Eva Gil"]
 
 
-def test_namesakes_in_two_streets_stay_separate_and_one_invalid_date_keeps_the_french_order(
-    importer: ListImporter,
-) -> None:
-    report = importer.import_lines(
-        "Votre nom;Votre prénom;Nom de votre entreprise;Adresse;Date d’adhésion",
-        "Martin;Jean;;50 av Brune;05/03/2019",
-        "Martin;Jean;;7 rue Neuve;12/13/2020",
-        "Roy;Eva;Acier;;01/09/2020",
-        "Gil;Max;Bois;;02/10/2021",
-        "Ott;Ana;Cuir;;07/01/2018",
-    )
-    assert report.to_create == 5
-    assert getattr(importer["Acier"].membership, "joined_on", None) == date(2020, 9, 1)
+FORM_ANSWERS = (
+    "Votre nom;Votre prénom;Nom de votre entreprise;Adresse;Date d’adhésion",
+    "Martin;Jean;;50 av Brune;05/03/2019",
+    "Martin;Jean;;7 rue Neuve;12/13/2020",
+    "Roy;Eva;Acier;;01/09/2020",
+    "Gil;Max;Bois;;02/10/2021",
+    "Ott;Ana;Cuir;;07/01/2018",
+)
 
 
-def test_active_and_death_columns_set_the_state_and_a_signature_line_creates_no_member(importer: ListImporter) -> None:
+def test_namesakes_in_two_streets_stay_separate(importer: ListImporter) -> None:
+    assert importer.import_lines(*FORM_ANSWERS).to_create == 5
+
+
+def test_one_invalid_date_keeps_the_french_order(importer: ListImporter) -> None:
+    importer.import_lines(*FORM_ANSWERS)
+    membership = importer["Acier"].membership
+    assert membership is not None
+    assert membership.joined_on == date(2020, 9, 1)
+
+
+def test_active_and_death_columns_set_the_state(importer: ListImporter) -> None:
     headers = "Nom;Prénom;Ville;Actif;Décédé le"
     importer.import_lines(
         headers,
@@ -484,9 +536,11 @@ def test_active_and_death_columns_set_the_state_and_a_signature_line_creates_no_
         "Fait à Lyon le 3/12/2026;;La secrétaire;;",
     )
 
+    # The signature line at the bottom creates no member.
     states = [row.state for row in importer.app.overview.rows()]
     assert states == [State.ACTIVE, State.RESIGNED, State.DECEASED]
 
+    # A date of death outweighs « oui », also for an existing member.
     importer.import_lines(headers, "Adam;Luc;Pau;oui;01/05/2027")
     assert importer.state("Luc Adam") is State.DECEASED
 
@@ -502,6 +556,12 @@ def test_a_shortened_town_name_does_not_change_the_stored_address(importer: List
         "Société;E-mail;CP;Ville", "Alpha;a@example.org;43000;Le Puy-en-Velay", "Brume;;1000;Bruxelles"
     )
     assert importer.import_lines("Société;E-mail;Ville", "Alpha;a@example.org;Le Puy (43)").unchanged == 1
+
+
+def test_a_belgian_postcode_with_its_town_gives_the_country(importer: ListImporter) -> None:
+    importer.import_lines(
+        "Société;E-mail;CP;Ville", "Alpha;a@example.org;43000;Le Puy-en-Velay", "Brume;;1000;Bruxelles"
+    )
     assert importer["Brume"].country == "BE"
 
 
@@ -557,7 +617,8 @@ def test_a_deleted_member_is_asked_about_and_a_member_missing_from_the_list_is_n
     importer.import_lines("Société;Ville", *(f"{name};Pau" for name in (*FIRMS, "Zut")))
     importer.app.members.delete_members([importer["Zut"].id])
     report = importer.import_lines("Société;Ville", *(f"{name};Pau" for name in (*FIRMS[1:], "Zut")))
-    assert (report.to_create, report.lines[-1].needs_choice) == (0, True)
+    assert report.to_create == 0
+    assert report.lines[-1].needs_choice
     assert "Alpha" in report.notes[0]
 
 
@@ -565,9 +626,12 @@ def test_a_warning_given_by_an_earlier_import_is_not_repeated(importer: ListImpo
     headers = "Société;Contact;Effectif;Adhérent depuis;Remarque"
     assert importer.import_lines(headers, "Alpha;Anne Roy;41;avant 2009;au CA").warnings == 1
 
+    # The unreadable date gives no second warning.
     (line,) = importer.import_lines(headers, "Alpha;Anne Roy;45;avant 2009;à rappeler").lines
-    assert (line.warnings, sorted(difference.after for difference in line.differences)) == ((), ["45", "à rappeler"])
+    assert line.warnings == ()
+    assert sorted(difference.after for difference in line.differences) == ["45", "à rappeler"]
 
+    # A new reason still gives one.
     (line,) = importer.import_lines(headers, "Alpha;Max Moulin;45;avant 2009;").lines
     assert "Anne Roy reste représentant titulaire" in line.warnings[0]
 
@@ -589,8 +653,8 @@ def test_firms_among_people_and_people_among_firms_are_recognised_by_their_names
         "Nom;Ville", "AUBERT Claire;Niort", "MARTIN Paul;Niort", "LE GALL Anne;Pau", "Boulangerie du Port;Pau"
     )
     importer.import_lines("Nom;CP", "Alpha;16000", "Mr Bricolage;17000", "M. et Mme Dupont;79000")
-    kinds = {row.name: row.kind for row in importer.app.overview.rows() if row.kind is PartyKind.ORGANISATION}
-    assert sorted(kinds) == ["Alpha", "Boulangerie du Port", "Mr Bricolage"]
+    organisations = {row.name for row in importer.app.overview.rows() if row.kind is PartyKind.ORGANISATION}
+    assert sorted(organisations) == ["Alpha", "Boulangerie du Port", "Mr Bricolage"]
 
 
 def test_a_second_list_with_other_headers_below_the_first_is_left_out_with_a_reason(importer: ListImporter) -> None:
@@ -627,8 +691,15 @@ def test_importing_the_exported_member_list_changes_nothing(importer: ListImport
     importer.import_lines("Nom;Prénom;Ville", "Aubert;Claire;Niort")
     headers = f"N°;Organisation;Représentant;Ville;{state_header};Cotisation 2027"
     report = importer.import_lines(headers, "0001;Claire Aubert;;Niort;À régler;45 € à venir")
-    assert (counts(report), report.warnings) == ({"unchanged": 1}, 0)
-    assert all(parse_member_state(_(label)) or are_dues_statuses([_(label)]) for label in STATUS_LABELS.values())
+    assert counts(report) == {"unchanged": 1}
+    assert report.warnings == 0
+
+
+@pytest.mark.usefixtures("importer")
+def test_each_status_label_of_the_member_list_is_understood_by_the_import() -> None:
+
+    for label in STATUS_LABELS.values():
+        assert parse_member_state(_(label)) or are_dues_statuses([_(label)]), label
 
 
 def test_reactivating_a_suspended_member_sets_no_joining_date(importer: ListImporter) -> None:

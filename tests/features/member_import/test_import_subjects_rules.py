@@ -54,7 +54,8 @@ def test_affix_of_neighbouring_columns_does_not_change_their_fields(pattern: str
 
 def test_five_digits_between_a_street_and_a_town_are_a_postcode_to_check() -> None:
     mapping = _detect("Société;Rue;Zone;Ville", "Tannerie;12 rue Haute;79021;Niort Cedex")
-    assert (mapping.keys[2], mapping.unsure) == ("postcode", {2})
+    assert mapping.keys[2] == "postcode"
+    assert mapping.unsure == {2}
 
 
 def test_guardian_is_found_in_a_club() -> None:
@@ -119,7 +120,8 @@ def test_number_that_different_people_share_is_no_member_number(last: str, key: 
 def test_guardians_address_is_not_a_second_one_of_the_member() -> None:
     headers = "Nom;Prénom;E-mail;Mail du responsable légal à contacter (si différent du mail principal)"
     mapping = _detect(headers, "Aubert;Léo;leo@example.org;claire@example.org", kind=MemberKind.PERSONS)
-    assert (mapping.keys[2:], mapping.roles) == (("email", "extra"), {3: ColumnRole.GUARDIAN_EMAIL})
+    assert mapping.keys[2:] == ("email", "extra")
+    assert mapping.roles == {3: ColumnRole.GUARDIAN_EMAIL}
 
 
 def test_contact_of_a_child_is_the_guardian() -> None:

@@ -28,15 +28,13 @@ def _load_member(app: Application, name: str) -> MemberDetail:
 
 
 @pytest.mark.parametrize("header", ["Billet", "N° de billet", "Type de billet", "Ticket number", "Attendee status"])
-def test_a_list_with_a_ticket_column_is_refused_but_raffle_tickets_are_accepted(
-    app: Application, tmp_path: Path, header: str
-) -> None:
+def test_a_list_with_a_ticket_column_is_refused(app: Application, tmp_path: Path, header: str) -> None:
     with pytest.raises(NotMemberListError, match=header):
         _import_rows(app, tmp_path, ("Nom", "Prénom", header), ("Petit", "Léa", "77"))
 
-    report = app.imports.import_file(
-        csv_file(tmp_path / "b.csv", (("Nom", "Prénom", "Billets de tombola"), ("Petit", "Léa", "5")))
-    )
+
+def test_a_list_with_a_column_of_raffle_tickets_is_accepted(app: Application, tmp_path: Path) -> None:
+    report = _import_rows(app, tmp_path, ("Nom", "Prénom", "Billets de tombola"), ("Petit", "Léa", "5"))
     assert report.new == 1
 
 
@@ -154,7 +152,8 @@ def test_a_manual_edit_is_kept_against_a_list_unless_the_line_is_merged(app: App
     rows = (headers, ("Alpha", "Saintes", *old[2:]))
     source = app.imports.read_source(csv_file(tmp_path / "c.csv", rows))
     (line,) = app.imports.preview(source).lines
-    assert (line.status, line.is_held) == (LineStatus.UNCHANGED, True), "even a new value waits for the user's choice"
+    assert line.status == LineStatus.UNCHANGED
+    assert line.is_held, "even a new value waits for the user's choice"
 
     command = ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE})
     assert counts(app.imports.run(command)) == {"changed": 1}
@@ -166,7 +165,7 @@ def test_a_manual_edit_is_kept_against_a_list_unless_the_line_is_merged(app: App
 def test_titles_and_remarks_between_and_below_the_lines_are_no_members(
     app: Application, tmp_path: Path, header: str
 ) -> None:
-    first = "Prénom" if header == "Nom" else "Ville"
+    second_header = "Prénom" if header == "Nom" else "Ville"
     rows = (
         ("BUREAU", "", ""),
         ("Aubert", "Claire", "c@example.org"),
@@ -177,7 +176,7 @@ def test_titles_and_remarks_between_and_below_the_lines_are_no_members(
         ("Les chèques sont chez la trésorière", "", ""),
     )
 
-    assert counts(_import_rows(app, tmp_path, (header, first, "E-mail"), *rows)) == {"new": 3, "refused": 4}
+    assert counts(_import_rows(app, tmp_path, (header, second_header, "E-mail"), *rows)) == {"new": 3, "refused": 4}
 
 
 def test_merging_a_line_with_a_similar_name_keeps_the_stored_name(app: Application, tmp_path: Path) -> None:

@@ -112,11 +112,11 @@ def test_of_two_columns_called_nom_the_one_beside_the_first_name_is_the_last_nam
 @pytest.mark.parametrize(
     ("header", "first", "second", "key"),
     [
-        ("N°;Société", "12;Alpha", "7;Bêta", "number"),
-        ("Nº;Société", "A-012;Alpha", "A-013;Bêta", "number"),
-        ("N°;Société", "1;Alpha", "2;Bêta", ""),
-        ("N°;Société", "5;Alpha", "5;Bêta", ""),
-        ("N°;Rue;Société", "12;rue Haute;Alpha", "7;rue Basse;Bêta", "street"),
+        pytest.param("N°;Société", "12;Alpha", "7;Bêta", "number", id="unordered numbers"),
+        pytest.param("Nº;Société", "A-012;Alpha", "A-013;Bêta", "number", id="numbers with a prefix"),
+        pytest.param("N°;Société", "1;Alpha", "2;Bêta", "", id="line numbers"),
+        pytest.param("N°;Société", "5;Alpha", "5;Bêta", "", id="repeated number"),
+        pytest.param("N°;Rue;Société", "12;rue Haute;Alpha", "7;rue Basse;Bêta", "street", id="house numbers"),
     ],
 )
 def test_a_number_column_is_the_member_number_unless_it_counts_lines_or_houses(

@@ -36,7 +36,7 @@ def _write_shuffled(app: Application, path: Path, target: Path) -> Path:
 
 
 @pytest.mark.parametrize("path", LISTS, ids=lambda path: path.stem)
-def test_a_real_list_imported_again_creates_nobody_and_keeps_corrections(
+def test_a_real_list_imported_again_creates_nobody_keeps_corrections_and_can_be_undone(
     app: Application, path: Path, tmp_path: Path
 ) -> None:
     create_association(app)
@@ -60,6 +60,7 @@ def test_a_real_list_imported_again_creates_nobody_and_keeps_corrections(
     corrected = app.members.member(row.id)
     assert (corrected.city, corrected.notes) == ("Saint-Corrigé", "Écrit à la main")
 
+    # Undoing every step restores the file.
     while app.overview.rows():
         app.undo()
     assert dump_tables(app.store) == before
