@@ -83,6 +83,9 @@ def test_a_local_phone_number_is_parsed_for_the_territory_of_the_association() -
         name="Cluster", territory=Territory.CALEDONIE, currency="XPF", time_zone="Pacific/Noumea", phone="26.12.34"
     )
     assert command.phone == "+687261234"
+
+
+def test_a_caledonian_phone_number_is_rejected_in_metropolitan_france() -> None:
     with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", phone="26.12.34")
 
@@ -131,6 +134,8 @@ def test_the_currency_changes_only_while_there_is_no_amount(founded: Application
 
     with pytest.raises(CurrencyInUseError):
         founded.association.update_association(build_update(founded, currency="EUR"))
+
+    # Saving the same currency again is not a change.
     founded.association.update_association(build_update(founded, currency="XPF", city="Nouméa"))
 
 
@@ -152,11 +157,13 @@ def test_the_logo_is_kept_in_the_file(founded: Application) -> None:
     assert_undoable(founded, lambda: founded.association.set_logo(PNG))
     assert founded.association.logo() == PNG
 
-    with pytest.raises(InvalidImageError):
-        founded.association.set_logo(b"%PDF-1.7")
-
     founded.association.set_logo(None)
     assert founded.association.logo() is None
+
+
+def test_a_logo_that_is_not_an_image_is_refused(founded: Application) -> None:
+    with pytest.raises(InvalidImageError):
+        founded.association.set_logo(b"%PDF-1.7")
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
@@ -194,6 +201,7 @@ def test_statutes_are_dated_and_carry_their_article(founded: Application) -> Non
     assert statutes(MeetingKind.ORDINARY, date(2027, 6, 1)).quorum == Fraction(1, 4)
     assert statutes(MeetingKind.ORDINARY, date(2027, 6, 1)).articles == {"quorum": "art. 12"}
 
+    # Removing the later statute brings the earlier one back.
     latest = founded.association.statute_rows()[-1]
     assert_undoable(founded, lambda: founded.association.remove_statute(latest.id))
     assert statutes(MeetingKind.ORDINARY, date(2027, 6, 1)).quorum == Fraction(1, 3)
@@ -271,6 +279,7 @@ def test_signatories_are_added_reordered_and_removed_in_undoable_steps(founded: 
     )
     assert service.signatories()[0].title == "Trésorière"
 
+    # The version read before that change is now stale.
     with other_workstation(founded) as other, pytest.raises(StaleRecordError):
         other.association.save_signatory(
             SaveSignatory(id=second, version=version, name="Nadia Nasri", title="Présidente")
@@ -298,6 +307,7 @@ def test_a_changed_template_replaces_the_bundled_one(founded: Application) -> No
         assert_undoable(founded, lambda body=body: service.set_template(SetTemplate(name="salutation", body=body)))
     assert service.template("salutation") == "Cher adhérent,"
 
+    # A blank body removes the changed template.
     assert_undoable(founded, lambda: service.set_template(SetTemplate(name="salutation", body=" ")))
     with pytest.raises(NotFoundError):
         service.template("salutation")

@@ -208,6 +208,7 @@ def check_round_trip(app: Application, files: dict[str, bytes], run: Run, folder
         assert "Saisissez les tarifs" in run("--db", file, "members", "import", members).err
         copy_scale(app, file)
 
+    # The second import must change nothing.
     for _attempt in range(2):
         result = run("--db", file, "members", "import", members, *prices)
         assert result.code == 0, result
@@ -237,7 +238,10 @@ def test_list_of_members_changes_nothing_in_its_own_association(
 
     report = exported.app.imports.import_file(members, dry_run=True, records_dues=True)
 
-    assert (report.to_create, report.to_change, report.payments.count, report.proposals) == (0, 0, 0, ())
+    assert report.to_create == 0
+    assert report.to_change == 0
+    assert report.payments.count == 0
+    assert report.proposals == ()
 
 
 @pytest.fixture
@@ -264,7 +268,8 @@ def test_families_import_back_and_neighbours_stay_apart(
 
     report = import_export(app, new_club, tmp_path)
 
-    assert (report.proposals, report.new_fields) == ((), ())
+    assert report.proposals == ()
+    assert report.new_fields == ()
     files = export(app, tmp_path)
     again = export(new_club, tmp_path)
     for header in ("Foyer", "Responsable légal", "E-mail", "E-mail utilisé pour les envois"):
@@ -293,7 +298,9 @@ def test_settled_dues_import_back_without_debt_or_income(
 
     report = import_export(app, new_club, tmp_path)
 
-    assert (report.debts, report.column_questions, report.new_fields) == ((), (), ())
+    assert report.debts == ()
+    assert report.column_questions == ()
+    assert report.new_fields == ()
     assert load_amounts(new_club) == load_amounts(app)
     assert new_club.imports.import_file(tmp_path / "members.xlsx").to_change == 0
 
@@ -445,7 +452,9 @@ def test_proxy_forms_are_exported_only_after_their_meeting(club_demonstration: P
 
     assert set(files.values()) & {b"past.pdf", b"coming.pdf"} == {b"past.pdf"}
     lists = [files[name] for name in sorted(files) if name.endswith(" AG/Destinataires.xlsx")]
-    assert [b"Bonjour anne" in b"".join(unzip(content).values()) for content in lists] == [True, False]
+    past_text, coming_text = (b"".join(unzip(content).values()) for content in lists)
+    assert b"Bonjour anne" in past_text
+    assert b"Bonjour anne" not in coming_text
 
 
 def test_voting_link_is_in_neither_the_text_nor_a_letter(app: Application, tmp_path: Path) -> None:

@@ -21,7 +21,8 @@ def test_a_club_is_created_with_its_season_and_rates(run: Run, tmp_path: Path) -
     with closing(bootstrap.open_association(file, Settings())) as app, app.store.read() as unit:
         saved = [(rate.name, rate.amount, rate.is_per_household) for rate in load_rates(unit.session, app.today)]
         assert saved == [("Normal", 40.5, False), ("Couple", 65, True)]
-        assert (app.member_kind, app.association.period().starts_on.month) == (MemberKind.PERSONS, 10)
+        assert app.member_kind == MemberKind.PERSONS
+        assert app.association.period().starts_on.month == 10
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Test who is working, what her role refuses, and that one user always keeps the full role."""
+"""Test the user accounts: who is working, what each role refuses, and that one user keeps the full role."""
 
 import json
 import shutil
@@ -53,7 +53,9 @@ def test_adding_the_first_user_also_adds_the_current_person_and_undo_removes_bot
     assert [(user.name, user.role) for user in marie.users.users] == [("Marie", Role.FULL), ("Paul", Role.MONEY)]
 
     marie.undo()
-    assert (list(marie.users.users), marie.users.must_ask, marie.store.role) == ([], False, Role.FULL)
+    assert list(marie.users.users) == []
+    assert not marie.users.must_ask
+    assert marie.store.role == Role.FULL
 
 
 def test_two_users_cannot_have_names_that_differ_only_by_case(marie: Application) -> None:
@@ -66,6 +68,7 @@ def test_last_full_user_is_neither_demoted_nor_removed_even_by_undo(marie: Appli
         with pytest.raises(UserError, match=r"Everything|Tout"):
             change()
 
+    # Once Marie is demoted, undoing Paul's promotion would leave nobody with the full role.
     set_role(marie, "Paul", Role.FULL)
     promotion = marie.history()[0].id
     set_role(marie, "Marie", Role.SECRETARIAT)
@@ -79,7 +82,8 @@ def test_computer_asks_for_its_user_once_and_remembers_for_any_copy_of_the_file(
 ) -> None:
     settings = Settings(actor="paul")
     with closing(open_association(marie.store.target, settings)) as paul:
-        assert (paul.users.must_ask, paul.users.suggest_user()) == (True, paul.users.find("Paul"))
+        assert paul.users.must_ask
+        assert paul.users.suggest_user() == paul.users.find("Paul")
         with pytest.raises(UnknownUserError):
             add_person(paul, "Anne Roy")
 
@@ -90,10 +94,11 @@ def test_computer_asks_for_its_user_once_and_remembers_for_any_copy_of_the_file(
     marie.close()
     copy = shutil.copy(marie.store.target, tmp_path / "newer.secretariat")
     with closing(open_association(copy, settings)) as paul:
-        assert (paul.users.must_ask, paul.store.role) == (False, Role.MONEY)
+        assert not paul.users.must_ask
+        assert paul.store.role == Role.MONEY
 
 
-def test_role_change_reaches_another_open_window(marie: Application) -> None:
+def test_role_change_and_removal_of_a_user_reach_another_open_window(marie: Application) -> None:
     with closing(open_association(marie.store.target, Settings())) as paul:
         paul.users.identify("Paul")
         set_role(marie, "Paul", Role.READ_ONLY)
@@ -103,7 +108,8 @@ def test_role_change_reaches_another_open_window(marie: Application) -> None:
 
         marie.users.remove(marie.users.find("Paul").id)
         paul.store.poll()
-        assert (paul.users.must_ask, paul.store.is_read_only) == (True, True)
+        assert paul.users.must_ask
+        assert paul.store.is_read_only
 
 
 @pytest.mark.parametrize("role", list(Role))
@@ -136,10 +142,12 @@ def test_secretary_imports_members_without_payments_which_a_second_import_adds(
     file = csv_file(tmp_path / "liste.csv", rows)
     marie.store.role = Role.SECRETARIAT
     assert "Marie" in marie.imports.import_file(file, dry_run=True).notes[0]
-    assert (marie.imports.import_file(file).to_create, count_transactions(marie)) == (1, 0)
+    assert marie.imports.import_file(file).to_create == 1
+    assert count_transactions(marie) == 0
 
     marie.store.role = Role.MONEY
-    assert (marie.imports.import_file(file).to_create, count_transactions(marie)) == (0, 1)
+    assert marie.imports.import_file(file).to_create == 0
+    assert count_transactions(marie) == 1
 
 
 def test_secretary_imports_tickets_without_payments_which_a_second_import_adds(app: Application) -> None:
@@ -149,11 +157,13 @@ def test_secretary_imports_tickets_without_payments_which_a_second_import_adds(a
 
     app.store.role = Role.SECRETARIAT
     app.tickets.import_participants(build_list_import(event, *lines, records_payments=False))
-    assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before)
+    assert len(app.events.registrations(event)) == 1
+    assert count_transactions(app) == before
 
     app.store.role = Role.FULL
     app.tickets.import_participants(build_list_import(event, *lines))
-    assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before + 1)
+    assert len(app.events.registrations(event)) == 1
+    assert count_transactions(app) == before + 1
 
 
 def test_commands_run_as_the_remembered_user_or_the_one_given_by_option(run: Run, tmp_path: Path) -> None:
@@ -162,9 +172,12 @@ def test_commands_run_as_the_remembered_user_or_the_one_given_by_option(run: Run
     run("new", file, "--name", "Essai")
     assert run("--db", file, "users", "add", "Paul", "money").code == 0
     assert run("--db", file, "backup", backup).code == 0
+
+    # The option names the user of one command: a treasurer may not switch a feature.
     assert "Trésorerie" in run("--db", file, "--user", "Paul", "features", "off", "press").err
     assert run("--db", file, "users", "set", "paul", "secretariat").code == 0
 
+    # The remembered user runs the later commands: a secretary may not restore a backup.
     assert run("--db", file, "users", "use", "Paul").code == 0
     users = json.loads(run("--db", file, "users", "list", "--json").out)
     assert [(user["name"], user["role"]) for user in users if user["is_you"]] == [("Paul", "secretariat")]
@@ -194,4 +207,7 @@ def test_bank_details_need_the_treasurer(marie: Application, change: dict[str, s
     with pytest.raises(RoleError, match="Paul"):
         update(Role.SECRETARIAT, **change)
     update(Role.MONEY, **change)
+
+
+def test_DUMMY(marie: Application, change: dict[str, str]) -> None:
     update(Role.SECRETARIAT, city="Riom")

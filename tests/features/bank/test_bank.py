@@ -60,7 +60,11 @@ def test_importing_a_statement_is_one_undoable_action(bank: Application) -> None
     assert bank.history(limit=1)[0].label == "Relevé «\u00a0mars.csv\u00a0» importé"
 
 
-@pytest.mark.parametrize("text", [MUTUEL, LISTS["BoursoBank"], CFONB, OFX, camt()])
+@pytest.mark.parametrize(
+    "text",
+    [MUTUEL, LISTS["BoursoBank"], CFONB, OFX, camt()],
+    ids=["Crédit mutuel", "BoursoBank", "CFONB", "OFX", "CAMT"],
+)
 def test_reimporting_a_file_adds_nothing_even_if_renamed_or_doubled(bank: Application, text: str) -> None:
     first = take(bank, text)
     before = dump_tables(bank.store)
@@ -70,7 +74,8 @@ def test_reimporting_a_file_adds_nothing_even_if_renamed_or_doubled(bank: Applic
     assert normalise_spaces(format_bank_import_result(again)) == "Ces 4 lignes ont déjà été importées."
 
     doubled = take(bank, text + text)
-    assert (doubled.is_doubled, doubled.added_count) == (True, 0)
+    assert doubled.is_doubled
+    assert doubled.added_count == 0
     assert dump_tables(bank.store) == before
 
 
@@ -111,7 +116,8 @@ def test_a_line_with_a_known_day_and_amount_but_another_name_raises_a_question(
 
     with pytest.raises(UnansweredImportQuestionError) as raised:
         take(bank, OTHER_PAYER)
-    assert ("SORBIER" in raised.value.question.sample, "ORME" in raised.value.question.sample) == (True, True)
+    assert "SORBIER" in raised.value.question.sample
+    assert "ORME" in raised.value.question.sample
     assert dump_tables(bank.store) == before
 
     assert take(bank, OTHER_PAYER, answers={"twins": answer}).added_count == count
@@ -166,10 +172,12 @@ def test_a_file_of_only_credits_needs_no_sign_question_if_balances_or_an_earlier
 ) -> None:
     lines = "Date;Libellé;Montant;Solde\n13/03/2026;VIR ORME;50,00;150,00\n14/03/2026;VIR AUBE;50,00;{}\n"
 
+    # A balance that falls with a positive amount leaves the sign in doubt; one that rises settles it.
     with pytest.raises(UnansweredImportQuestionError):
         take(bank, lines.format("100,00"))
     assert take(bank, lines.format("200,00")).statements[0].total == 100
 
+    # An earlier file of the same layout, with debits, settles it too.
     take(bank, KNOWN, account_id=1)
     assert take(bank, "Date;Libellé;Montant\n17/05/2026;VIR AUBE;70,00\n").statements[0].total == 70
 
@@ -205,10 +213,13 @@ def test_a_file_that_does_not_add_up_is_reported_with_the_difference(bank: Appli
     result = take(bank, LISTS["Caisse d'épargne, ancien"].replace("-47,88", "-4?,88"))
     assert result.statements[0].unread == ((8, "-4?,88"),)
     (missing,) = result.findings
-    assert (missing.finding.kind, missing.finding.amount) == ("sum", Decimal("-47.88"))
+    assert missing.finding.kind == "sum"
+    assert missing.finding.amount == Decimal("-47.88")
 
 
-def test_a_statement_of_another_account_adds_that_account_only_on_request(bank: Application) -> None:
+def test_a_statement_of_another_account_adds_it_only_on_request_and_a_file_without_a_number_then_needs_a_choice(
+    bank: Application,
+) -> None:
     take(bank, CFONB)
 
     with pytest.raises(AmbiguousAccountError, match="14889000810009876543"):
@@ -226,6 +237,7 @@ def test_a_statement_of_another_account_adds_that_account_only_on_request(bank: 
         "the same end at another bank"
     )
 
+    # With several accounts, a file that gives no account number needs a choice, once.
     with pytest.raises(AmbiguousAccountError, match="Choisissez"):
         take(bank, MUTUEL)
 
@@ -267,20 +279,29 @@ def test_importing_a_statement_from_years_ago_gives_a_warning(bank: Application)
 def test_a_dry_run_counts_the_lines_and_writes_nothing(bank: Application) -> None:
     before = dump_tables(bank.store)
     result = take(bank, MUTUEL, dry_run=True)
-    assert (result.added_count, result.is_written) == (4, False)
+    assert result.added_count == 4
+    assert not result.is_written
     assert dump_tables(bank.store) == before
 
 
-def test_a_truncated_cancelled_or_empty_import_writes_nothing(bank: Application, tmp_path: Path) -> None:
+def test_a_truncated_file_is_refused_and_writes_nothing(bank: Application) -> None:
     before = dump_tables(bank.store)
     with pytest.raises(UnreadableFileError, match="endommagé ou incomplet"):
         take(bank, camt()[:-40])
+    assert dump_tables(bank.store) == before
 
+
+def test_a_cancelled_import_writes_nothing(bank: Application) -> None:
+    before = dump_tables(bank.store)
     progress = Progress()
     progress.cancel()
     with pytest.raises(OperationCancelledError):
         take(bank, MUTUEL, progress=progress)
+    assert dump_tables(bank.store) == before
 
+
+def test_an_empty_file_is_refused_and_writes_nothing(bank: Application, tmp_path: Path) -> None:
+    before = dump_tables(bank.store)
     file = tmp_path / "vide.csv"
     file.touch()
     with pytest.raises(UserError, match="vide"):
@@ -339,30 +360,28 @@ WHOLE = "Date;Libellé;Montant\n16/03/2026;FRAIS;-5,00\n17/03/2026;VIR ORME;900,
 def test_two_files_that_disagree_about_the_same_days_are_reported(bank: Application, before: str) -> None:
     take(bank, before, "coupé.csv")
     (finding,) = take(bank, WHOLE, "entier.csv", answers={"twins": "other"}).findings
-    assert (finding.finding.kind, finding.files) == ("different", ("entier.csv", "coupé.csv"))
+    assert finding.finding.kind == "different"
+    assert finding.files == ("entier.csv", "coupé.csv")
     assert "VIR SORBIER, 1 200,00 € le 18/03/2026" in normalise_spaces(format_statement_issue(finding))
 
     bank.service(BankService).remove_statement(bank.service(BankService).statements(finding.account.id)[0].id)
-    assert (
-        bank.service(BankService).statement_issues(),
-        [line.amount for line in bank.service(BankService).lines()],
-    ) == ((), [-5, 900, 1200])
+    assert bank.service(BankService).statement_issues() == ()
+    assert [line.amount for line in bank.service(BankService).lines()] == [-5, 900, 1200]
 
 
 def test_a_totals_row_is_skipped_and_a_fuller_file_is_not_reported_as_a_conflict(bank: Application) -> None:
     take(bank, WHOLE)
     result = take(bank, WHOLE + "18/03/2026;TOTAL ENERGIES;-60,00\n18/03/2026;Total des mouvements;2040,00\n")
-    assert (result.added_count, len(result.findings)) == (1, 0)
+    assert result.added_count == 1
+    assert len(result.findings) == 0
 
 
 @pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-8-sig"])
 def test_the_encoding_and_extension_of_a_file_do_not_change_its_lines(bank: Application, encoding: str) -> None:
     text = MUTUEL.replace("CHEQUES", "CHÈQUES")
     assert bank.service(BankService).import_file(text.encode(encoding), file_name="releve.pdf").added_count == 4
-    assert (bank.service(BankService).lines()[-1].text, take(bank, text, "releve.ofx").added_count) == (
-        "REMISE 3 CHÈQUES",
-        0,
-    )
+    assert bank.service(BankService).lines()[-1].text == "REMISE 3 CHÈQUES"
+    assert take(bank, text, "releve.ofx").added_count == 0
 
 
 def test_a_long_file_is_read_in_blocks_and_its_overlap_with_a_later_file_is_stored_as_one_range(

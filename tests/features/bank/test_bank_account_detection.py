@@ -57,7 +57,8 @@ def test_two_accounts_of_one_bank_are_distinguished_by_their_balances(bank: Appl
         take(bank, f"{HEADERS}27/05/2026;VIR AUBE;;10,00;{balance}\n").statements[0].account
         for balance in ("20510,00", "2813,78")
     ]
-    assert (names, bank.service(BankService).statement_issues()) == (["Compte bancaire", "Banque"], ())
+    assert names == ["Compte bancaire", "Banque"]
+    assert bank.service(BankService).statement_issues() == ()
 
 
 def test_a_line_with_a_lengthened_text_is_recognised_but_another_name_raises_a_question(bank: Application) -> None:
@@ -68,7 +69,8 @@ def test_a_line_with_a_lengthened_text_is_recognised_but_another_name_raises_a_q
 
     with pytest.raises(UnansweredImportQuestionError, match="autre nom"):
         take(bank, later.format("SORBIER"))
-    assert [take(bank, later.format("ORME")).added_count for _twice in range(2)] == [1, 0]
+    assert take(bank, later.format("ORME")).added_count == 1
+    assert take(bank, later.format("ORME")).added_count == 0, "the same file adds nothing again"
 
 
 def test_a_new_line_placed_before_a_similar_known_line_is_added(bank: Application) -> None:
@@ -120,6 +122,7 @@ def test_removing_a_statement_forgets_its_import_answers(bank: Application) -> N
 
 
 def test_the_same_dated_balance_in_two_files_counts_as_one_balance(bank: Application) -> None:
-    for text in (KNOWN, KNOWN.replace("/04/", "/05/")):
-        take(bank, f"Solde au 30/09/2026;150,00\n\n{text}", account_id=1 if text != KNOWN else None)
+    balance = "Solde au 30/09/2026;150,00\n\n"
+    take(bank, balance + KNOWN, account_id=None)
+    take(bank, balance + KNOWN.replace("/04/", "/05/"), account_id=1)
     assert not bank.service(BankService).detail().accounts[0].reconciliation.has_two_balances
