@@ -70,7 +70,7 @@ from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConfl
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.members_tab.ui.merge_target_picker import MergeTargetPicker
-from secretariat.features.members_tab.ui.photo_actions import PhotoFolderDialog
+from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
 from secretariat.features.members_tab.ui.removal_dialog import RemovalDialog
 from secretariat.features.members_tab.ui.timeline import TimelineEntryDialog
 from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog

@@ -12,6 +12,8 @@ from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import ForegroundColour
 
 ColumnKind = Literal["text", "strong", "muted", "amount", "number", "pill", "tick", "icon_text", "two_lines"]
+
+TICK_COLUMN_KEY = "tick"
 ColumnAlign = Literal["left", "right", "center"]
 
 
@@ -77,7 +79,13 @@ class TableColumn:
 def checkbox_column(is_ticked: Callable[[Any], bool | None] | None = None) -> TableColumn:
     """Create a check box column. Its boxes mirror the selection, or else ``is_ticked``, where None means no box."""
     return TableColumn(
-        key="tick", title=lambda: "", text=lambda row: "", kind="tick", width=40, is_sortable=False, value=is_ticked
+        key=TICK_COLUMN_KEY,
+        title=lambda: "",
+        text=lambda row: "",
+        kind="tick",
+        width=40,
+        is_sortable=False,
+        value=is_ticked,
     )
 
 

@@ -21,7 +21,7 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.features.members_tab.ui.editor import MemberEditor
-    from secretariat.features.members_tab.ui.page_data import MemberEditorData
+    from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 
 # Ids of the two buttons of a conflict.
 _STORED = 0

@@ -23,6 +23,7 @@ from secretariat.features.members.rules.field_definitions import (
 )
 from secretariat.features.members.rules.members import PartyKind, State, find_departement_or_province
 from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.editor_data import MemberEditorData, format_dues_hint
 from secretariat.features.members_tab.ui.editor_form import MemberForm
 from secretariat.features.members_tab.ui.form_value_conversion import (
     build_add_member_command,
@@ -32,7 +33,6 @@ from secretariat.features.members_tab.ui.form_value_conversion import (
     build_quoted_member,
 )
 from secretariat.features.members_tab.ui.note_task_preview import NoteTaskPreview
-from secretariat.features.members_tab.ui.page_data import MemberEditorData, format_dues_hint
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer

@@ -43,8 +43,8 @@ from secretariat.features.members.ui.shared.field_widgets import (
 )
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 from secretariat.features.members_tab.ui.family_fields import HouseholdAndGuardianFields
-from secretariat.features.members_tab.ui.page_data import MemberEditorData
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField

@@ -17,8 +17,8 @@ from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit, build_phone_edit
 from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 from secretariat.features.members_tab.ui.name_choices import describe_member
-from secretariat.features.members_tab.ui.page_data import MemberEditorData
 from secretariat.ui.widgets.basic_controls import set_shown
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value

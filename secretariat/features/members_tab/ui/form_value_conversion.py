@@ -31,7 +31,7 @@ from secretariat.features.members.rules.members import (
 )
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.members.season_rows import SeasonChoice
-from secretariat.features.members_tab.ui.page_data import MemberEditorData
+from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 
 _ENROLMENT_FIELDS = ("season_year", "amount", *SeasonChoice._fields)
 _CHILD_ROW_FIELDS = ("domains", "former_names")

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtWidgets import QApplication
@@ -208,7 +207,7 @@ class MemberNotesController(QObject):
         elif line.files:
             actions.append((_("Save a copy…"), "download", partial(self._save_file, line.files[0])))
 
-        if not self._writable_member_name():
+        if not self._is_member_writable():
             return actions
 
         pinned = record.pinned_line.note if record and record.pinned_line else None
@@ -244,7 +243,7 @@ class MemberNotesController(QObject):
         note = line.note
         task = line.task
         files = line.files
-        if not self._writable_member_name():
+        if not self._is_member_writable():
             self._context.notify(self._inspector.composer.text.placeholderText(), kind="refused")
         elif note is not None:
             self._run(lambda app: app.notes.remove_note(note.id))
@@ -257,8 +256,11 @@ class MemberNotesController(QObject):
             self._context.notify(message, kind="refused")
 
     def _is_editable(self, line: MemberTimelineEntry) -> bool:
-        is_written = line.key == RECORD_NOTES_KEY or (line.note is not None and line.note.kind in EDITABLE_NOTE_KINDS)
-        return is_written and bool(self._writable_member_name())
+        is_typed_note = line.note is not None and line.note.kind in EDITABLE_NOTE_KINDS
+        return (line.key == RECORD_NOTES_KEY or is_typed_note) and self._is_member_writable()
+
+    def _is_member_writable(self) -> bool:
+        return bool(self._writable_member_name())
 
     @needs(Permission.COMMON)
     def _edit(self, line: MemberTimelineEntry) -> None:
@@ -276,11 +278,11 @@ class MemberNotesController(QObject):
         else:
             self.open_line(line)
 
-    def _run(self, call: Callable[[Application], Any]) -> None:
+    def _run(self, call: Callable[[Application], object]) -> None:
         callback = self._build_callback(call)
         callback()
 
-    def _build_callback(self, call: Callable[[Application], Any]) -> Callable[[], object]:
+    def _build_callback(self, call: Callable[[Application], object]) -> Callable[[], object]:
         """Return a callback that runs a service call as a user action."""
         app = self._page.app
         return lambda: act(self._context, lambda _progress: call(app))

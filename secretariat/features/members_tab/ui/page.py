@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Any, NamedTuple
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.progress import Progress
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import (
     EventRoute,
@@ -23,11 +21,11 @@ from secretariat.core.routes import (
     SavedListRoute,
     UndatedMembersRoute,
 )
-from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
+from secretariat.db.change_feed import Changes
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.members.routes import ActivityMembersRoute
-from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATES, FORMER, get_member_group
+from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATES, FORMER
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
@@ -41,22 +39,20 @@ from secretariat.features.members_tab.routes import (
     UnreachableMembersRoute,
 )
 from secretariat.features.members_tab.rows import AttendedRow, FullMemberRecord, GatheringKind, MemberRow
-from secretariat.features.members_tab.ui.draft_list import DraftAction
+from secretariat.features.members_tab.ui.empty_list import update_members_empty_state
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
-from secretariat.features.members_tab.ui.filter_definitions import build_state_predicate, count_states
+from secretariat.features.members_tab.ui.filter_definitions import build_state_predicate
+from secretariat.features.members_tab.ui.footer_controller import MemberFooterController
 from secretariat.features.members_tab.ui.list_totals_text import (
-    format_member_totals,
     format_print_summary,
-    format_visible_member_count,
 )
 from secretariat.features.members_tab.ui.member_actions import MemberActions
 from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.features.members_tab.ui.page_data import MembersPageData, load_members_page
+from secretariat.features.members_tab.ui.pending_drafts import list_member_drafts
 from secretariat.features.members_tab.ui.photo_actions import MemberPhotoController
 from secretariat.features.members_tab.ui.side_panel import MembersPageLayout
-from secretariat.features.tasks.ui.shared.task_list import open_task_editor
-from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
@@ -66,11 +62,9 @@ from secretariat.ui.widgets.basic_controls import button, column, divider_line, 
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
-from secretariat.ui.widgets.table_model import LARGE_TABLE_ROWS
 
-_FOLLOW_MS = 80
-_COUNT_MS = 60
-_MAX_SUGGESTED_NAME_LENGTH = 30
+_RECORD_LOAD_DELAY_MS = 80
+_COUNT_DELAY_MS = 60
 
 # Pages of the stack that shows the list.
 _TABLE_PAGE = 0
@@ -88,158 +82,6 @@ _RUNNING_SEASON_ROUTES = (
 )
 
 
-class _ListCounts(NamedTuple):
-    by_chip: dict[str, int]
-    footer_texts: tuple[str, ...]
-
-
-class MemberFooterController(QObject):
-    """Keep the counts of the state chips and of the footer up to date."""
-
-    def __init__(self, page: MembersPage) -> None:
-        super().__init__(page)
-        self.page = page
-        self.saved_at = ""
-        self._last_request_id = 0  # only the result of the latest count is shown
-        self._calculate: SeasonTotalsCalculator | None = None
-        self._live_totals = LiveQuery(page, page.context)
-
-    def load_totals(self) -> None:
-        """Load the season's amounts, in a query of their own so that a long list does not wait for them."""
-        year = self.page.year
-        self._live_totals.set_query(lambda app: app.overview.totals_calculator(year), self._on_totals_loaded)
-
-    def _on_totals_loaded(self, calculate: SeasonTotalsCalculator) -> None:
-        self._calculate = calculate
-        self.update_counts()
-
-    def update_counts(self) -> None:
-        """Recount the members for the chips and the footer, in the background for a long list."""
-        page = self.page
-        rows = page.model.rows
-        visible_rows = page.view.shown_rows()
-        matching_rows = page.model.matching_rows(ignoring="state")
-        calculate = None if page.editing.is_open else self._calculate
-        is_compact = page.page_layout.is_compact
-        is_filtered = page.filtering.is_archived or bool(page.filtering.collect_active_criteria())
-        kind = page.setting.member_kind
-        saved_at = "" if is_compact else self.saved_at
-
-        self._last_request_id += 1
-        request_id = self._last_request_id
-
-        def count(_progress: Progress | None = None) -> _ListCounts:
-            # Unfiltered, the totals are those of the other screens, which include what former members still owe.
-            party_ids = frozenset(row.id for row in visible_rows) if is_filtered else None
-            totals = calculate(party_ids) if calculate else None
-            total_texts = () if is_compact else format_member_totals(visible_rows, totals, kind)
-            footer_texts = (format_visible_member_count(rows, visible_rows), *total_texts)
-            return _ListCounts(count_states(matching_rows), footer_texts)
-
-        def show_counts(counts: _ListCounts) -> None:
-            if request_id == self._last_request_id:
-                page.toolbar.set_counts(counts.by_chip)
-                saved_text = _("Saved at {time}", time=saved_at) if saved_at else ""
-                page.footer.set_texts(*counts.footer_texts, right=saved_text)
-
-        if len(rows) > LARGE_TABLE_ROWS:
-            act(page.context, count, on_done=show_counts, lane="files", owner=self)
-        else:
-            show_counts(count())
-
-    def show_selection_count(self, count: int) -> None:
-        """Show the number of selected members. From two on, the bulk bar replaces the counts."""
-        page = self.page
-        text = ngettext(
-            "{count} member selected", "{count} members selected", count, shown=locale_formatting.format_number(count)
-        )
-        page.foot.set_selected(count, text)
-        if count > 1:
-            rows = page.view.selected_rows()
-            totals = self._calculate(frozenset(row.id for row in rows)) if self._calculate else None
-            totals_text = " · ".join(format_member_totals(rows, totals, page.setting.member_kind))
-            page.bulk.count.setToolTip(totals_text)
-            page.bulk.count.setAccessibleDescription(totals_text)
-
-    def deselect(self) -> None:
-        """Reduce the selection to the current row."""
-        view = self.page.view
-        row = view.currentIndex().row()
-        view.clearSelection()
-        if row >= 0:
-            view.selectRow(row)
-        view.setFocus()
-
-
-def update_members_empty_state(page: MembersPage) -> None:
-    """Explain why the member list is empty and offer actions to fill it."""
-    if not page.model.rows and not page.filtering.is_archived and page.year is None:
-        page.empty.set_texts(_("No members yet"), _("Import your member list, or add the first member by hand."))
-        page.empty.set_actions(
-            [
-                button(_("Import a file…"), "primary", icon="upload", on=page.actions_.import_file),
-                button(_("Add a member"), icon="plus", on=page.new_record),
-            ]
-        )
-        return
-
-    typed = page.toolbar.search.text().strip()
-    state = page.toolbar.chips.current()
-    filters_text = page.filtering.format_active_filters()
-    title = _("No member found for “{text}”", text=typed) if typed else _("No members in this list")
-    former_count = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
-    if filters_text:
-        text = filters_text
-    elif former_count and state == ALL:
-        text = ngettext("{count} former member matches.", "{count} former members match.", former_count)
-    else:
-        text = _("Check the spelling, or type less.")
-    page.empty.set_texts(title, text)
-
-    names = (name for row in page.model.filtered_rows() for name in (row.name, row.representative))
-    page.empty.suggest_similar_names(typed, names, page.toolbar.search.setText)
-
-    actions = [button(_("Remove the filters"), "primary" if not typed else "secondary", on=page.filtering.clear)]
-    renewals = page.toolbar.with_renewals
-    if not renewals.isHidden() and not renewals.isChecked():
-        actions = [button(_("See the members to renew"), "primary", on=renewals.click)]
-    if former_count and state == ALL:
-        actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
-    if typed:
-        actions.append(
-            button(
-                _("Create “{name}”", name=typed[:_MAX_SUGGESTED_NAME_LENGTH]),
-                icon="plus",
-                on=lambda: page.editing.open_new(name=typed),
-                needs=Permission.COMMON,
-            )
-        )
-    page.empty.set_actions(actions)
-
-
-def list_member_drafts(page: MembersPage) -> list[DraftAction]:
-    """Return the displayed member's unsaved drafts as ``(label, callback that resumes it)``."""
-    if page.member is None:
-        return []
-
-    detail = page.member.detail
-    actions = page.actions_
-    draft_names = page.context.drafts.names()
-
-    drafts: dict[str, DraftAction] = {
-        f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
-        f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
-        f"payment:{detail.id}": (_("Draft: payment"), actions.record_payment),
-        f"state:{detail.id}": (_("Draft: status change"), actions.change_state),
-        f"readmission:{detail.id}": (_("Draft: readmission"), actions.readmit),
-        f"task:new:{detail.id}": (_("Draft: task"), partial(open_task_editor, page, party=(detail.id, detail.name))),
-        f"headcount:{detail.id}": (_("Draft: headcount"), actions.record_headcount),
-    }
-    for contact in detail.contacts:
-        drafts[f"contact:{contact.id}"] = _("Draft: {name}", name=contact.name), partial(actions.edit_contact, contact)
-    return [draft for name, draft in drafts.items() if name in draft_names]
-
-
 class MembersPage(BaseMembersPage):
     """Show the filterable member table on the left, and the inspector or the editor on the right."""
 
@@ -252,14 +94,16 @@ class MembersPage(BaseMembersPage):
         self.photo_actions = MemberPhotoController(self)
         self.filtering = MemberFilterController(self)
         self.actions_ = MemberActions(self, self.filtering, self.note_actions)
-        self.footer_controller = MemberFooterController(self)
 
         self._build_list()
+        self.footer_controller = MemberFooterController(
+            self, self.page_layout, self.filtering, stack=self.foot, footer=self.footer, bulk_bar=self.bulk
+        )
         self._fill_header()
         self.setLayout(column(self.header, self.toolbar, (self.split, 1), spacing=0))
 
-        self._record_timer = make_debounce_timer(self, _FOLLOW_MS, self.load_current_record)
-        self._count_timer = make_debounce_timer(self, _COUNT_MS, self.footer_controller.update_counts)
+        self._record_timer = make_debounce_timer(self, _RECORD_LOAD_DELAY_MS, self.load_current_record)
+        self._count_timer = make_debounce_timer(self, _COUNT_DELAY_MS, self.footer_controller.update_counts)
         self._live_record = LiveQuery(self.right, context)
         self.page_layout.restore()
         self._connect()
@@ -477,8 +321,8 @@ class MembersPage(BaseMembersPage):
         return ticked if len(ticked) > 1 else self.view.shown_rows()
 
     def show_record(self, record_id: int) -> None:
-        current = self.view.current_row()
-        if current is not None and current.id != record_id:
+        current_row = self.view.current_row()
+        if current_row is not None and current_row.id != record_id:
             self.inspector.panel.scroller.verticalScrollBar().setValue(0)
         if not self._is_loaded:
             self._wanted_id = record_id
@@ -584,8 +428,8 @@ class MembersPage(BaseMembersPage):
         elif is_first_load and data.rows and self.view.current_row() is None and self.model.rowCount():
             self.view.selectRow(0)
         else:
-            current = self.view.current_row()
-            if current is not None and (self.member is None or self.member.detail.id != current.id):
+            current_row = self.view.current_row()
+            if current_row is not None and (self.member is None or self.member.detail.id != current_row.id):
                 self._record_timer.start()
 
         self.show_pending_drafts()
@@ -603,7 +447,7 @@ class MembersPage(BaseMembersPage):
         else:
             self.context.notify(_("This record is not in the list of members."), kind="refused")
 
-    def _on_data_changed(self, changes: Any) -> None:
+    def _on_data_changed(self, changes: Changes) -> None:
         if self.context.app is not None and changes.workstation == self.app.store.workstation:
             self.footer_controller.saved_at = locale_formatting.format_time(
                 self.context.to_local_time(self.app.clock.now()).time()
@@ -648,7 +492,14 @@ class MembersPage(BaseMembersPage):
         has_rows = self.model.rowCount() > 0
         self.lists.setCurrentIndex(_TABLE_PAGE if has_rows or not self._is_loaded else _EMPTY_PAGE)
         if not has_rows and self._is_loaded:
-            update_members_empty_state(self)
+            update_members_empty_state(
+                self,
+                self.empty,
+                self.filtering,
+                self.editing,
+                on_import=self.actions_.import_file,
+                on_add=self.new_record,
+            )
         self._update_position()
         self._count_timer.start()
 
@@ -661,7 +512,7 @@ class MembersPage(BaseMembersPage):
 
     def show_pending_drafts(self) -> None:
         """List the displayed member's unsaved drafts in the inspector."""
-        self.inspector.unfinished.set_drafts(list_member_drafts(self))
+        self.inspector.unfinished.set_drafts(list_member_drafts(self, self.actions_, self.edit_record))
 
     def refresh_counts(self) -> None:
         self._count_timer.start()

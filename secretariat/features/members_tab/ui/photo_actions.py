@@ -1,28 +1,24 @@
-"""Choose, drop, paste or remove a member's photograph, and import a folder of them."""
+"""Choose, drop, paste or remove a member's photograph."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
 
-from PySide6.QtCore import QBuffer, QByteArray, QObject, QSize, Qt
+from PySide6.QtCore import QBuffer, QByteArray, QObject, Qt
 from PySide6.QtGui import QGuiApplication, QImageWriter, QKeySequence, QShortcut
-from PySide6.QtWidgets import QPlainTextEdit, QWidget
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
-from secretariat.features.members.photos_service import PICTURE_EXTENSIONS, PhotoImportReport
+from secretariat.features.members.photos_service import PICTURE_EXTENSIONS
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
+from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
 from secretariat.ui.actions import act
-from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs import file_chooser
-from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import icon
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import fill_layout, label, with_accessible_name
 from secretariat.ui.widgets.file_drop import FileDropOverlay
 
 
@@ -126,54 +122,3 @@ def _read_clipboard_picture() -> Path | bytes | None:
     buffer = QBuffer()
     QImageWriter(buffer, QByteArray(b"png")).write(clipboard.image())
     return bytes(buffer.data().data()) or None
-
-
-class PhotoFolderDialog(ModalDialog):
-    """Explain how to name the pictures and import their folder. It stays open to list those that were left out."""
-
-    help_page = "photos"
-
-    def __init__(self, parent: QWidget, context: UiContext) -> None:
-        super().__init__(parent, _("Photos of the members"), size=QSize(620, 220))
-        self.context = context
-
-        hint = _(
-            "Put the photos in one folder, and give each the member’s name or number, such as “Anne Roy.jpg” or "
-            "“42.jpg”. They replace the current photos of these members."
-        )
-        self.outcome = label("", "strong", wrap=True)
-        self.problems = with_accessible_name(QPlainTextEdit(), _("Some pictures were left out."))
-        self.problems.setReadOnly(True)
-        self.problems.setTabChangesFocus(True)
-        fill_layout(self.body, label(hint, "muted", wrap=True), self.outcome, (self.problems, 1))
-        self.outcome.hide()
-        self.problems.hide()
-
-        self.choose = self.add_form_buttons(
-            _("Choose a folder…"), icon="folder", on=self._choose_folder, is_default=True
-        )
-        self.choose.setFocus()
-
-    def _choose_folder(self) -> None:
-        photos = self.context.opened.photos
-        folder = file_chooser.ask_folder(self, self.windowTitle())
-        if folder is not None:
-            act(
-                self.context,
-                lambda progress: photos.import_folder(folder, progress),
-                on_done=self._show_report,
-                on_refused=lambda error: self._show_report(PhotoImportReport(count=0, problems=(str(error),))),
-                title=self.windowTitle(),
-                owner=self,
-            )
-
-    def _show_report(self, report: PhotoImportReport) -> None:
-        if not report.problems:
-            self.accept()
-            return
-
-        self.outcome.setText(report.format_count())
-        self.problems.setPlainText("\n".join(report.problems))
-        self.outcome.show()
-        self.problems.show()
-        self.set_preferred_size(QSize(620, 440))

@@ -1,9 +1,8 @@
-"""Open the dialogs that change a member's state or readmit a member."""
+"""Open the dialogs that change a member's state: to any next state, by resignation or by readmission."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Any
 
 from PySide6.QtCore import QSize
 
@@ -18,7 +17,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-DoneCallback = Callable[[], Any] | None
+DoneCallback = Callable[[], object] | None
 
 
 def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:

@@ -25,7 +25,7 @@ from secretariat.features.dues.routes import (
 )
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.ui.headcounts_view import HeadcountsView
-from secretariat.features.members_tab.ui.page_data import format_dues_hint, load_member_editor_data
+from secretariat.features.members_tab.ui.editor_data import format_dues_hint, load_member_editor_data
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.dashboard import load_todos
 from tests.helpers.pdf.pdf_samples import flat

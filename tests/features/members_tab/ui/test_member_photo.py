@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication, QMenu
 from secretariat.application import Application
 from secretariat.features.members_tab.routes import ImportPhotosRoute
 from secretariat.features.members_tab.ui.page import MembersPage
-from secretariat.features.members_tab.ui.photo_actions import PhotoFolderDialog
+from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club
