@@ -80,13 +80,15 @@ def test_enter_moves_to_the_next_field_and_submits_from_the_last(form: FormWidge
 def test_tab_order_follows_the_visual_order(form: FormWidget) -> None:
     controls = [control for _key, control in list_editable_fields(form)]
     positions = [control.mapTo(form, QPoint(0, 0)) for control in controls]
+
+    # Controls whose tops fall in the same band of 24 pixels count as one line.
     visual_order = sorted(
         range(len(controls)), key=lambda index: (round(positions[index].y() / 24), positions[index].x())
     )
 
     chain: list[QWidget] = []
     widget: QWidget = controls[visual_order[0]]
-    for _step in range(3000):
+    for _step in range(3000):  # a bound, in case the chain never comes back to its start
         if widget in controls and widget not in chain:
             chain.append(widget)
         widget = widget.nextInFocusChain()
@@ -97,10 +99,12 @@ def test_tab_order_follows_the_visual_order(form: FormWidget) -> None:
     assert [control.accessibleName() for control in chain] == wanted
 
 
-def test_every_field_has_an_accessible_name_and_its_error_is_a_sentence(form: FormWidget) -> None:
+def test_every_field_has_an_accessible_name(form: FormWidget) -> None:
     for key, control in list_editable_fields(form):
         assert (control.focusProxy() or control).accessibleName() or control.accessibleName(), key
 
+
+def test_every_error_of_a_field_is_a_sentence(form: FormWidget) -> None:
     form.validate_all()
     for key in form.invalid_keys():
         message = form.fields[key].message

@@ -165,8 +165,11 @@ def test_every_list_prints_and_exports_under_a_dated_and_safe_name(
     assert target.with_suffix(".xlsx").stat().st_size > 1000
 
 
-def test_confirmations_avoid_qmessagebox_and_name_their_button_with_a_verb() -> None:
+def test_no_module_uses_qmessagebox() -> None:
     assert not find_modules("QMessageBox")
+
+
+def test_every_confirmation_names_its_button_with_a_verb() -> None:
     ask = f"context.{attribute_name(lambda: UiContext.ask)}"
     questions = [
         call
@@ -176,6 +179,7 @@ def test_confirmations_avoid_qmessagebox_and_name_their_button_with_a_verb() -> 
     ]
     assert questions
 
+    # The verb is the dialog's only required keyword.
     parameters = inspect.signature(ConfirmationDialog.__init__).parameters.values()
     (verb,) = (
         option.name for option in parameters if option.kind is option.KEYWORD_ONLY and option.default is option.empty

@@ -40,7 +40,7 @@ def test_a_damaged_file_is_repaired_on_demand_and_opened(
 ) -> None:
     file = Path(shutil.copy(demonstration, home / "amis.secretariat"))
     content = bytearray(file.read_bytes())
-    content[40_960:49_152] = bytes(8_192)
+    content[40_960:49_152] = bytes(8_192)  # wipes 8 KiB well after the header
     file.write_bytes(content)
 
     window.open_target(str(file))
@@ -71,13 +71,22 @@ def test_altered_file_shows_a_banner_whose_button_repairs_it(
     assert not window.findChildren(AlteredFileBanner)
 
 
-def test_repair_summary_counts_unverified_and_lost_rows() -> None:
-    repaired = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
-    assert "3 004 n’ont pas pu être vérifiées" in format_repair_summary(repaired).replace("\u202f", " ")
-    assert "Aucune" not in format_repair_summary(replace(repaired, unsure=0))
-    assert "Paiements (55)" in format_repair_summary(replace(repaired, lost={"payment": 55, "allocation": 55}))
-    uncounted = format_repair_summary(replace(repaired, lost={"payment": 55, "meeting": 0}))
-    assert ("au plus" in uncounted, "Réunions" in uncounted) == (False, True)
+REPAIRED = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
+
+
+def test_repair_summary_counts_unverified_rows() -> None:
+    assert "3 004 n’ont pas pu être vérifiées" in format_repair_summary(REPAIRED).replace("\u202f", " ")
+    assert "Aucune" not in format_repair_summary(replace(REPAIRED, unsure=0))
+
+
+def test_repair_summary_counts_lost_rows() -> None:
+    assert "Paiements (55)" in format_repair_summary(replace(REPAIRED, lost={"payment": 55, "allocation": 55}))
+
+
+def test_repair_summary_gives_no_upper_bound_when_a_loss_could_not_be_counted() -> None:
+    summary = format_repair_summary(replace(REPAIRED, lost={"payment": 55, "meeting": 0}))
+    assert "au plus" not in summary
+    assert "Réunions" in summary
 
 
 def test_backup_can_be_restored_over_an_altered_file(
@@ -123,7 +132,8 @@ def test_damaged_backup_is_refused_and_replaced_and_an_older_one_can_be_restored
     assert window.context.app is not None
     status = window.context.app.backup_manager.status()
     assert status is not None
-    assert (status.created_at is not None, status.is_damaged) == (True, False)
+    assert status.created_at is not None
+    assert not status.is_damaged
     assert not list(home.glob("amis-avant-restauration-*"))
 
     window.opening.restore(older)

@@ -38,7 +38,8 @@ def test_the_other_demonstration_is_built_and_the_first_is_reopened_where_it_was
 
     find_links(demo_window)["Essayer avec un réseau d’entreprises"].click()
     settle(demo_window)
-    assert (demo_window.windowTitle(), demo_window.settings.last_file) == (title, str(home / "demo.secretariat"))
+    assert demo_window.windowTitle() == title
+    assert demo_window.settings.last_file == str(home / "demo.secretariat")
 
 
 def test_real_association_has_no_link_to_a_demonstration(demo_window: MainWindow, home: Path) -> None:

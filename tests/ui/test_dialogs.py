@@ -416,5 +416,6 @@ def test_modal_dialog_moved_to_the_corner_returns_to_its_position(window: QWidge
 
     dialog.move(0, 0)
     user.wait()
-    assert (dialog.pos(), position.isNull()) == (position, False)
+    assert not position.isNull()
+    assert dialog.pos() == position
     dialog.reject()

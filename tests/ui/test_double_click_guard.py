@@ -1,4 +1,4 @@
-"""Test that repeated clicks and keys perform one action, on the intended row, in the real window."""
+"""Test how the real window takes clicks and keys: a repeated one acts once, and on the intended rows or item."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 import pytest
-from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtCore import QEvent, QModelIndex, QPoint, Qt
 from PySide6.QtGui import QContextMenuEvent, QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QMenu
@@ -125,7 +125,13 @@ def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
     rows.show()
 
     clicked: list[int] = []
-    rows.pressed.connect(lambda index: (clicked.append(index.row()), rows.move(0, 40 * slides)))
+
+    def on_press(index: QModelIndex) -> None:
+        clicked.append(index.row())
+        if slides:
+            rows.move(0, 40)  # brings another row under the pointer
+
+    rows.pressed.connect(on_press)
     rows.doubleClicked.connect(lambda index: clicked.append(index.row()))
 
     user.double_click(rows.viewport())
@@ -210,6 +216,8 @@ def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     assert app is not None
     view = _show_volunteer_hours(demo_window)
     rows = view.shown_rows()
+
+    # Give Ctrl+Z more than one action that it could undo.
     for row in app.overview.rows()[:2]:
         app.members.archive_members([row.id])
     settle(demo_window)
@@ -226,7 +234,7 @@ def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     assert len([entry for entry in app.history(limit=9) if entry.id > last_entry_id]) == 1
 
 
-def test_delete_key_held_down_deletes_one_row_and_menu_actions_do_not_repeat(demo_window: MainWindow) -> None:
+def test_delete_key_held_down_deletes_one_row(demo_window: MainWindow) -> None:
     app = demo_window.context.app
     assert app is not None
     view = _show_volunteer_hours(demo_window)
@@ -238,9 +246,11 @@ def test_delete_key_held_down_deletes_one_row_and_menu_actions_do_not_repeat(dem
         QApplication.sendEvent(view, event)
         settle(demo_window)
     assert len([entry for entry in app.history(limit=9) if entry.id > last_entry_id]) == 1
-    assert not [
-        name for name, action in demo_window.menus.actions.items() if name[:4] != "tab:" and action.autoRepeat()
-    ]
+
+
+def test_only_the_menu_actions_that_change_tab_repeat(demo_window: MainWindow) -> None:
+    actions = demo_window.menus.actions
+    assert not [name for name, action in actions.items() if not name.startswith("tab:") and action.autoRepeat()]
 
 
 def test_an_action_for_one_row_is_refused_on_several(demo_window: MainWindow) -> None:
@@ -289,7 +299,8 @@ def test_combo_box_item_can_be_chosen_with_the_mouse_under_the_guard(
     watcher = DoubleClickGuard(demo_window)
     window.installEventFilter(watcher)  # a window manager gives it the keyboard
 
-    QTest.mouseMove(window, point := QPoint(window.width() // 2, window.height() * 3 // 4))
+    point = QPoint(window.width() // 2, window.height() * 3 // 4)  # the second of the two items
+    QTest.mouseMove(window, point)
     user.wait(1000)
     QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=point)
     user.wait()
