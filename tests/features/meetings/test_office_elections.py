@@ -244,7 +244,7 @@ def test_officers_entered_on_the_board_belong_to_the_bureau(club):
 def test_the_user_says_whether_a_replaced_officer_remains_a_member(club):
     club.name_first_officers()
 
-    # Alice is listed as staying, but accepting the question asked on saving takes her off the bureau.
+    # Asked whether Alice remains a member, the user chooses to end her mandate.
     with answering(lambda _question: True):
         election_id = club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}))
     assert "Alice" not in club.officers()

@@ -366,7 +366,7 @@ def test_a_secret_ballot_keeps_who_voted_and_never_how(app: Application, clock: 
     with pytest.raises(AlreadyVotedError):
         app.voting.mark_voted(MarkVoted(resolution_id=board.resolution, party_ids=everybody[:1]))
 
-    board.vote(9, 6, 0, 1, 1)  # for, against, abstentions, blank, null
+    board.vote(9, 6, 0, 1, 1)  # 9 for, 6 against, one blank and one null
     figures = app.voting.proclaim(board.resolution)
     assert figures.tally.total == 17
     detail = app.voting.vote_detail(board.resolution)

@@ -59,9 +59,12 @@ def test_movements_pauses_and_proxies_cannot_be_dated_before_a_decided_vote(
             )
         )
 
+    # A departure dated after the vote is accepted, and leaves its figures unchanged.
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"], at=at(15, 35)))
     after = app.voting.vote_detail(board.resolution)
-    assert (after.votes_present, after.ways, after.quorum) == (before.votes_present, before.ways, before.quorum)
+    assert after.votes_present == before.votes_present
+    assert after.ways == before.ways
+    assert after.quorum == before.quorum
 
 
 def test_proxy_counted_in_a_vote_can_be_withdrawn_but_not_removed(app: Application, clock: FixedClock) -> None:
@@ -101,6 +104,7 @@ def test_undone_departure_cannot_be_redone_after_a_vote(app: Application, clock:
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
     app.undo()
 
+    # Another workstation holds the vote, so the departure stays this one's next redo.
     first_workstation = app.store.workstation
     app.store.workstation = "seat-2"
     decide(board, clock, at(15, 30))
@@ -126,6 +130,7 @@ def test_journal_entries_with_columns_that_no_longer_exist_can_be_undone(app: Ap
     app.live_meeting.change_officers(OpenLiveMeeting(meeting_id=board.meeting, chair_id=people["Léa"]))
     decide(board, clock, at(15, 30))
 
+    # Add to every journal entry a column that no table has.
     change = journal_change.c
     with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
         for row in connection.execute(select(change.id, change.after).where(change.operation != "block")).all():
@@ -160,16 +165,20 @@ def test_only_the_result_of_the_last_vote_can_be_undone(app: Application, clock:
     ]
 
 
-def test_meeting_cannot_close_with_an_open_vote_or_before_its_last_movement(
-    app: Application, clock: FixedClock
-) -> None:
+def test_meeting_cannot_close_with_an_open_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 10)
     app.voting.open_vote(board.resolution)
     with pytest.raises(LiveMeetingStateError, match="vote"):
         app.live_meeting.close_meeting(board.meeting)
 
+
+def test_meeting_cannot_close_before_its_last_movement(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 10)
+    app.voting.open_vote(board.resolution)
     app.voting.mark_not_put_to_vote(board.resolution, "La séance est levée.")
+
     clock.instant = at(15, 40)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
     clock.instant = at(16, 0)
@@ -189,6 +198,7 @@ def test_member_who_pays_at_check_in_is_given_a_vote_with_a_recorded_reason(
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))
     assert brume in app.live_meeting.snapshot(meeting).guests
 
+    # The correction can be undone as long as no vote has counted it.
     admission = CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason="Cotisation payée à l’entrée")
     app.live_meeting.correct_roll(admission)
     app.undo()
@@ -197,11 +207,15 @@ def test_member_who_pays_at_check_in_is_given_a_vote_with_a_recorded_reason(
     app.live_meeting.correct_roll(admission)
     corrected = app.history(limit=1)[0]
     snapshot = app.live_meeting.snapshot(meeting)
-    assert (brume in snapshot.present, snapshot.votes) == (True, 2)
+    assert brume in snapshot.present
+    assert snapshot.votes == 2
     assert "Cotisation payée à l’entrée" in corrected.label
+
+    # The reason is required.
     with pytest.raises(ValidationError):
         CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason=" ")
 
+    # Once a vote has counted the member, the correction can no longer be undone.
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
     resolution = add_resolution(app, meeting, "Comptes", explanation="Demande de la séance")
     app.voting.open_vote(resolution)

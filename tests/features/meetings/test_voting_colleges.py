@@ -38,7 +38,9 @@ def test_weighted_score_of_exactly_two_thirds_is_adopted(app: Application, clock
     assert dict(detail.colleges) == {"Entreprises": 2, "Écoles": 2}
 
     figures = app.voting.proclaim(resolution)
-    assert (figures.score, figures.is_adopted, figures.has_colleges) == ("2/3", True, True)
+    assert figures.score == "2/3"
+    assert figures.is_adopted
+    assert figures.has_colleges
     assert figures.by_college[0] == CollegeSnapshot(
         college="Entreprises", weight="2/3", share="1/1", tally=VoteTally(for_count=2)
     )
@@ -107,6 +109,7 @@ def open_secret_vote_by_college(app: Application, clock: FixedClock) -> tuple[in
 
 
 def build_import(app: Application, resolution: int, *numbers: str, **totals: VoteTally) -> ImportOnlineVotes:
+    """Build an import of the voters with these numbers, and of totals by college; ``_`` stands for no college."""
     meeting = app.voting.vote_detail(resolution).resolution.meeting_id
     typed = {f"r{resolution}": {college.strip("_"): tally.to_json() for college, tally in totals.items()}}
     return ImportOnlineVotes(

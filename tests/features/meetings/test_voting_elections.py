@@ -53,19 +53,28 @@ def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Applica
     first = assert_undoable(app, lambda: app.voting.open_round(election))
     assert_undoable(app, lambda: count(board, first, {hugo: 12, léa: 7, noé: 6}, blanks=1, nulls=1))
     figures = assert_undoable(app, lambda: app.voting.close_round(first))
-    assert (figures.expressed, figures.needed, figures.is_absolute) == (15, 8, True)
-    assert (figures.elected, figures.vacant, figures.needs_next) == ((hugo,), 1, True)
+
+    # The first round needs an absolute majority, and fills one of the two seats.
+    assert figures.is_absolute
+    assert (figures.expressed, figures.needed) == (15, 8)
+    assert figures.elected == (hugo,)
+    assert figures.vacant == 1
+    assert figures.needs_next
     with pytest.raises(VoteStateError):
         app.voting.close_election(election)
 
+    # The second round, in which Hugo no longer stands, fills the other by a relative majority.
     clock.instant += timedelta(minutes=5)
     second = app.voting.open_round(election)
     with pytest.raises(InconsistentCountsError):
         count(board, second, {hugo: 3})
     count(board, second, {léa: 6, noé: 9})
     figures = app.voting.close_round(second)
-    assert (figures.elected, figures.is_absolute, figures.needs_next) == ((noé,), False, False)
+    assert figures.elected == (noé,)
+    assert not figures.is_absolute
+    assert not figures.needs_next
 
+    # Closing the election gives the winners their mandates.
     mandate_ids = assert_undoable(app, lambda: app.voting.close_election(election))
     row = app.voting.election(election)
     assert row.is_closed
@@ -81,6 +90,7 @@ def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Applica
         (MandateOrigin.ELECTED, HELD_ON, date(2029, 6, 1), 2)
     }
 
+    # A closed election no longer changes.
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
     with pytest.raises(VoteStateError):
@@ -117,11 +127,16 @@ def test_round_cannot_be_opened_before_the_meeting_is(app: Application, clock: F
         app.voting.open_round(election)
 
 
-def test_round_needs_a_candidate_and_no_open_vote(app: Application, clock: FixedClock) -> None:
+def test_round_needs_a_candidate(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     with pytest.raises(NoCandidatesError):
         app.voting.open_round(election)
+
+
+def test_round_cannot_be_opened_during_a_vote(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
     stand(board, election, "Hugo")
     app.voting.open_vote(board.resolution)
     with pytest.raises(AnotherVoteOpenError):
@@ -146,12 +161,14 @@ def test_round_is_opened_and_closed_once_and_in_order(app: Application, clock: F
     with pytest.raises(AnotherVoteOpenError):
         app.voting.open_round(election)
 
+    # The round cannot close before it opened, and its candidates cannot withdraw.
     count(board, round_, {hugo: 17})
     with pytest.raises(InvalidVoteTimeError):
         app.voting.close_round(round_, at(15, 1))
     with pytest.raises(VoteStateError):
         app.voting.withdraw_candidate(hugo)
 
+    # Once closed with nobody left to elect, it neither closes again nor has a successor.
     app.voting.close_round(round_)
     with pytest.raises(VoteStateError):
         app.voting.close_round(round_)
@@ -174,6 +191,8 @@ def test_tied_round_closes_only_once_the_lot_is_drawn(app: Application, clock: F
     election = add_election(board, seats=1, rounds=1, tie_break=TieBreak.LOT)
     hugo, léa = stand(board, election, "Hugo", "Léa")
     round_ = app.voting.open_round(election)
+
+    # There is no tie to settle before the count.
     with pytest.raises(VoteStateError):
         app.voting.draw_lot(round_)
 
@@ -181,6 +200,8 @@ def test_tied_round_closes_only_once_the_lot_is_drawn(app: Application, clock: F
     assert app.voting.preview_round(round_).tie is not None
     with pytest.raises(LotRequiredError):
         app.voting.close_round(round_)
+
+    # The lot must order all the tied candidates.
     with pytest.raises(VoteStateError):
         app.voting.draw_lot(round_, (hugo,))
 
@@ -199,7 +220,7 @@ def test_the_program_may_draw_the_lot(app: Application, clock: FixedClock) -> No
     assert app.voting.close_round(round_).elected == order[:1]
 
 
-def test_voters_of_a_round_are_marked_once(app: Application, clock: FixedClock) -> None:
+def test_only_voters_are_marked_in_a_round_and_only_once(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
@@ -209,6 +230,7 @@ def test_voters_of_a_round_are_marked_once(app: Application, clock: FixedClock) 
     with pytest.raises(AlreadyVotedError):
         app.voting.mark_voted(marks)
 
+    # Someone who is not on the roll cannot be marked.
     with app.store.write("Stranger") as unit:
         stranger = unit.add(Party(kind=PartyKind.PERSON, name="X", sort_key="x", folded_name="x")).id
     with pytest.raises(NotAVoterError):
@@ -216,6 +238,8 @@ def test_voters_of_a_round_are_marked_once(app: Application, clock: FixedClock) 
 
     row = app.voting.election(election).round_rows[0]
     assert (row.voted_count, row.voted_votes) == (2, 2)
+
+    # As many ballots as voters marked are accepted.
     count(board, round_, {hugo: 2}, ballots=2)
 
 
@@ -226,16 +250,19 @@ def test_candidates_stand_once_and_no_longer_change_after_the_first_round(app: A
     with pytest.raises(DuplicateCandidateError):
         stand(board, election, "Hugo")
 
+    # A typed name is a duplicate whatever its apostrophe, case and word order.
     awa = app.voting.save_candidate(SaveCandidate(election_id=election, name="Awa N’Diaye"))
     for name in ("Awa N'Diaye", "NDIAYE Awa"):
         with pytest.raises(DuplicateCandidateError):
             app.voting.save_candidate(SaveCandidate(election_id=election, name=name))
     app.voting.withdraw_candidate(awa)
 
+    # A candidate withdraws only once.
     assert_undoable(app, lambda: app.voting.withdraw_candidate(hugo))
     with pytest.raises(VoteStateError):
         app.voting.withdraw_candidate(hugo)
 
+    # Once a round is open, nobody is added, the election stays, and a withdrawn candidate gets no votes.
     app.voting.open_round(election)
     with pytest.raises(VoteStateError):
         stand(board, election, "Noé")
@@ -288,9 +315,11 @@ def test_winner_must_be_a_person_without_a_conflicting_mandate(app: Application,
     count(board, round_, {company_candidate: 17, hugo: 16})
     app.voting.close_round(round_)
 
+    # The company has nobody to hold its seat.
     with pytest.raises(CandidatePersonRequiredError):
         app.voting.close_election(election)
 
+    # Hugo already has a mandate on the committee.
     app.voting.withdraw_candidate(company_candidate)
     with pytest.raises(SeatNotAllowedError):
         app.voting.close_election(election)
@@ -303,7 +332,9 @@ def test_one_organisation_takes_no_more_seats_than_the_statutes_give(app: Applic
         company = unit.add(Party(name="Abeille Data", sort_key="abeille data", folded_name="abeille data")).id
     hugo, léa = stand(board, election, "Hugo", "Léa", organisation_id=company)
     row = app.voting.election(election)
-    assert all(any("per organisation" in reason[0] for reason in candidate.warnings) for candidate in row.candidates)
+    assert len(row.candidates) == 2
+    for candidate in row.candidates:
+        assert any("per organisation" in message for message, *_values in candidate.warnings)
 
     round_ = app.voting.open_round(election)
     count(board, round_, {hugo: 17, léa: 16})
@@ -379,20 +410,24 @@ def test_an_election_follows_the_statutes_of_the_meeting(app: Application) -> No
     body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     election = app.voting.save_election(SaveElection(meeting_id=sample.meeting_id, body_id=body, seats=4))
     row = app.voting.election(election)
-    assert (row.title, row.tie_break, row.is_secret, row.vacant, row.needs_next) == (
-        "Conseil",
-        TieBreak.LOT,
-        True,
-        4,
-        True,
-    )
+    assert row.title == "Conseil"
+    assert row.tie_break == TieBreak.LOT
+    assert row.is_secret
+    assert row.vacant == 4
+    assert row.needs_next
 
 
-def test_invalid_election_and_candidate_commands_are_refused() -> None:
+def test_election_without_a_seat_is_invalid() -> None:
     with pytest.raises(ValidationError):
         SaveElection(meeting_id=1, body_id=1, seats=0)
+
+
+def test_election_in_four_rounds_is_invalid() -> None:
     with pytest.raises(ValidationError):
         SaveElection(meeting_id=1, body_id=1, seats=1, rounds=4)
+
+
+def test_candidate_who_names_nobody_is_invalid() -> None:
     with pytest.raises(ValidationError):
         SaveCandidate(election_id=1)
 

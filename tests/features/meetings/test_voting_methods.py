@@ -37,7 +37,7 @@ def test_approval_election_counts_votes_for_and_against_each_candidate(app: Appl
     board = board_in_session(app, clock, candidates_approved=True)
     election = add_election(board, seats=3)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
-    assert read_first_ballot_page(board, election).count("Oui Non") == 12
+    assert read_first_ballot_page(board, election).count("Oui Non") == 12  # four ballots of three candidates
 
     # Two workstations change different figures of the same count, and both changes are kept.
     round_ = app.voting.open_round(election)
@@ -45,6 +45,8 @@ def test_approval_election_counts_votes_for_and_against_each_candidate(app: Appl
     app.voting.record_round(counts)
     app.voting.record_round(replace(counts, against={hugo: 2, noé: 9}, before=counts))
     app.voting.record_round(replace(counts, against={hugo: 1, noé: 10}, before=counts))
+
+    # The kind of election can no longer change once votes are counted.
     with pytest.raises(VotesAlreadyCountedError):
         app.voting.set_election_kind(election, ElectionKind.TOGETHER)
 
@@ -65,13 +67,17 @@ def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Appli
     stand(board, election, "Hugo", "Léa")
     app.voting.open_round(election)
 
+    # Switching to one vote on the whole list replaces the open round by a resolution.
     assert_undoable(app, lambda: app.voting.set_election_kind(election, ElectionKind.TOGETHER))
     vote = app.voting.resolutions(board.meeting)[-1]
-    assert (vote.number, vote.election_id, app.voting.election(election).round_rows) == (2, election, ())
+    assert vote.number == 2
+    assert vote.election_id == election
+    assert app.voting.election(election).round_rows == ()
     assert "Un seul vote pour tous" in read_first_ballot_page(board, election)
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
 
+    # Nobody joins the list once its vote is open.
     app.voting.open_vote(vote.id)
     with pytest.raises(VoteStateError):
         stand(board, election, "Noé")
@@ -80,7 +86,7 @@ def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Appli
     assert_undoable(app, lambda: app.voting.proclaim(vote.id))
     row = app.voting.election(election)
     assert row.is_closed
-    assert all(candidate.mandate_id for candidate in row.candidates)
+    assert [bool(candidate.mandate_id) for candidate in row.candidates] == [True, True]
 
     expected = (
         "Les deux candidats sont **élus** ensemble par 13 voix pour, 2 contre et 2 abstentions. Les mandats prennent"
@@ -96,9 +102,12 @@ def test_list_vote_needs_a_valid_slate_and_becomes_an_approval_election_if_rejec
     board = board_in_session(app, clock)
     election = add_election(board, kind=ElectionKind.TOGETHER)
     add_resolution(app, board.meeting, "Pouvoirs")
+
+    # Changing the kind removes the list's resolution, and leaves no gap in the numbers.
     app.voting.set_election_kind(election, ElectionKind.APPROVAL)
     assert [resolution.number for resolution in app.voting.resolutions(board.meeting)] == [1, 2]
 
+    # The list needs candidates, no more than there are seats, and all of them known people.
     app.voting.set_election_kind(election, ElectionKind.TOGETHER)
     vote = app.voting.resolutions(board.meeting)[-1].id
     with pytest.raises(InvalidSlateError, match="candidat"):
@@ -115,6 +124,7 @@ def test_list_vote_needs_a_valid_slate_and_becomes_an_approval_election_if_rejec
     with pytest.raises(InvalidSlateError, match="Inconnu"):
         app.voting.open_vote(vote)
 
+    # A valid list that is rejected leaves the candidates to be approved one by one.
     app.voting.withdraw_candidate(stranger)
     app.voting.open_vote(vote)
     board.vote(7, 10, resolution=vote)

@@ -59,7 +59,8 @@ def test_each_item_to_be_voted_becomes_a_resolution_once(app: Application) -> No
         (4, "Exclusion"),
     ]
     assert rows[3].method is VoteProcedure.SECRET
-    assert (rows[0].rule.fraction, rows[0].rule.is_strict) == (Fraction(1, 2), True)
+    assert rows[0].rule.fraction == Fraction(1, 2)
+    assert rows[0].rule.is_strict
 
     assert app.voting.create_resolutions_from_agenda(sample.meeting_id) == ()
 
@@ -195,8 +196,9 @@ def test_resolution_added_after_the_convocation_is_late_and_needs_a_reason_to_be
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
 
     late = add_resolution(app, sample.meeting_id, "Révocation du trésorier")
-    rows = {row.id: row.is_late for row in app.voting.resolutions(sample.meeting_id)}
-    assert (rows[sent], rows[late]) == (False, True)
+    is_late = {row.id: row.is_late for row in app.voting.resolutions(sample.meeting_id)}
+    assert not is_late[sent]
+    assert is_late[late]
 
     item = add_item(app, sample.meeting_id, "Point tardif")
     app.voting.create_resolutions_from_agenda(sample.meeting_id)

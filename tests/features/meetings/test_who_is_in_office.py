@@ -77,7 +77,7 @@ def resign(club, person_id, day):
 
 
 @pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
-@pytest.mark.parametrize("is_in_order", [True, False])
+@pytest.mark.parametrize("is_in_order", [True, False], ids=["typed in order", "renewal typed first"])
 @pytest.mark.parametrize("days_late", [-2, 0, 12, 300])
 def test_a_renewal_declares_the_same_change_early_or_late(club, days_late, is_in_order, kind):
     if is_in_order:
@@ -214,7 +214,7 @@ def test_the_home_page_still_asks_for_an_assembly_after_two_years(club):
     assert "aucune assemblée générale n’est prévue" in read_todos(club.app)["Renouveler le conseil"]
 
 
-@pytest.mark.parametrize("has_members", [True, False])
+@pytest.mark.parametrize("has_members", [True, False], ids=["with members", "without members"])
 def test_a_winner_is_said_not_to_be_a_member_only_if_the_file_has_members(app, has_members):
     create_club(app)
     if has_members:
@@ -289,6 +289,8 @@ def test_a_renewed_board_of_six_is_listed_and_signed_on_one_page(club, tmp_path)
 @pytest.mark.parametrize("body_kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
 def test_change_of_office_does_not_count_towards_the_limit_on_successive_mandates(club, kind, body_kind):
     app = club.app
+
+    # Alice is elected twice. Étienne is elected once, then changes office.
     older_id = club.add_meeting(club.day - 3 * YEAR)
     elect(club, {club.alice: Office.PRESIDENT}, meeting_id=older_id, ends_on=club.day - 2 * YEAR)
     elect_first_board(club, days_late=90)
@@ -300,6 +302,7 @@ def test_change_of_office_does_not_count_towards_the_limit_on_successive_mandate
     for person_id in (club.alice, club.etienne):
         app.voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id))
 
+    # Only the warning about successive mandates has a value named "held".
     candidates = app.voting.election(election_id).candidates
     assert [row.name for row in candidates if any("held" in values for _text, values in row.warnings)] == ["Alice Zola"]
 
@@ -327,7 +330,7 @@ def read_printed_list(club, path, day):
     return flat(" ".join(texts(path.read_bytes())))
 
 
-@pytest.mark.parametrize("is_known", [True, False])
+@pytest.mark.parametrize("is_known", [True, False], ids=["former board known", "former board unknown"])
 def test_the_list_says_that_nobody_left_only_if_the_former_board_is_known(club, tmp_path, is_known):
     if is_known:
         club.name_first_officers()
@@ -388,6 +391,7 @@ def test_the_filing_pack_holds_all_that_its_declaration_covers(club, tmp_path):
     assert club.app.minute_book.post_meeting_tasks(board_id).deadline.target == deadline
     assert sum("Extrait" in name for name in pack) == 2
 
+    # Recording the declaration leaves the pack as it was.
     declare(club, day)
     assert read_pack(club, board_id) == pack
 
