@@ -13,7 +13,7 @@ from tests.helpers.bounce_samples import build_raw_report
 
 pytestmark = pytest.mark.quick
 
-NUMBER = "<6f0c2d@asso.example>"
+MESSAGE_ID = "<6f0c2d@asso.example>"
 
 
 def extract_headers(content: bytes) -> bytes:
@@ -32,10 +32,10 @@ def extract_headers(content: bytes) -> bytes:
 def test_bounce_of_each_server_gives_the_message_id_and_the_reason(
     server: str, reason: BounceReason, reply: str
 ) -> None:
-    content = build_raw_report(getattr(bounce_samples, server), NUMBER)
+    content = build_raw_report(getattr(bounce_samples, server), MESSAGE_ID)
     report = parse_bounce(content)
     assert report is not None
-    assert NUMBER in report.message_ids
+    assert MESSAGE_ID in report.message_ids
     assert report.reply.startswith(reply)
     assert classify_reply(report.reply).reason is reason
     assert may_be_bounce(extract_headers(content))
@@ -51,32 +51,32 @@ def test_bounce_of_each_server_gives_the_message_id_and_the_reason(
     ids=["second line", "sender refused", "forwarded"],
 )
 def test_bounce_about_another_address_does_not_mark_the_recipient_unknown(old: str, new: str) -> None:
-    report = parse_bounce(build_raw_report(bounce_samples.POSTFIX.replace(old, new), NUMBER))
+    report = parse_bounce(build_raw_report(bounce_samples.POSTFIX.replace(old, new), MESSAGE_ID))
     assert report is not None
     assert classify_reply(report.reply).reason is not BounceReason.UNKNOWN
 
 
 def test_personal_reply_from_a_postmaster_is_not_a_bounce() -> None:
-    answer = f"From: postmaster@petite.example\nIn-Reply-To: {NUMBER}\n\nMerci, je viendrai."
+    answer = f"From: postmaster@petite.example\nIn-Reply-To: {MESSAGE_ID}\n\nMerci, je viendrai."
     assert parse_bounce(answer.encode()) is None
 
 
 @pytest.mark.parametrize("other", ["POSTFIX_DELAY", "OLD_DELAY", "OUT_OF_OFFICE", "READ_RECEIPT"])
 def test_delay_absence_and_read_receipt_are_not_bounces(other: str) -> None:
-    assert parse_bounce(build_raw_report(getattr(bounce_samples, other), NUMBER)) is None
+    assert parse_bounce(build_raw_report(getattr(bounce_samples, other), MESSAGE_ID)) is None
 
 
 def test_only_headers_from_a_mail_system_may_be_a_bounce() -> None:
-    assert not may_be_bounce(extract_headers(build_raw_report(bounce_samples.OUT_OF_OFFICE, NUMBER)))
+    assert not may_be_bounce(extract_headers(build_raw_report(bounce_samples.OUT_OF_OFFICE, MESSAGE_ID)))
     assert not may_be_bounce(b"From: Ami <ami@x.example>\r\nSubject: mailer-daemon and postmaster\r\n")
     assert may_be_bounce(b'From: "Mail Delivery"\r\n <Postmaster@x.example>\r\nSubject: ?\r\n')
 
 
 def test_truncated_bounce_is_still_parsed() -> None:
-    content = build_raw_report(bounce_samples.GMAIL, NUMBER)
+    content = build_raw_report(bounce_samples.GMAIL, MESSAGE_ID)
     report = parse_bounce(content[: content.index(b"Last-Attempt")])
     assert report is not None
-    assert report.message_ids == (NUMBER,)
+    assert report.message_ids == (MESSAGE_ID,)
 
 
 def test_deeply_nested_message_is_not_a_bounce() -> None:
@@ -93,4 +93,6 @@ def test_message_that_takes_too_long_to_parse_is_not_a_bounce(monkeypatch: pytes
 def test_unreadable_headers_do_not_hide_those_of_other_messages() -> None:
     nested = b"From: " + b"(" * 5_000 + b"\nSubject: deux\n"
     parsed = parse_reply_headers([b"Subject: un\n", nested, b"Subject: trois\nDate: 1 Jun 2027 10:00 +0200\n"])
-    assert (len(parsed), parsed[0].subject, parsed[2].subject, parsed[2].on) == (3, "un", "trois", date(2027, 6, 1))
+    assert len(parsed) == 3
+    assert parsed[0].subject == "un"
+    assert (parsed[2].subject, parsed[2].on) == ("trois", date(2027, 6, 1))

@@ -99,7 +99,6 @@ def test_fec_matches_the_expected_file_byte_for_byte() -> None:
 
 
 def test_file_is_named_by_the_siren_and_the_closing_day() -> None:
-    """Test rule FEC-4."""
     assert build_fec_file_name("123456782", date(2026, 12, 31)) == "123456782FEC20261231.txt"
 
 
@@ -111,4 +110,5 @@ def test_french_letters_are_kept_and_other_characters_are_approximated() -> None
 @given(st.text())
 def test_no_text_adds_a_column_or_a_line(text: str) -> None:
     lines = build_fec_bytes([replace(OPENING, label=text, party_name=text)]).decode(ENCODING).splitlines()
-    assert [(len(line.split("\t")), "|" in line) for line in lines] == [(18, False)] * 2
+    assert [len(line.split("\t")) for line in lines] == [18, 18]
+    assert not any("|" in line for line in lines)

@@ -61,7 +61,8 @@ def test_draft_is_marked_unsent_and_has_one_recipient() -> None:
 
 def test_sent_message_has_its_id_its_date_and_an_optional_unsubscribe_header() -> None:
     message = read(build_eml_bytes(replace(SENT, unsubscribe_subject="Ne plus recevoir la lettre")))
-    assert (message["X-Unsent"], message["Message-ID"], message["Date"].datetime) == (None, SENT.number, SENT.at)
+    assert message["X-Unsent"] is None
+    assert (message["Message-ID"], message["Date"].datetime) == (SENT.number, SENT.at)
     assert message["List-Unsubscribe"] == "<mailto:bureau@asso.fr?subject=Ne%20plus%20recevoir%20la%20lettre>"
     assert read(build_eml_bytes(SENT))["List-Unsubscribe"] is None
 
@@ -91,7 +92,8 @@ def test_typed_text_cannot_add_a_recipient_or_a_header(name: str, content: bytes
     assert message["Bcc"] is None
     assert [address.addr_spec for address in message["To"].addresses] == ["eve@example.org"]
     (attachment,) = message.iter_attachments()
-    assert (attachment["X-Evil"], attachment.get_content()) == (None, content)
+    assert attachment["X-Evil"] is None
+    assert attachment.get_content() == content
 
 
 def test_address_with_an_accent_before_the_at_sign_is_refused() -> None:

@@ -112,7 +112,8 @@ def test_tasks_are_assigned_by_first_name_and_finished_only_once(app: Applicatio
     assert app.history(limit=1) == last
 
     record = app.overview.load_record(member)
-    assert (record.tasks, record.journal[0].title) == ((), "Devis")
+    assert record.tasks == ()
+    assert record.journal[0].title == "Devis"
 
 
 def test_an_empty_or_very_long_note_or_task_is_rejected(app: Application, member: int) -> None:
@@ -151,6 +152,8 @@ def test_a_file_is_attached_only_once_and_read_back_unchanged(app: Application, 
 
     with pytest.raises(FileAlreadyAttachedError):
         app.notes.attach_files(member, [plan])
+
+    # Among several files, the one already attached is skipped, and a damaged e-mail is kept as a plain file.
     assert len(app.notes.attach_files(member, [plan, write_file(tmp_path, "abîmé.eml", b"\0\xff rien")])) == 1
 
     lines = [entry for entry in app.overview.load_record(member).journal if entry.topic is MemberTimelineTopic.FILES]
@@ -193,12 +196,16 @@ def test_an_attached_email_becomes_a_dated_note_with_its_files_and_suggests_a_ne
     record = app.overview.load_record(member)
     line, attached = (entry for entry in record.journal if entry.files)
     assert (line.title, line.on, line.note.person) == ("Stand d’été", date(2027, 5, 28), "Julien Marchand")
-    assert (line.text.split()[0], attached.title) == ("Voilà.", "devis été.pdf")
-    assert (record.new_phone.number, record.new_phone.is_mobile) == ("+33639981234", True)
+    assert line.text.split()[0] == "Voilà."
+    assert attached.title == "devis été.pdf"
+    assert record.new_phone.number == "+33639981234"
+    assert record.new_phone.is_mobile
 
+    # Once the number is saved, it is no longer suggested.
     app.members.edit_contact(EditContact(contact_id=record.new_phone.contact.id, mobile=record.new_phone.number))
     assert app.overview.load_record(member).new_phone is None
 
+    # Removing the note removes its files too.
     assert_undoable(app, lambda: app.notes.remove_note(line.note.id))
     assert not any(entry.files for entry in app.overview.load_record(member).journal)
 
@@ -222,7 +229,8 @@ def test_the_journal_lists_the_latest_first_and_groups_the_changes_of_one_day(
         app.members.edit_member(EditMember(party_id=member, version=version, city=city))
 
     changes, payment, exchange, *others = app.overview.load_record(member).journal
-    assert (changes.topic, changes.text.count("Ville"), changes.title) == (None, 2, "Fiche modifiée")
+    assert (changes.topic, changes.title) == (None, "Fiche modifiée")
+    assert changes.text.count("Ville") == 2
     assert (payment.topic, payment.route) == (MemberTimelineTopic.MONEY, PaymentRoute(app.dues.payments()[0].id))
     assert (exchange.topic, exchange.title) == (MemberTimelineTopic.EXCHANGES, "Paiera demain")
     assert others[-1].title == "Cotisation 2027"

@@ -32,6 +32,7 @@ def test_an_objective_is_renamed_and_removed_without_losing_its_tasks(app: Appli
         app.notes.save_task(SaveTask(text="Salon", objective=title))
     first, _second = app.notes.objectives()
 
+    # The title of another objective and an empty title are refused.
     with pytest.raises(ValidationError, match="autre objectif"):
         app.notes.edit_objective(EditObjective(id=first.id, title="durer"))
     with pytest.raises(ValidationError):
@@ -54,8 +55,12 @@ def test_a_closed_task_keeps_its_closing_time_when_its_progress_is_noted(app: Ap
     (task,) = app.notes.tasks(done=True)
     assert (task.state, task.done_at, task.progress_on) == (TaskState.DROPPED, closed_at, date(2027, 6, 4))
 
-    app.notes.finish_task(task.id, done=False)
-    app.notes.finish_task(task.id)
+
+def test_a_dropped_task_that_is_reopened_then_finished_is_done(app: Application) -> None:
+    task_id = app.notes.save_task(SaveTask(text="Salon", state=TaskState.DROPPED))
+
+    app.notes.finish_task(task_id, done=False)
+    app.notes.finish_task(task_id)
     assert app.notes.tasks(done=True)[0].state is TaskState.DONE
 
 

@@ -12,8 +12,10 @@ from tests.helpers.cli.runner import Run
 def test_tasks_are_added_assigned_listed_and_finished(run: Run, demo: Path) -> None:
     tasks = partial(run, "--db", demo, "tasks")
     own_task = json.loads(tasks("add", "Réserver la salle dans 10 jours", "--json").out)
-    assert (own_task["text"], bool(own_task["due_on"])) == ("Réserver la salle", True)
+    assert own_task["text"] == "Réserver la salle"
+    assert own_task["due_on"]
 
+    # A colleague's task is listed only with --all.
     assert tasks("add", "Relire le bail", "--for", "Léa Roy", "--member", "0001").code == 0
     assert "Relire le bail" not in tasks().out
     assert [task["assignee"] for task in json.loads(tasks("--all", "--member", "0001", "--json").out)] == ["Léa Roy"]
@@ -21,8 +23,10 @@ def test_tasks_are_added_assigned_listed_and_finished(run: Run, demo: Path) -> N
     assert "Réserver la salle" in tasks("done", own_task["id"]).out
     assert [task["id"] for task in json.loads(tasks("--done", "--json").out)] == [own_task["id"]]
 
+    # A finished task is no longer among those that can be removed.
     removal = tasks("remove", own_task["id"])
-    assert (removal.code, "tasks --all" in removal.err) == (1, True)
+    assert removal.code == 1
+    assert "tasks --all" in removal.err
 
 
 def test_a_note_creates_its_task_and_appears_in_the_journal_with_an_attached_file(

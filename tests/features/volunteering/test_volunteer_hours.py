@@ -112,10 +112,8 @@ def test_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
     add_hours(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
     year = app.service(VolunteeringService).hours_year(2026)
     assert [str(entry.worth) for entry in year.entries] == ["125.10", "738.60", "480.80"]
-    assert (sum_volunteer_hours(year.entries).worth, sum_volunteer_hours(year.entries).fte) == (
-        Decimal("1344.50"),
-        Decimal("0.07"),
-    )
+    totals = sum_volunteer_hours(year.entries)
+    assert (totals.worth, totals.fte) == (Decimal("1344.50"), Decimal("0.07"))
     assert "15,7 jours" in " ".join(format_hours_summary(year).split())
     assert format_rate_warning(year) == ""
 
@@ -131,6 +129,7 @@ def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: A
     assert [str(entry.worth) for entry in service.hours(2026)] == ["15.76", "12.02"]
     assert format_rate_warning(service.hours_year(2027)) == ""
 
+    # Without an amount the rate is removed, which cannot be done twice.
     service.set_hour_rate(SetHourRate(since=since, amount=None))
     assert [str(entry.worth) for entry in service.hours(2026)] == ["12.51", "12.02"]
     with pytest.raises(ValidationError):
@@ -157,11 +156,18 @@ def test_in_francs_hours_have_no_value_until_a_rate_in_whole_francs_is_set(app: 
 
 
 @given(st.integers(1, 6000), st.integers(1, 20_000))
-def test_values_are_rounded_to_the_cent_and_durations_to_the_quarter_hour(minutes: int, cents: int) -> None:
+def test_the_value_of_a_duration_is_rounded_to_the_cent(minutes: int, cents: int) -> None:
     worth = compute_time_value(minutes, VolunteerRate(date.min, Decimal(cents) / 100), EUR)
     assert worth is not None
+    # Both sides are in sixtieths of a cent, so 30 is half a cent.
     assert abs(worth * 6000 - minutes * cents) <= 30
-    assert (round_to_quarter_hour(minutes) % 15, abs(round_to_quarter_hour(minutes) - minutes) <= 7) == (0, True)
+
+
+@given(st.integers(1, 6000))
+def test_a_duration_is_rounded_to_the_nearest_quarter_hour(minutes: int) -> None:
+    rounded = round_to_quarter_hour(minutes)
+    assert rounded % 15 == 0
+    assert abs(rounded - minutes) <= 7
 
 
 def test_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
@@ -227,7 +233,17 @@ def test_every_attendee_of_a_commission_counts_but_only_the_leader_of_a_club(
             )
 
     (occasion,) = app.service(VolunteeringService).occasions(2027)
-    assert (occasion.minutes, [person_id for person_id, _firm in occasion.people]) == (90, people[:count])
+    assert occasion.minutes == 90
+    assert [person_id for person_id, _firm in occasion.people] == people[:count]
+
+
+def test_a_year_without_hours_has_no_sheet_and_no_annex(app: Application, tmp_path: Path) -> None:
+    service = app.service(VolunteeringService)
+    create_board(app)
+    with pytest.raises(NoHoursError):
+        service.print_hours(tmp_path / "a.pdf", 2026)
+    with pytest.raises(NoHoursError):
+        service.print_hours_annex(tmp_path / "a.pdf", 2026)
 
 
 def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application, tmp_path: Path) -> None:
@@ -235,10 +251,6 @@ def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application,
     create_board(app)
     file = tmp_path / "a.pdf"
     ali = person(app, "Ali Zeller")
-    with pytest.raises(NoHoursError):
-        service.print_hours(file, 2026)
-    with pytest.raises(NoHoursError):
-        service.print_hours_annex(file, 2026)
 
     add_hours(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
     add_hours(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
@@ -264,7 +276,8 @@ def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Pat
     for year in (2026, 2027):  # the one that begins in 2027 has not begun
         file = tmp_path / "a.pdf"
         app.service(VolunteeringService).print_hours_annex(file, year)
-        assert ("bénévolat en 2026-2027" in read_pdf_text(file), "7 heures" in read_pdf_text(file)) == (True, True)
+        assert "bénévolat en 2026-2027" in read_pdf_text(file)
+        assert "7 heures" in read_pdf_text(file)
 
 
 def test_the_annex_rounds_once_for_all_the_hours_at_one_rate(app: Application, tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""Test what a user does during a phone call: finding a record or an action, and taking notes."""
+"""Test what a user does during a phone call: finding a record or an action, taking notes and writing back."""
 
 from __future__ import annotations
 
@@ -50,6 +50,7 @@ def test_a_prospect_is_entered_without_scrolling_and_is_labelled_as_a_prospect(
     user.press("Ctrl+Return")
     settle(demo_window)
 
+    # The new row is selected, and is called a prospect in the notice, the printed summary and the dues cell.
     row = page.view.current_row()
     assert (row.name, row.state, row.phone) == ("Lumen", State.PROSPECT, "+33465710099")
     assert [contact.last_name for contact in page.app.members.member(row.id).contacts] == ["Roy"]
@@ -59,6 +60,7 @@ def test_a_prospect_is_entered_without_scrolling_and_is_labelled_as_a_prospect(
     row_bottom = page.view.visualRect(page.view.currentIndex()).bottom()
     assert row_bottom < page.view.height() * 2 / 3, "the notice does not cover the new row"
 
+    # The list of applicants leaves the prospect out.
     page.go_to(ApplicantsRoute())
     settle(demo_window)
     assert {member.state for member in page.view.shown_rows()} == {State.CANDIDATE}
@@ -81,7 +83,8 @@ def test_a_search_for_a_departure_opens_the_state_form_with_no_state_chosen(
 
     user.press("Return")
     state = QApplication.activeModalWidget().form.fields["state"].control
-    assert (state.value(), state.hasFocus()) == (None, True)
+    assert state.value() is None
+    assert state.hasFocus()
 
     before = app.history()
     user.press("Ctrl+Return")
@@ -120,10 +123,8 @@ def test_on_a_firm_a_search_for_death_records_the_death_of_its_contact(
 
     for text in ("mort", "deces"):
         action_titles = titles(ask(demo_window, text), SearchGroup.ACTIONS)
-        assert (action_titles[0], "Changer l’état" in action_titles) == (
-            f"Décès d’un contact\xa0: {contact_person.name}",
-            False,
-        )
+        assert action_titles[0] == f"Décès d’un contact\xa0: {contact_person.name}"
+        assert "Changer l’état" not in action_titles
 
     user.press("Return")
     until(demo_window, lambda: QApplication.activeModalWidget() is not None, qtbot)
@@ -183,11 +184,14 @@ def test_the_search_keeps_an_open_form_as_a_draft_and_leaving_an_unsaved_call_gi
     user.wait()
     user.type("37")
 
+    # Opening the search closes the headcount form and keeps its draft.
     user.press("Ctrl+K")
-    assert (QApplication.activeModalWidget(), demo_window.search_palette.isVisible()) == (None, True)
+    assert QApplication.activeModalWidget() is None
+    assert demo_window.search_palette.isVisible()
     assert f"headcount:{first}" in demo_window.context.drafts.names()
     demo_window.search_palette.dismiss()
 
+    # Start a call note, then go to another member without saving it.
     demo_window.go_to(LogCallRoute(first))
     demo_window.activateWindow()
     user.wait()

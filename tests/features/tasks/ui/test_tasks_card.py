@@ -23,12 +23,14 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(demo_window: MainWindow) 
     assert first.count_pill.text == "4 tâches"
     assert all(line.progress.isVisible() == bool(line.task.progress) for line in first.list.lines())
 
+    # The form of a task that has a progress note shows that note at once.
     next(line for line in first.list.lines() if line.task.progress).edit()
     settle(demo_window)
     (dialog,) = demo_window.findChildren(FormDialog)
     assert not dialog.form.fields["progress"].control.visibleRegion().isEmpty()
     dialog.reject()
 
+    # Group the finished tasks by term.
     card.grouping.set_value("term")
     card.scope.set_value("done")
     settle(demo_window)

@@ -118,7 +118,8 @@ def test_a_person_added_to_a_club_gets_the_title_of_member(
     QTest.keyClick(page.group.person, Qt.Key.Key_Return)
     settle()
     (mandate,) = app.committees.mandates(club)
-    assert (mandate.title, mandate.organisation, page.group.person.text()) == ("Membre", "Abeille Data", "")
+    assert (mandate.title, mandate.organisation) == ("Membre", "Abeille Data")
+    assert page.group.person.text() == ""
 
     page.group.mandate_requested.emit(mandate.id)
     editor = page.mandate_editor
@@ -165,23 +166,23 @@ def type_participant(page: VolunteeringPage, name: str) -> None:
     QTest.keyClick(page.group.person, Qt.Key.Key_Return)
 
 
-def test_a_seat_starts_today_by_default(
+def test_a_mandate_starts_today_by_default(
     page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     type_participant(page, "abeille")
     settle()
 
-    assert [seat.starts_on for seat in app.committees.mandates(commission_id)] == [app.today]
+    assert [mandate.starts_on for mandate in app.committees.mandates(commission_id)] == [app.today]
     assert page.group.since.value() == app.today
 
 
-def test_the_form_of_a_new_seat_proposes_today(page: VolunteeringPage, app: Application, commission_id: int) -> None:
+def test_the_form_of_a_new_mandate_proposes_today(page: VolunteeringPage, app: Application, commission_id: int) -> None:
     page.new_mandate()
 
     assert page.mandate_editor.form.value("starts_on") == app.today
 
 
-def test_a_seat_waits_for_a_valid_date_and_keeps_the_name(
+def test_a_mandate_waits_for_a_valid_date_and_keeps_the_typed_name(
     page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     page.group.since.setText("31/02/2025")
@@ -193,7 +194,7 @@ def test_a_seat_waits_for_a_valid_date_and_keeps_the_name(
     QTest.keyClick(page.group.since, Qt.Key.Key_Return)
     settle()
 
-    assert [seat.starts_on for seat in app.committees.mandates(commission_id)] == [date(2025, 2, 3)]
+    assert [mandate.starts_on for mandate in app.committees.mandates(commission_id)] == [date(2025, 2, 3)]
 
 
 def test_an_outside_person_joins_from_the_name_field(
@@ -203,13 +204,13 @@ def test_an_outside_person_joins_from_the_name_field(
     QTest.keyClick(page.group.person, Qt.Key.Key_Return)
     settle()
 
-    assert [seat.person for seat in app.committees.mandates(commission_id)] == ["Yann Wamytan"]
+    assert [mandate.person for mandate in app.committees.mandates(commission_id)] == ["Yann Wamytan"]
     assert "Yann Wamytan" not in [row.name for row in app.overview.rows()]
     app.undo()
     assert "Yann Wamytan" not in [person.name for person in app.committees.person_choices()]
 
 
-def test_the_undated_seats_of_an_older_file_are_dated_together(
+def test_the_undated_mandates_of_an_older_file_are_dated_together(
     page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     starts = (SINCE_ALWAYS, SINCE_ALWAYS, date(2026, 5, 4))
@@ -224,6 +225,6 @@ def test_the_undated_seats_of_an_older_file_are_dated_together(
     page.group.undated_button.click()
     settle()
 
-    days = sorted(seat.starts_on for seat in app.committees.mandates(commission_id))
+    days = sorted(mandate.starts_on for mandate in app.committees.mandates(commission_id))
     assert days == [date(2025, 2, 3), date(2025, 2, 3), date(2026, 5, 4)]
     assert not page.group.undated.isVisible()
