@@ -89,6 +89,8 @@ def test_every_split_to_the_gifts_category_is_a_gift_of_its_payer(app: Applicati
     give(app, "200")
     add_gift(app, 15, payer="ombeline DRATZKOW")
     give(app, "5", payer="", method=PaymentMethod.CASH)
+
+    # A member overpays, then gives her credit of 60.
     payment_id = pay(app, member, 100, date(2027, 2, 1), keep_credit=True)
     with app.store.write("Credit given") as unit:
         given = SplitDraft(Decimal(60), category_id=find_category_id(app, CategoryKey.GIFTS))
@@ -96,7 +98,9 @@ def test_every_split_to_the_gifts_category_is_a_gift_of_its_payer(app: Applicati
     give(app, "30", date(2026, 12, 31))
 
     book = gifts.book()
-    assert (book.total, gifts.book(2026).total, [period.key for period in book.years]) == (280, 30, [2027, 2026])
+    assert book.total == 280
+    assert gifts.book(2026).total == 30
+    assert [period.key for period in book.years] == [2027, 2026]
     assert sorted((donor.count, donor.total) for donor in book.donors) == [(1, 60), (2, 215)]
     assert [gift.amount for gift in gifts.party_gifts(member)] == [60]
     assert next(row.balance for row in app.ledger.accounts() if row.kind is AccountKind.CHEQUES) == 230
@@ -196,15 +200,18 @@ def test_a_gift_never_has_two_valid_receipts_and_undo_cancels_a_receipt(app: App
     with pytest.raises(TaxReceiptError, match="déjà un reçu"):
         issue(app, gift)
 
+    # Undoing and redoing the receipt uses no new number.
     app.undo()
     app.redo()
 
+    # A cancellation cannot be undone once the gift has another receipt.
     gifts.cancel_receipt(CancelTaxReceipt(id=first, reason="Adresse fausse"))
     cancellation = app.undo_log.next_undo()
     issue(app, gift)
     with pytest.raises(TaxReceiptError):
         app.undo_log.undo(cancellation)
 
+    # Undoing the second receipt cancels it instead of deleting it.
     app.undo()
     assert [(row.number, bool(row.cancelled_on)) for row in gifts.receipts()] == [
         ("RF-2027-0001", True),
@@ -234,7 +241,9 @@ def test_yearly_receipts_cover_what_is_left_of_each_donor_with_an_address(
         gifts.issue_yearly_receipts(2027)
 
 
-def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gifts: GiftsService) -> None:
+def test_the_amount_category_date_payer_and_method_of_a_gift_are_locked_by_a_valid_receipt(
+    app: Application, gifts: GiftsService
+) -> None:
     gift = give(app, "50", method=PaymentMethod.CASH)
     receipt_id = issue(app, gift)
     split = SplitDraft(Decimal(50), category_id=find_category_id(app, CategoryKey.GIFTS))
@@ -256,7 +265,8 @@ def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gi
 
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
     app.ledger.delete_transactions([gift])
-    assert (gifts.book().total, len(gifts.book().receipts)) == (0, 1)
+    assert gifts.book().total == 0
+    assert len(gifts.book().receipts) == 1
 
 
 def test_a_bounce_flags_the_receipt(app: Application, gifts: GiftsService) -> None:
@@ -271,7 +281,9 @@ def test_a_bounce_flags_the_receipt(app: Application, gifts: GiftsService) -> No
     assert [item.title for item in gifts.todo_items()] == ["Annuler le reçu fiscal RF-2027-0001"]
 
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Chèque rejeté"))
-    assert (gifts.todo_items(), gifts.book().declaration.count, gifts.book().donors[0].pending) == ([], 0, ())
+    assert gifts.todo_items() == []
+    assert gifts.book().declaration.count == 0
+    assert gifts.book().donors[0].pending == ()
 
 
 def test_the_declaration_is_a_task_until_it_is_marked_as_done(
@@ -287,7 +299,9 @@ def test_the_declaration_is_a_task_until_it_is_marked_as_done(
     assert not gifts.todo_items()
 
 
-def test_only_a_signed_receipt_is_attached_to_an_email(app: Application, gifts: GiftsService, tmp_path: Path) -> None:
+def test_a_receipt_is_emailed_only_when_signed_and_until_it_is_cancelled(
+    app: Application, gifts: GiftsService, tmp_path: Path
+) -> None:
     ids = [
         issue(app, give(app, "50"), email="od@ailleurs.example"),
         issue(app, give(app, "9", payer="Pim Zwolle"), name="Pim Zwolle"),
@@ -297,6 +311,7 @@ def test_only_a_signed_receipt_is_attached_to_an_email(app: Application, gifts: 
     assert {(addressee.channel, addressee.email) for addressee in unsigned.addressees} == {(Channel.PAPER, "")}
     assert unsigned.format_status(unsigned.addressees) == ("À imprimer et à signer à la main", "warn")
 
+    # Once a signature is saved, the donor who has an e-mail address gets the receipt by e-mail.
     Image.new("RGB", (180, 60), "navy").save(tmp_path / "signature.png")
     confirm_entitlement(app, tmp_path / "signature.png")
     assert "Signature" not in read_receipt(gifts, ids[0])
@@ -306,12 +321,15 @@ def test_only_a_signed_receipt_is_attached_to_an_email(app: Application, gifts: 
         (Channel.PAPER, None),
     ]
     (file,) = letters.build_attachments(letters.addressees[0], {"letter"})
-    assert (file.name, "RF-2027-0001" in texts(file.content)[0]) == (f"Reçu fiscal RF-2027-0001 - {DONOR}.pdf", True)
+    assert file.name == f"Reçu fiscal RF-2027-0001 - {DONOR}.pdf"
+    assert "RF-2027-0001" in texts(file.content)[0]
 
+    # A queued receipt is not proposed again.
     channels = {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}
     queue_mailing(app, letters, channels, enclosures=["letter"], sender="bureau@example.org", held_s=0)
     assert all(addressee.exclusion_reason for addressee in gifts.prepare_receipts(ids).addressees)
 
+    # Cancelling the receipt withdraws its e-mail.
     gifts.cancel_receipt(CancelTaxReceipt(id=ids[0], reason="Erreur"))
     assert app.outbox.claim_next_email("bureau@example.org") is None
 
@@ -344,7 +362,7 @@ def test_a_donor_without_a_record_is_erased_except_from_a_recent_receipt(
 
 
 @pytest.mark.parametrize("method", [PaymentMethod.TRANSFER, PaymentMethod.CHEQUE])
-def test_a_refund_flags_the_receipt_until_the_refund_is_deleted(
+def test_a_refund_limits_further_changes_and_flags_the_receipt_until_the_refund_is_deleted(
     app: Application, gifts: GiftsService, method: PaymentMethod
 ) -> None:
     gift = give(app, "50", method=method)
@@ -352,19 +370,24 @@ def test_a_refund_flags_the_receipt_until_the_refund_is_deleted(
 
     command = RecordRefund(transaction_id=gift, amount=Decimal(30), refunded_on=app.today, account_id=1)
     refund_id = app.ledger.record_refund(command)
-    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (20, True)
+    assert gifts.book().total == 20
+    assert gifts.receipts()[0].must_be_cancelled
 
+    # Another refund cannot exceed what is left, precede the gift or refund the first one.
     with pytest.raises(ValidationError, match="dépasser 20,00"):
         app.ledger.record_refund(command)
     with pytest.raises(ValidationError, match="ultérieure"):
         app.ledger.record_refund(replace(command, refunded_on=date(2026, 1, 1)))
     with pytest.raises(UserError, match="ni dépense ni don"):
         app.ledger.record_refund(replace(command, transaction_id=refund_id))
+
+    # The refunded gift cannot be deleted.
     with pytest.raises(UserError, match="a été remboursée"):
         app.ledger.delete_transactions([gift])
 
     app.ledger.delete_transactions([refund_id])
-    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (50, False)
+    assert gifts.book().total == 50
+    assert not gifts.receipts()[0].must_be_cancelled
 
 
 def test_the_receipt_of_a_childs_gift_names_the_guardian_of_that_time(app: Application, gifts: GiftsService) -> None:
@@ -401,6 +424,7 @@ def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_names_the_waiver(
     command = WaiveClaim(id=app.ledger.save_receivable(claim), paid_on=app.today)
     waiver_id = app.ledger.waive_claim(command)
 
+    # A claim is waived only once.
     with pytest.raises(UserError, match="rien à payer"):
         app.ledger.waive_claim(command)
 
@@ -409,6 +433,7 @@ def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_names_the_waiver(
         assert (report.income, report.expenses, report.to_pay) == (36, 36, 0)
     assert not any(row.balance for row in app.ledger.accounts())
 
+    # The expense keeps its supporting document.
     with app.store.read() as unit:
         exported = list_period_receipts(unit.session, AccountingPeriod(app.today, app.today))
     assert [(row.piece, row.file_name) for row in exported] == [("DEP-2027-0001", "ticket.jpg")]
@@ -418,6 +443,7 @@ def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_names_the_waiver(
     assert flat("Frais engagés par les bénévoles, dont ils renoncent expressément au remboursement") in text
     assert "numéraire" not in text
 
+    # The waiver can be deleted only once its receipt is cancelled, and the claim is then owed again.
     with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
         app.ledger.delete_transactions([waiver_id])
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))

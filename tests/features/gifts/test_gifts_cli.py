@@ -25,7 +25,8 @@ def file(run: Run, tmp_path: Path) -> Path:
 def test_an_income_in_the_gifts_category_is_listed_as_a_gift(run: Run, file: Path) -> None:
     listed = json.loads(run("--db", file, "gifts", "list", "--year", "2025", "--json").out)
 
-    assert (listed["total"], [gift["on"] for gift in listed["gifts"]]) == ("60.00", ["2025-03-12"])
+    assert listed["total"] == "60.00"
+    assert [gift["on"] for gift in listed["gifts"]] == ["2025-03-12"]
     assert "60,00" in run("--db", file, "gifts", "list", "--year", "2025").out
 
 

@@ -79,11 +79,11 @@ def test_an_unambiguous_table_gives_its_year_and_paid_amount(table: str) -> None
     assert parse_table(table) == [(2026, 1)]
 
 
-def test_the_financial_year_comes_from_a_date_or_a_header() -> None:
-    for table in ("Date;Libellé;Payé|12/03/2027;Eau;1", "Libellé;Réalisé 2026-2027|Eau;1"):
-        assert parse_table(table, 2027, date(2028, 8, 31)) == [(2026, 1)]
+@pytest.mark.parametrize("table", ["Date;Libellé;Payé|12/03/2027;Eau;1", "Libellé;Réalisé 2026-2027|Eau;1"])
+def test_the_financial_year_comes_from_a_date_or_a_header(table: str) -> None:
+    assert parse_table(table, year_to=2027, closed_on=date(2028, 8, 31)) == [(2026, 1)]
 
 
 def test_headers_of_two_different_years_are_refused_for_a_two_year_grant() -> None:
     with pytest.raises(UserError, match="Budget 2027"):
-        parse_table("Libellé;Réalisé 2026;Budget 2027|Eau;1;2", 2027)
+        parse_table("Libellé;Réalisé 2026;Budget 2027|Eau;1;2", year_to=2027)

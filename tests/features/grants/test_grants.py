@@ -183,17 +183,17 @@ def test_a_settled_grant_is_read_only_until_its_report_is_reopened(app: Applicat
 def test_funders_and_actions_are_matched_whatever_their_case_and_accents(app: Application) -> None:
     first = row(app, asked(app))
     second = row(app, asked(app, funder="region", action="ANIMATION", year_from=2027))
-    assert (first.funder_id, first.action_id, second.title) == (second.funder_id, second.action_id, "Animation 2027")
+    assert first.funder_id == second.funder_id
+    assert first.action_id == second.action_id
+    assert second.title == "Animation 2027"
 
 
 def test_the_report_of_a_multi_year_grant_is_due_after_its_last_financial_year(app: Application) -> None:
     change_settings(app, year_kind=MembershipYearKind.FIXED, year_start_month=9)
     grant_row = row(app, granted(app, 46_000, year_from=2025, year_to=2026))
-    assert (grant_row.years, grant_row.report_due_on, grant_row.needs_convention) == (
-        "2025-2027",
-        date(2028, 2, 29),
-        False,
-    )
+    assert grant_row.years == "2025-2027"
+    assert grant_row.report_due_on == date(2028, 2, 29)
+    assert not grant_row.needs_convention
 
 
 # By name of the case: the action, and the field in error ("" for none).
@@ -332,15 +332,16 @@ def test_shares_above_a_hundred_percent_warn_that_the_expense_is_claimed_twice(a
             "Salles : les subventions demandées dépassent cette dépense de 3 050 € (Animation 60 %"
         )
 
+    # Back at 100 % in all, the warning goes.
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
-    assert (read_warnings(app, id_), service.detail(id_).actual_cost, service.detail(fair).actual_cost) == (
-        "",
-        18_300,
-        9150,
-    )
+    assert read_warnings(app, id_) == ""
+    assert service.detail(id_).actual_cost == 18_300
+    assert service.detail(fair).actual_cost == 9150
 
+    # Removing the expense from one grant leaves it on the other.
     assert_undoable(app, lambda: service.remove_expense(id_, cost_id))
-    assert (service.detail(id_).costs, service.detail(fair).actual_cost) == ((), 9150)
+    assert service.detail(id_).costs == ()
+    assert service.detail(fair).actual_cost == 9150
 
 
 def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Application, tmp_path: Path) -> None:
@@ -398,7 +399,8 @@ def test_a_grant_above_its_ceiling_warns_of_a_reduced_balance_then_of_a_refund(a
     service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 166_600)
     message = normalise_spaces(grants_text.format_funder_share(service.detail(id_)))
-    assert (message, read_warnings(app, id_)) == ("Région : subvention égale à 72 % du coût (plafond : 75 %)", "")
+    assert message == "Région : subvention égale à 72 % du coût (plafond : 75 %)"
+    assert read_warnings(app, id_) == ""
 
     spend(app, id_, "Salaires", 150_000)
     assert read_warnings(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
@@ -436,7 +438,8 @@ def test_only_public_money_counts_for_the_thresholds(app: Application) -> None:
         pay(app, granted(app, amount, funder=funder, aid=aid), amount)
 
     overview = service.overview()
-    assert (overview.totals[0].received, overview.totals[0].needs_auditor) == (153_000, False)
+    assert overview.totals[0].received == 153_000
+    assert not overview.totals[0].needs_auditor
     needing_agreement = [(grant.funder, grant.amount) for grant in overview.rows if grant.needs_convention]
     assert needing_agreement == [("État", 60_000), ("Région", 80_000)]
 
@@ -513,13 +516,13 @@ def test_renewing_a_grant_keeps_the_budget_and_the_answers_but_no_expense(app: A
     service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"}))
 
     detail = service.detail(assert_undoable(app, lambda: service.renew_grant(id_)))
-    assert (detail.row.title, detail.row.granted, detail.answers) == (
-        "Animation 2027",
-        None,
-        {"aims": "Aider", "staff": "3"},
-    )
-    assert (detail.costs, detail.planned) == ((), 500)
+    assert detail.row.title == "Animation 2027"
+    assert detail.row.granted is None
+    assert detail.answers == {"aims": "Aider", "staff": "3"}
+    assert detail.costs == ()
+    assert detail.planned == 500
 
+    # The same year cannot be renewed twice.
     with pytest.raises(UserError, match="2027"):
         service.renew_grant(id_)
 
@@ -576,15 +579,19 @@ def test_the_request_dossier_holds_the_available_documents_and_lists_the_missing
         "00-a-fournir.txt 01-demande 02-statuts 03-administrateurs 04-comptes 05-commissaire 06-rapport-activite "
         "07-budget 08-rib 09-pouvoir"
     )
-    assert ([name[:2] for name in remaining], ZipFile(target).read("02-statuts.pdf")) == (["01", "09"], statutes)
+    assert [name[:2] for name in remaining] == ["01", "09"]
+    assert ZipFile(target).read("02-statuts.pdf") == statutes
     officers = extract_pdf_text(ZipFile(target).read("03-administrateurs.pdf"))
-    assert ("Inès Roy" in officers, "Privée" in officers) == (True, False)
+    assert "Inès Roy" in officers
+    assert "Privée" not in officers
 
 
 def test_the_required_documents_are_remembered_for_each_funder(app: Application, tmp_path: Path) -> None:
     service = app.service(GrantsService)
     id_ = asked(app)
     service.set_required_documents(id_, GrantStepKind.REQUEST, dict.fromkeys(GrantDocumentKind, False))
+
+    # Another funder keeps its documents, while a new request to the same funder has none ticked.
     assert service.dossier(asked(app, funder="État")).required_documents
     with pytest.raises(UserError, match="Cochez"):
         service.save_dossier(asked(app, action="Salon"), tmp_path / "d.zip")
@@ -605,11 +612,14 @@ def test_receipts_are_numbered_like_their_expenses_and_a_sent_dossier_is_kept_un
     with pytest.raises(UserError, match="déjà"):
         service.attach_contents(id_, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, files[:1])
 
+    # As one PDF, the dossier names the receipt that it cannot include.
     remaining = service.save_dossier(id_, tmp_path / "d.pdf")
     assert "« 02-facture ete.jpg » n’est pas un PDF" in normalise_spaces(
         extract_pdf_text((tmp_path / "d.pdf").read_bytes(), 1)
     )
     assert "1 à compléter (Salaires)" in normalise_spaces(" ".join(remaining))
+
+    # As an archive, it holds the receipts under the number of their expense.
     service.save_dossier(id_, target)
     assert row(app, id_).current is GrantStepKind.REPORT
     sent = target.read_bytes()
@@ -618,6 +628,7 @@ def test_receipts_are_numbered_like_their_expenses_and_a_sent_dossier_is_kept_un
         "03-justificatif-02-facture-ete-2.jpg",
     ]
 
+    # Once the report is sent, the stored dossier neither follows new expenses nor can be removed.
     send_report(app, id_)
     spend(app, id_, "Loyer", 5)
     service.save_dossier(id_, target)
@@ -628,7 +639,9 @@ def test_receipts_are_numbered_like_their_expenses_and_a_sent_dossier_is_kept_un
         service.remove_file(stored.id)
 
 
-def test_an_expense_in_a_sent_report_cannot_be_changed_from_another_grant(app: Application, tmp_path: Path) -> None:
+def test_the_amount_and_share_in_a_sent_report_cannot_be_changed_from_another_grant(
+    app: Application, tmp_path: Path
+) -> None:
     service = app.service(GrantsService)
     first_grant = granted(app, 6000)
     fair = granted(app, 7000, action="Salon", funder="État", year_to=2027)
@@ -647,6 +660,7 @@ def test_an_expense_in_a_sent_report_cannot_be_changed_from_another_grant(app: A
             change()
     assert dump_tables(app.store) == before
 
+    # The other grant's own share can still change.
     spend(app, fair, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 70)))
     assert service.detail(fair).claimed_twice == 3000
 
@@ -808,10 +822,8 @@ def test_an_annual_report_frozen_before_the_end_of_its_year_is_not_available_for
         for document in app.service(GrantsService).dossier(id_).documents
         if document.kind is GrantDocumentKind.ACTIVITY
     )
-    assert (document.is_available, normalise_spaces(document.detail)) == (
-        False,
-        "rapport à finaliser après le 31 décembre, pour couvrir l’année entière",
-    )
+    assert not document.is_available
+    assert normalise_spaces(document.detail) == "rapport à finaliser après le 31 décembre, pour couvrir l’année entière"
 
 
 def test_millions_of_francs_are_printed_whole_in_the_financial_report(app: Application) -> None:
@@ -832,7 +844,7 @@ def test_an_assembly_votes_the_accounts_of_the_year_that_its_agenda_names(app: A
 
 
 def test_the_notice_of_the_republican_contract_is_reused_in_later_requests(app: Application, tmp_path: Path) -> None:
-    """Check rule SUB-3."""
+    """Test rule SUB-3."""
     service = app.service(GrantsService)
     service.save_answers(SaveGrantAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"}))
     target = tmp_path / "demande.zip"
@@ -909,7 +921,8 @@ def test_a_balance_paid_before_any_advance_leaves_the_rest_awaited(app: Applicat
     else:
         pay(app, id_, 6000)
 
-    assert (read_warnings(app, id_), row(app, id_).funding) == ("", 3000 if is_cut else 9000)
+    assert read_warnings(app, id_) == ""
+    assert row(app, id_).funding == (3000 if is_cut else 9000)
 
 
 def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Application) -> None:
@@ -938,7 +951,8 @@ def test_the_page_gives_the_same_ceiling_warning_as_the_dossier(app: Application
         normalise_spaces(page.text)
         == "D’après les dépenses payées à ce jour, la subvention dépasse son plafond de 300 €"
     )
-    assert (page.tone, page.detail) == ("info", dossier.detail)
+    assert page.tone == "info"
+    assert page.detail == dossier.detail
 
 
 def test_warnings_of_a_request_follow_the_budget_and_those_of_a_report_the_expenses(app: Application) -> None:
@@ -975,7 +989,8 @@ def test_a_grant_warns_of_expenses_to_justify_then_of_a_refund_once_reported(app
 
     detail = app.service(GrantsService).detail(id_)
     assert read_warnings(app, id_).startswith("Il reste 3 100 € de dépenses à justifier auprès du financeur")
-    assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
+    assert detail.expected_balance == 2500
+    assert grants_text.format_funder_share(detail) == ""
 
     send_report(app, id_)
     assert read_warnings(app, id_).startswith("Vous risquez de devoir rembourser 600 €")

@@ -67,18 +67,20 @@ def test_a_grant_is_owed_until_paid_and_its_locked_payments_cannot_change(app: A
     with pytest.raises(UserError, match="errouill"):
         app.service(GrantsService).remove_instalment(id_, row(app, id_).advances[0])
 
+    # The lower amount and the reduced balance leave what was owed at the year's end as it was.
     record_decision(app, id_, 4500)
-    assert (list_balances_owed(app, YEAR_END), list_balances_owed(app), row(app, id_).granted) == ([2000], [1500], 4500)
+    assert list_balances_owed(app, YEAR_END) == [2000]
+    assert list_balances_owed(app) == [1500]
+    assert row(app, id_).granted == 4500
 
     pay(app, id_, 1000, kind=GrantStepKind.BALANCE, done_on=TODAY)
-    assert (list_balances_owed(app, YEAR_END), list_balances_owed(app), list_transaction_amounts(app)) == (
-        [2000],
-        [],
-        [1000, 3000],
-    )
+    assert list_balances_owed(app, YEAR_END) == [2000]
+    assert list_balances_owed(app) == []
+    assert list_transaction_amounts(app) == [1000, 3000]
 
     app.service(GrantsService).remove_instalment(id_, row(app, id_).step(GrantStepKind.BALANCE))
-    assert (list_balances_owed(app), row(app, id_).awaited) == ([1500], 1500)
+    assert list_balances_owed(app) == [1500]
+    assert row(app, id_).awaited == 1500
 
 
 def test_a_decision_dated_in_a_locked_period_is_owed_from_the_first_open_day(app: Application) -> None:
@@ -90,17 +92,21 @@ def test_a_decision_dated_in_a_locked_period_is_owed_from_the_first_open_day(app
 def test_each_year_is_owed_its_part_and_the_oldest_is_paid_first(app: Application) -> None:
     id_ = granted(app, 9000, year_to=2028)
     pay(app, id_, 4000)
-    assert (list_balances_owed(app), len(row(app, id_).advances)) == ([2000, 3000], 1)
+    assert list_balances_owed(app) == [2000, 3000]
+    assert len(row(app, id_).advances) == 1
     record_decision(app, id_, 6000)
     assert list_balances_owed(app) == [1000, 1000]
 
 
 def test_aid_in_kind_and_a_deleted_grant_are_owed_nothing(app: Application) -> None:
     id_ = granted(app, 900, aid=AidType.IN_KIND)
-    assert (list_balances_owed(app), row(app, id_).granted) == ([], 900)
+    assert list_balances_owed(app) == []
+    assert row(app, id_).granted == 900
 
+    # Changed to money, the same grant is owed.
     asked(app, 900, id=id_)
-    assert (list_balances_owed(app), row(app, id_).granted) == ([900], 900)
+    assert list_balances_owed(app) == [900]
+    assert row(app, id_).granted == 900
 
     assert_undoable(app, lambda: app.service(GrantsService).remove_grant(id_))
     assert list_balances_owed(app) == []
@@ -127,11 +133,9 @@ def test_unlinked_grant_income_is_reported_and_must_be_linked_rather_than_entere
     with pytest.raises(DuplicatePaymentError):
         pay(app, id_, 3000)
     assert_undoable(app, lambda: pay(app, id_, 3000, transaction_id=income))
-    assert (list_transaction_amounts(app), list_balances_owed(app), app.reports.report(2026).value("subsidies")) == (
-        [3000],
-        [2000],
-        300_000,
-    )
+    assert list_transaction_amounts(app) == [3000]
+    assert list_balances_owed(app) == [2000]
+    assert app.reports.report(2026).value("subsidies") == 300_000
 
 
 def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app: Application) -> None:
@@ -145,7 +149,8 @@ def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app:
     lock_year(app)
 
     assert_undoable(app, lambda: share_expenses(app, id_, 50, rent, insurance, late))
-    assert ([line.charged for line in service.detail(id_).lines], service.detail(fair).actual_cost) == ([325, 50], 180)
+    assert [line.charged for line in service.detail(id_).lines] == [325, 50]
+    assert service.detail(fair).actual_cost == 180
     (proofs,) = (paper for paper in service.dossier(id_).documents if paper.kind is GrantDocumentKind.VOUCHERS)
     assert [name for name, _digest in proofs.files] == ["01-bail.jpg"]
 
@@ -176,7 +181,8 @@ def test_an_import_adds_only_the_expenses_missing_from_the_ledger(app: Applicati
 
     file.write_text("Compte;Libellé;Payé\n613;Loyers;1300\n;Traiteur;420\n623;Affiches;90", "utf-8")
     service.import_expenses(id_, file, account_id=cash)
-    assert (list_transaction_amounts(app), service.detail(id_).actual_cost) == ([-700, -600, -420, -90], 1810)
+    assert list_transaction_amounts(app) == [-700, -600, -420, -90]
+    assert service.detail(id_).actual_cost == 1810
     assert [expense.amount for expense in app.ledger.transactions(TransactionFilter(account_id=cash))] == [-90]
 
 
@@ -190,8 +196,10 @@ def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app
 
     file.write_text("Libellé;Payé\nAffiches;90", "utf-8")
     service.import_expenses(id_, file)
-    assert ([cost.on for cost in service.detail(id_).costs], "01/01/2027" in notices[0]) == ([date(2027, 1, 1)], True)
+    assert [cost.on for cost in service.detail(id_).costs] == [date(2027, 1, 1)]
+    assert "01/01/2027" in notices[0]
 
+    # Although it was booked in another year, the expense is recognised the second time.
     with pytest.raises(UserError, match="déjà importées"):
         service.import_expenses(id_, file)
 
@@ -218,7 +226,9 @@ def test_payments_from_the_payment_form_complete_the_awaited_steps(app: Applicat
         command = RecordPayment(payer=debt.name, paid_on=PAID_ON, amount=amount, allocation={debt.id: amount})
         service.complete_instalment(id_, step, app.dues.record_payment(command))
     grant = row(app, id_)
-    assert ([step.amount for step in grant.instalments], grant.given_up, grant.awaited) == ([2900, 2000], 100, 0)
+    assert [step.amount for step in grant.instalments] == [2900, 2000]
+    assert grant.given_up == 100
+    assert grant.awaited == 0
 
     service.remove_instalment(id_, grant.step(GrantStepKind.BALANCE))
     assert row(app, id_).awaited == 2100

@@ -58,10 +58,8 @@ def test_an_invalid_list_of_posts_has_no_full_time_equivalent(typed: str) -> Non
 
 
 def test_thresholds_are_in_francs_at_the_fixed_parity() -> None:
-    assert (
-        shares_and_funding_limits.convert_threshold(153_000, EUR),
-        shares_and_funding_limits.convert_threshold(480, XPF),
-    ) == (153_000, 57_279)
+    assert shares_and_funding_limits.convert_threshold(153_000, EUR) == 153_000
+    assert shares_and_funding_limits.convert_threshold(480, XPF) == 57_279
 
 
 @given(st.integers(0, 10**10), st.lists(st.integers(1, 100), min_size=1, max_size=6), st.sampled_from((EUR, XPF)))
