@@ -208,6 +208,5 @@ def test_bank_details_need_the_treasurer(marie: Application, change: dict[str, s
         update(Role.SECRETARIAT, **change)
     update(Role.MONEY, **change)
 
-
-def test_DUMMY(marie: Application, change: dict[str, str]) -> None:
+    # The secretary may still save other settings, with the bank details unchanged.
     update(Role.SECRETARIAT, city="Riom")
