@@ -58,15 +58,16 @@ def set_custom_values(app: Application, party_id: int, **values: Any) -> None:
     app.members.edit_member(EditMember(party_id=party_id, version=detail.version, extra=values))
 
 
-@pytest.mark.parametrize("kind", [".csv", ".xlsx", ".ods"])
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".ods"])
 def test_exported_custom_values_are_imported_unchanged_unless_erased_by_hand(
-    app: Application, members: dict[str, int], tmp_path: Path, kind: str
+    app: Application, members: dict[str, int], tmp_path: Path, suffix: str
 ) -> None:
     expected_values = {name: value for name, (_kind, value) in KINDS.items()}
     set_custom_values(app, members["Caillou"], **expected_values)
-    file = tmp_path / f"adherents{kind}"
+    file = tmp_path / f"adherents{suffix}"
     app.overview.export_members(file)
 
+    # Erase the values by hand.
     set_custom_values(app, members["Caillou"])
     app.undo()
     assert load_custom_values(app, members["Caillou"]) == expected_values
@@ -161,7 +162,14 @@ def test_the_history_says_what_changed_in_words(app: Application, members: dict[
 
 @pytest.mark.parametrize(
     ("command", "field"),
-    [({"name": " "}, "name"), ({"name": "Filière", "kind": ExtraKind.CHOICE, "choices": ("Bois", "bois")}, "choices")],
+    [
+        pytest.param({"name": " "}, "name", id="no name"),
+        pytest.param(
+            {"name": "Filière", "kind": ExtraKind.CHOICE, "choices": ("Bois", "bois")},
+            "choices",
+            id="duplicate choices",
+        ),
+    ],
 )
 def test_a_field_without_a_name_or_with_duplicate_choices_is_refused(command: dict[str, Any], field: str) -> None:
     with pytest.raises(ValidationError) as refused:
@@ -182,25 +190,32 @@ def test_a_custom_field_cannot_take_the_name_of_an_existing_field(
     [
         (ExtraKind.NUMBER, "1 250,5", 1250.5),
         (ExtraKind.NUMBER, "0", 0),
-        (ExtraKind.NUMBER, "environ 12", None),
         (ExtraKind.DATE, "9/3/26", "2026-03-09"),
-        (ExtraKind.DATE, "au printemps", None),
         (ExtraKind.YES_NO, "Oui", True),
         (ExtraKind.YES_NO, "non", False),
-        (ExtraKind.YES_NO, "peut-être", None),
         (ExtraKind.CHOICE, "METAL", "Métal"),
-        (ExtraKind.CHOICE, "Verre", None),
         (ExtraKind.TEXT, " a  b ", "a b"),
     ],
 )
 def test_text_is_parsed_according_to_the_type_of_the_field(kind: ExtraKind, text: str, value: Any) -> None:
     field = ExtraField(name="Essai", kind=kind, choices=("Bois", "Métal"))
-    if value is None:
-        with pytest.raises(UserError):
-            field.parse(text, TODAY)
-        return
     assert field.parse(text, TODAY) == value
     assert field.parse(format_extra_value(value), TODAY) == value
+
+
+@pytest.mark.parametrize(
+    ("kind", "text"),
+    [
+        (ExtraKind.NUMBER, "environ 12"),
+        (ExtraKind.DATE, "au printemps"),
+        (ExtraKind.YES_NO, "peut-être"),
+        (ExtraKind.CHOICE, "Verre"),
+    ],
+)
+def test_text_that_does_not_fit_the_type_of_the_field_is_refused(kind: ExtraKind, text: str) -> None:
+    field = ExtraField(name="Essai", kind=kind, choices=("Bois", "Métal"))
+    with pytest.raises(UserError):
+        field.parse(text, TODAY)
 
 
 def test_a_letter_prints_custom_fields_and_refuses_a_member_who_lacks_one(

@@ -31,11 +31,14 @@ def add_pupil(app: Application, **options) -> int:
 def test_activities_and_discount_are_added_with_a_member_and_removed_by_an_edit(app: Application, piano: int) -> None:
     discount = Discount(amount=Decimal("12.50"), reason="Étudiante")
     member = app.members.member(add_pupil(app, activity_ids=(piano,), discount=discount))
-    assert (member.activity_ids, member.activities, member.discount) == ((piano,), ("Piano",), discount)
+    assert member.activity_ids == (piano,)
+    assert member.activities == ("Piano",)
+    assert member.discount == discount
 
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, activity_ids=(), discount=None))
     member = app.members.member(member.id)
-    assert (member.activities, member.discount) == ((), None)
+    assert member.activities == ()
+    assert member.discount is None
 
 
 @pytest.mark.parametrize("discount", [Discount(percent=101), Discount(amount=Decimal(-5))])

@@ -81,18 +81,32 @@ def test_anonymising_erases_former_names_and_addresses(app: Application) -> None
 
     record_departure(app, kept, writes_off=True)
     app.anonymise([kept])
-    assert (load_identities(app).names, load_identities(app).emails) == ({}, {})
+    assert load_identities(app).names == {}
+    assert load_identities(app).emails == {}
 
 
-def test_cards_payers_and_headcounts_know_former_identities(app: Application, tmp_path: Path) -> None:
-    anne = add_person(app, "Quillon", "anne@a.example", "7")
-    edit(app, anne, last_name="Bertin", email="anne@b.example", number="8")
+@pytest.fixture
+def anne(app: Application) -> int:
+    """Add a member, then change her name, e-mail address and number."""
+    party_id = add_person(app, "Quillon", "anne@a.example", "7")
+    edit(app, party_id, last_name="Bertin", email="anne@b.example", number="8")
+    return party_id
 
+
+def test_a_card_with_a_former_number_belongs_to_its_member(app: Application, anne: int) -> None:
     with app.store.read() as unit:
         assert load_card_holders(unit.session) == {"7": anne, "8": anne}
-        (payer,) = load_matching_context(unit.session, app.today).members
-    assert (payer.former_names, "anne@a.example" in payer.identifiers) == (("Anne Quillon",), True)
 
+
+@pytest.mark.usefixtures("anne")
+def test_a_payer_is_known_by_a_former_name_and_address(app: Application) -> None:
+    with app.store.read() as unit:
+        (payer,) = load_matching_context(unit.session, app.today).members
+    assert payer.former_names == ("Anne Quillon",)
+    assert "anne@a.example" in payer.identifiers
+
+
+def test_a_headcount_file_may_use_a_former_name(app: Application, anne: int, tmp_path: Path) -> None:
     (tmp_path / "effectifs.csv").write_text("Nom;Effectif\nAnne Quillon;3", encoding="utf-8")
     assert app.dues.read_headcount_file(tmp_path / "effectifs.csv").counts == {anne: 3}
 

@@ -48,9 +48,12 @@ def change_state(app: Application, member: int, **changes: object) -> None:
 @pytest.mark.parametrize(
     "record",
     [
-        change_state,
-        lambda app, member: app.members.bulk_change(
-            BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY)
+        pytest.param(change_state, id="one member"),
+        pytest.param(
+            lambda app, member: app.members.bulk_change(
+                BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY)
+            ),
+            id="bulk change",
         ),
     ],
 )
@@ -141,10 +144,13 @@ def test_a_death_in_the_future_is_refused(app: Application, member: int) -> None
         change_state(app, member, state=State.DECEASED)
 
 
-def test_a_person_dies_and_an_organisation_is_dissolved(app: Application, member: int) -> None:
+def test_only_a_person_can_die_and_a_person_cannot_be_dissolved() -> None:
     assert State.DECEASED in list_next_states(PartyKind.PERSON, State.ACTIVE)
     assert State.DISSOLVED not in list_next_states(PartyKind.PERSON, State.ACTIVE)
     assert State.DECEASED not in list_next_states(PartyKind.ORGANISATION, State.ACTIVE)
+
+
+def test_dissolving_a_person_records_a_death(app: Application, member: int) -> None:
     change_state(app, member, state=State.DISSOLVED, since=TODAY)
     assert load_state(app, member) is State.DECEASED
     assert next(row for row in app.overview.rows() if row.id == member).status.value == "deceased"
@@ -173,11 +179,14 @@ def test_correcting_a_clock_that_was_ahead_restores_the_membership(
     assert replace(after, version=before.version) == before
     assert app.history() == history
 
+    # Opening the file before the last day writes nothing.
     changes: list[object] = []
     app.changes.subscribe(changes.append)
     open_on(app, clock, 2027, 12, 30)
-    assert (load_state(app, member), changes) == (State.ACTIVE, [])
+    assert load_state(app, member) == State.ACTIVE
+    assert changes == []
 
+    # The resignation still takes effect on its day, even after an undo and a redo.
     app.undo()
     app.redo()
     open_on(app, clock, 2027, 12, 31)

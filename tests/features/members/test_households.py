@@ -21,7 +21,9 @@ def test_record_lists_household_guardian_and_wards(app: Application, families: F
     assert [row.name for row in app.members.member(families.monique).household] == ["Jean-Pierre Barbier"]
     guardian = app.members.member(families.lea).guardian
     assert guardian is not None
-    assert (guardian.party_id, guardian.is_member, guardian.is_minor) == (families.mother, False, False)
+    assert guardian.party_id == families.mother
+    assert not guardian.is_member
+    assert not guardian.is_minor
     assert [row.party_id for row in app.members.member(families.mother).wards] == [families.hugo, families.lea]
 
 

@@ -31,7 +31,7 @@ def test_parsing_a_column_reports_the_positions_of_unreadable_cells(with_memory:
     read: Callable[[str], Any] = BY_KEY["headcount"].read
     unreadable: set[int] = set()
     values = parse_column(["12", "douze", "", "12", "douze"], read, {} if with_memory else None, unreadable)
-    assert values[:1] + values[2:4] == [12, None, 12]
+    assert [values[0], values[2], values[3]] == [12, None, 12]
     assert unreadable == {1, 4}
 
 

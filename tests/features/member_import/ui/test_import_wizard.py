@@ -108,9 +108,11 @@ def test_a_list_is_imported_in_three_steps(
     assert wizard.next.text() == "Importer 1 adhérent"
     assert "1 ligne «\u00a0À choisir\u00a0»" in wizard.undecided_label.text()
 
+    # The key 2 chooses to create the doubtful line.
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
-    assert (wizard.next.text(), wizard.undecided_label.text()) == ("Importer 2 adhérents", "")
+    assert wizard.next.text() == "Importer 2 adhérents"
+    assert wizard.undecided_label.text() == ""
 
     wizard.next.click()
     context.runner.wait_idle()
@@ -133,6 +135,7 @@ def test_a_list_with_known_headers_skips_the_columns_step(
     assert first.line.status is LineStatus.DOUBTFUL
     assert format_line_outcome(first.line) == "À choisir"
 
+    # The key 1 chooses to leave the line out.
     qtbot.keyClick(wizard.review_step.view, "1")
     assert wizard.review_step.choices() == {3: MemberImportAction.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
@@ -165,10 +168,24 @@ def test_cells_pasted_from_a_spreadsheet_or_a_web_page_are_imported(
 @pytest.mark.parametrize(
     ("copied", "expected_names"),
     [
-        ("Outillage Perrin\tPerrin\tLouis\tlouis@example.org\n", ["Outillage Perrin"]),
-        ('Claire Roy <c@example.org>; "MOREL, Antoine" <a@example.org>', ["Claire Roy", "Antoine MOREL"]),
-        ("1. Jean Dupont - 06 00 00 00 01 - jd@example.org\n2. Paul Roy - 06 00 00 00 03", ["Jean Dupont", "Paul Roy"]),
-        ("Nos adhérents\n• Cycles Morin – Roanne\n• Mairie de Firminy", ["Cycles Morin", "Mairie de Firminy"]),
+        pytest.param(
+            "Outillage Perrin\tPerrin\tLouis\tlouis@example.org\n", ["Outillage Perrin"], id="spreadsheet row"
+        ),
+        pytest.param(
+            'Claire Roy <c@example.org>; "MOREL, Antoine" <a@example.org>',
+            ["Claire Roy", "Antoine MOREL"],
+            id="recipient list",
+        ),
+        pytest.param(
+            "1. Jean Dupont - 06 00 00 00 01 - jd@example.org\n2. Paul Roy - 06 00 00 00 03",
+            ["Jean Dupont", "Paul Roy"],
+            id="numbered list",
+        ),
+        pytest.param(
+            "Nos adhérents\n• Cycles Morin – Roanne\n• Mairie de Firminy",
+            ["Cycles Morin", "Mairie de Firminy"],
+            id="bulleted list",
+        ),
     ],
 )
 def test_a_pasted_row_recipient_list_or_bulleted_list_is_read_as_members(
@@ -180,9 +197,10 @@ def test_a_pasted_row_recipient_list_or_bulleted_list_is_read_as_members(
     context.runner.wait_idle()
     assert [row.line.name for row in wizard.review_step.model.rows] == expected_names
 
+    # Showing another source, as choosing another sheet does, leaves one visible chooser for each of its columns.
     columns = wizard.columns_step
     columns.show()
-    columns.show_source(context.opened.imports.read_source(b"Nom;Ville\nAlpha;Pau\n"))  # as another sheet is
+    columns.show_source(context.opened.imports.read_source(b"Nom;Ville\nAlpha;Pau\n"))
     assert [chooser.isVisibleTo(columns) for chooser in columns.review.choosers] == [True, True]
     wizard.reject()
 
@@ -255,7 +273,7 @@ def test_a_doubtful_line_is_skipped_with_the_space_bar_on_its_card(
     assert names(app) == ["Menuiserie Océane"]
 
 
-def test_changes_are_shown_before_and_after(
+def test_a_changed_line_shows_its_new_and_its_former_value(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     first = csv_file(tmp_path / "a.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Angoulême")))
@@ -342,6 +360,7 @@ def test_a_choice_is_kept_after_going_back_to_the_columns(
     card = review.panel.card(MemberImportAction.MERGE)
     assert card.width() <= review.panel.parentWidget().width(), "a long name widens nothing"
 
+    # The key 3 chooses to leave the line out.
     qtbot.keyClick(review.view, Qt.Key.Key_3)
     context.runner.wait_idle()
 
@@ -532,6 +551,8 @@ def test_any_line_can_be_left_out(
 ) -> None:
     path = csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"), ("Les Aulnes", "Saintes")))
     wizard = _open_wizard(qtbot, window, context, path)
+
+    # The key 2 chooses to leave the current line out.
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
     assert wizard.next.text() == "Importer 1 adhérent"
@@ -559,6 +580,7 @@ def test_a_choice_made_with_a_french_keyboard_key_is_kept_after_closing_the_wiza
     wizard = _open_wizard(qtbot, window, context, path)
     qtbot.waitUntil(wizard.isActiveWindow)
 
+    # On a French keyboard, the key 2 types « é » unless Shift is held.
     QTest.simulateEvent(wizard.windowHandle(), True, Qt.Key.Key_Eacute, Qt.KeyboardModifier.NoModifier, "é", False)
     context.runner.wait_idle()
     wizard.reject()
@@ -574,6 +596,8 @@ def test_a_line_read_as_a_title_can_be_made_a_member_with_one_key(
     rows = (("Nom", "Prénom", "Ville"), ("Adam", "Lucie", "Niort"), ("Duval", "", ""), ("Cler", "Tom", "Niort"))
     wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     wizard.review_step.view.select_id(3)
+
+    # The key 1 chooses to create the line.
     qtbot.keyClick(wizard.review_step.view, "1")
     context.runner.wait_idle()
     wizard.next.click()
@@ -599,9 +623,11 @@ def test_a_column_is_mapped_to_an_existing_or_a_new_custom_field(
     assert app.overview.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
     assert [field.title for field in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
 
+    # The mapping is remembered for the next list with these headers.
     later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
     assert later.mapping.custom_columns == {1: "Taille du maillot"}
 
+    # Undoing the import removes the field that it created.
     app.undo()
     assert [field.title for field in app.members.extra_fields()][-1] == "Taille du maillot"
 
@@ -673,10 +699,12 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     assert [box.isChecked() for box in review.proposals.boxes.values()] == [False, False]
     assert_accessible(wizard)
 
+    # A club is offered no field that concerns organisations.
     choices = wizard.columns_step.review.choosers[0]
     offered = " ".join(choices.itemText(index) for index in range(choices.count())).lower()
     assert not [word for word in ("organisation", "siret", "effectif", "collège", "facturation") if word in offered]
 
+    # The import waits for the price of the unknown rate.
     wizard.next.click()
     assert "Baby judo" in wizard.problem.text.text()
 
@@ -704,7 +732,8 @@ def test_only_unknown_values_are_asked_before_the_import(
     )
     wizard.next.click()
     context.runner.wait_idle()
-    assert (names(app), len(wizard.review_step.values.choosers)) == ([], 1)
+    assert names(app) == []
+    assert len(wizard.review_step.values.choosers) == 1
 
     for chooser in wizard.review_step.values.choosers.values():
         chooser.setCurrentIndex(1)
@@ -720,7 +749,8 @@ def test_list_that_looks_like_a_statement_can_be_imported_anyway(
 ) -> None:
     file = csv_file(tmp_path / "a.csv", (("Date", "Nom", "Solde"), ("02/01/2026", "Tannerie du Port", "30")))
     wizard = _open_wizard(qtbot, window, context, file)
-    assert ("relevé" in wizard.suggestion.text.text(), wizard.anyway_button.isVisible()) == (True, True)
+    assert "relevé" in wizard.suggestion.text.text()
+    assert wizard.anyway_button.isVisible()
     assert_no_cut_text(wizard)
     wizard.anyway_button.click()
     context.runner.wait_idle()
@@ -744,6 +774,7 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "b.csv", rows))
     questions = wizard.review_step.season
 
+    # The import waits for the season, then for the price of the new activity.
     wizard.next.click()
     assert "saison" in wizard.problem.text.text()
 
@@ -753,6 +784,8 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
 
     wizard.review_step.rates.rows[0].amount.setText("150")
     context.runner.wait_idle()
+
+    # Only in the current season would the list change a due that is already paid.
     assert ("190,00" in questions.protected.text.text()) is (year == 2026)
     assert_accessible(wizard)
 
@@ -790,7 +823,7 @@ def test_a_list_that_only_refunds_an_order_can_be_imported(
         club.close()
 
 
-def test_the_preview_counts_the_proposed_price_of_a_new_activity(
+def test_the_proposed_price_of_a_new_activity_keeps_its_order_free_of_warnings(
     qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
 ) -> None:
     club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
@@ -828,7 +861,8 @@ def test_a_low_order_becomes_the_price_when_the_user_says_so(
         context.runner.wait_idle()
         wizard.next.click()
         context.runner.wait_idle()
-        assert (club.dues.debts(), [payment.credit for payment in club.dues.payments()]) == ((), [0])
+        assert club.dues.debts() == ()
+        assert [payment.credit for payment in club.dues.payments()] == [0]
     finally:
         context.runner.close()
         club.close()
@@ -883,6 +917,7 @@ def test_the_totals_follow_a_skipped_line(
     assert _read_totals(wizard) == "2 adhérents · 130,00 € demandés · 90,00 € reçus"
     assert not wizard.review_step.owing.isVisible()
 
+    # The second card leaves the current line out.
     wizard.review_step.panel.cards[1].click()
     assert _read_totals(wizard) == "1 adhérent · 80,00 € demandés · 40,00 € reçus"
     wizard.reject()
@@ -936,6 +971,8 @@ def test_sheets_of_classes_are_read_together_on_request(
     club = Application(Store.create(tmp_path / "club.secretariat", clock=clock))
     create_club(club, ())
     context = make_context(window, app_theme, club)
+
+    # One click reads all the sheets, and a second returns to one. The later imports change no total.
     for clicks, count in ((1, 32), (1, 32), (2, 14)):
         wizard = _open_wizard(qtbot, window, context, GYM.with_name("yoga.xlsx"))
         assert _read_totals(wizard).startswith("14 adhérents")
