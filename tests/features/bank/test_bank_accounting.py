@@ -77,17 +77,22 @@ def test_a_line_dated_in_a_locked_period_is_booked_on_the_first_open_day(
     before = app.closing.accounts(LOCKED)
 
     (row,) = import_bank_lines(app, BRUME)
-    assert (row.counts_on, list_held_due_ids(app), get_bank_and_owed(app)) == (OPEN.first_on, [brume_due_id], (0, 2100))
+    assert row.counts_on == OPEN.first_on
+    assert list_held_due_ids(app) == [brume_due_id]
+    assert get_bank_and_owed(app) == (0, 2100)
 
+    # Matching the line leaves the locked period as it was.
     accept_first_proposals(app, row)
     after = app.closing.accounts(LOCKED)
     assert (after.entries, after.totals) == (before.entries, before.totals)
-    assert (app.dues.payments()[0].paid_on, get_bank_and_owed(app)) == (OPEN.first_on, (600, 1500))
+    assert app.dues.payments()[0].paid_on == OPEN.first_on
+    assert get_bank_and_owed(app) == (600, 1500)
     assert "11/05/2027" in format_late_booking([(row, row.proposals[0].shares)])
 
     app.undo()
     assert get_bank_and_owed(app) == (0, 2100)
 
+    # Once the day on which the line counts is locked too, its match is final.
     class_line(app, row, CategoryKey.OTHER_INCOME)
     app.closing.lock(date(2027, 5, 12))
     with pytest.raises(PeriodLockedError):
@@ -102,13 +107,12 @@ def test_a_typed_transfer_takes_the_day_of_the_bank_as_long_as_it_is_matched(
     (row,) = import_bank_lines(app, BRUME)
 
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert [get_bank_and_owed(app, AccountingPeriod(YEAR.first_on, date(2027, 5, last)))[0] for last in (2, 3)] == [
-        0,
-        600,
-    ]
+    assert get_bank_and_owed(app, period_until_may(2))[0] == 0
+    assert get_bank_and_owed(app, period_until_may(3))[0] == 600
 
     app.service(BankService).unmatch(row.id)
-    assert (app.dues.payments()[0].paid_on.day, get_bank_and_owed(app)) == (day, (600, 1500))
+    assert app.dues.payments()[0].paid_on.day == day
+    assert get_bank_and_owed(app) == (600, 1500)
 
 
 @pytest.mark.parametrize("day", [3, 19])
@@ -119,21 +123,16 @@ def test_unmatching_a_bounce_makes_the_cheque_valid_again(app: Application, brum
 
     accept_first_proposals(app, row)
     assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
-    assert (
-        app.dues.payments()[0].cancelled_on,
-        get_bank_and_owed(app),
-        app.service(BankService).unmatched_lines(),
-    ) == (
-        None,
-        before,
-        (row,),
-    )
+    assert app.dues.payments()[0].cancelled_on is None
+    assert get_bank_and_owed(app) == before
+    assert app.service(BankService).unmatched_lines() == (row,)
 
 
 def test_a_different_cheque_number_lowers_the_score_of_a_bounce_proposal(app: Application, brume_due_id: int) -> None:
     pay(app, brume_due_id, 600, date(2027, 5, 3), method=PaymentMethod.CHEQUE, cheque_number="1234567")
     ((first,),) = (row.proposals for row in import_bank_lines(app, "19/05/2027;CHQ IMPAYE 3333333;600,00;"))
-    assert (first.score < 50, first.clues[0].verdict) == (True, "against")
+    assert first.score < 50
+    assert first.clues[0].verdict == "against"
 
 
 def test_a_typed_payment_is_not_taken_for_the_line_of_another_payer(app: Application, brume_due_id: int) -> None:
@@ -169,10 +168,8 @@ def test_cancelling_a_payment_unmatches_its_line(app: Application, brume_due_id:
         pay(app, brume_due_id, 600, date(2027, 5, 14))
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
     assert_undoable(app, lambda: cancel_only_payment(app))
-    assert (len(app.service(BankService).unmatched_lines()), app.dues.payments()[0].cancel_reason) == (
-        1,
-        "Mauvais adhérent",
-    )
+    assert len(app.service(BankService).unmatched_lines()) == 1
+    assert app.dues.payments()[0].cancel_reason == "Mauvais adhérent"
     assert (
         get_bank_and_owed(app)
         == get_bank_and_owed(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20)))
@@ -202,9 +199,11 @@ def test_an_outgoing_line_refunds_a_credit_only_once(
     (row,) = import_bank_lines(app, f"19/05/2027;VIR EMIS ATELIER BRUME;{amount},00;")
     assert not row.is_certain
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert (app.dues.payment_draft(brume_due_id).credit, get_bank_and_owed(app)) == (280 - amount, (880 - amount, 1500))
+    assert app.dues.payment_draft(brume_due_id).credit == 280 - amount
+    assert get_bank_and_owed(app) == (880 - amount, 1500)
     assert app.service(BankService).matched_lines()[-1].shares[0].name == "Atelier Brume"
 
+    # The same refund cannot be matched with a second line.
     (other,) = import_bank_lines(app, "20/05/2027;VIR EMIS;281,00;")
     again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
     with pytest.raises(AlreadyMatchedError if is_typed else ValidationError):
@@ -217,7 +216,8 @@ def test_an_outgoing_line_refunds_a_credit_only_once(
 def test_a_transfer_is_not_certain_when_its_member_has_a_held_cheque(app: Application, brume_due_id: int) -> None:
     pay(app, brume_due_id, 200, method=PaymentMethod.CHEQUE, cheque_number="1", deposit_from=date(2027, 9, 1))
     (row,) = import_bank_lines(app, BRUME)
-    assert (row.is_certain, row.proposals[0].clues[-1].values) == (False, {"amount": 200, "day": date(2027, 9, 1)})
+    assert not row.is_certain
+    assert row.proposals[0].clues[-1].values == {"amount": 200, "day": date(2027, 9, 1)}
 
 
 DEBIT_LINE = "03/05/2027;PRLV SEPA ATELIER BRUME COT-2027-0001;;600,00"
@@ -266,7 +266,8 @@ def test_the_incoming_line_of_a_reversed_payment_matches_that_payment_without_ce
     assert not row.is_certain
 
     accept_first_proposals(app, row)
-    assert (len(app.dues.payments()), get_closing_issues(app)) == (1, {})
+    assert len(app.dues.payments()) == 1
+    assert get_closing_issues(app) == {}
     assert [get_bank_and_owed(app, period_until_may(day)) for day in (7, 8)] == [(600, 1500), (0, 2100)]
 
 
@@ -304,10 +305,8 @@ def test_a_refund_line_debits_the_bank_whatever_the_payment_method(
 
     accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.REFUNDED]))
     came_to_bank = 600 if method is PaymentMethod.CARD else 0
-    assert (get_bank_and_owed(app, period_until_may(7))[0], get_bank_and_owed(app, period_until_may(8))) == (
-        came_to_bank,
-        (came_to_bank - 600, 2100),
-    )
+    assert get_bank_and_owed(app, period_until_may(7))[0] == came_to_bank
+    assert get_bank_and_owed(app, period_until_may(8)) == (came_to_bank - 600, 2100)
 
 
 @pytest.mark.parametrize("method", [PaymentMethod.CHEQUE, PaymentMethod.TRANSFER])
@@ -363,10 +362,13 @@ def test_a_payment_can_bounce_after_a_partial_refund(app: Application, brume_due
     (row,) = import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED].replace("600", "700"))
     assert [share.amount for share in row.proposals[0].shares] == [-600, -100]
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert (get_bank_and_owed(app), get_closing_issues(app)) == ((-100, 2100), {})
+    assert get_bank_and_owed(app) == (-100, 2100)
+    assert get_closing_issues(app) == {}
 
+    # The earlier refund of 100 cannot be unmatched while the bounce is matched.
+    refund_line_id = row.id - 1
     with pytest.raises(UserError):
-        app.service(BankService).unmatch(row.id - 1)
+        app.service(BankService).unmatch(refund_line_id)
 
     app.service(BankService).unmatch(row.id)
     assert get_bank_and_owed(app) == (600, 1500)
@@ -388,7 +390,8 @@ def test_a_non_member_payer_is_found_by_name_for_a_payment_and_its_refund(
 
     for row in rows:
         accept_first_proposals(app, row)
-    assert (get_bank_and_owed(app), get_closing_issues(app)) == ((0, 2100), {})
+    assert get_bank_and_owed(app) == (0, 2100)
+    assert get_closing_issues(app) == {}
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
@@ -418,9 +421,11 @@ def test_a_slip_typed_late_takes_its_lines_date_and_cannot_be_undone_after_a_bou
     (row,) = import_bank_lines(app, "05/05/2027;REMISE CHEQUES;;600,00")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
 
+    # Unmatching gives the slip the day on which it was typed.
     app.service(BankService).unmatch(row.id)
     assert app.dues.deposit_slips()[0].deposited_on == app.today
 
+    # Matched again, the slip counts from its line until its cheque bounces.
     accept_first_proposals(app, row)
     accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED]))
     assert [get_bank_and_owed(app, period_until_may(day)) for day in (4, 5, 8)] == [(0, 1500), (600, 1500), (0, 2100)]
@@ -439,7 +444,8 @@ def test_a_refunded_surplus_is_in_the_bank_from_the_date_of_the_matched_line(
     match_bank_line(
         app, import_bank_lines(app, BRUME.replace("600", "700"))[0].id, MatchKind.PAYMENT, transaction_id=payment_id
     )
-    assert (get_bank_and_owed(app, period_until_may(3)), get_bank_and_owed(app)) == ((700, 1500), (600, 1500))
+    assert get_bank_and_owed(app, period_until_may(3)) == (700, 1500)
+    assert get_bank_and_owed(app) == (600, 1500)
 
 
 def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(
@@ -454,7 +460,8 @@ def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(
     app.association.set_feature_enabled("bank", is_enabled=False)
     after = app.closing.accounts(YEAR)
     assert (after.entries, after.figures, after.totals) == (before.entries, before.figures, before.totals)
-    assert (get_closing_issues(app), list_held_due_ids(app)) == ({}, [])
+    assert get_closing_issues(app) == {}
+    assert list_held_due_ids(app) == []
     assert AccountingDocumentKind.LINES not in build_accounting_tables(after)
 
 
@@ -482,7 +489,8 @@ def spend(app: Application, amount: int, label: str) -> int:
 def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(app: Application) -> None:
     expense_id = spend(app, 820, "Loyer")
     (row,) = import_bank_lines(app, "05/05/2027;PRLV SCI LOYER;820,00;")
-    assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, expense_id)
+    assert row.is_certain
+    assert row.proposals[0].shares[0].transaction_id == expense_id
 
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     (expense,) = app.ledger.transactions(TransactionFilter())
@@ -496,6 +504,7 @@ def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(
             )
         )
 
+    # Deleting the expense frees its line.
     assert_undoable(app, lambda: app.ledger.delete_transactions([expense_id]))
     assert len(app.service(BankService).unmatched_dates()) == 1
 
@@ -520,7 +529,9 @@ def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_chang
     )
 
     (row,) = app.ledger.transactions(bank_filter)
-    assert (row.description, row.is_cleared, len(app.service(BankService).unmatched_dates())) == ("Buvette", True, 0)
+    assert row.description == "Buvette"
+    assert row.is_cleared
+    assert len(app.service(BankService).unmatched_dates()) == 0
 
 
 def test_a_line_pays_a_bill(app: Application) -> None:
@@ -538,7 +549,8 @@ def test_a_line_pays_a_bill(app: Application) -> None:
     (row,) = import_bank_lines(app, "05/05/2027;VIR EMIS TRAITEUR MORVAN;420,00;")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     (paid,) = app.ledger.transactions(TransactionFilter())
-    assert (paid.amount, paid.splits[0].receivable_id) == (-420, row.proposals[0].shares[0].receivable_id or 0)
+    assert paid.amount == -420
+    assert paid.splits[0].receivable_id == row.proposals[0].shares[0].receivable_id or 0
 
 
 def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume_due_id: int) -> None:
@@ -575,10 +587,8 @@ def test_a_payment_moves_to_the_account_whose_line_confirms_it(
 
     take(app, f"Date;Libellé;Débit;Crédit\n{BRUME}\n", account_id=savings_id, answers={"days": "dmy"})
     assert_undoable(app, lambda: accept_first_proposals(app, *app.service(BankService).unmatched_lines()))
-    assert (get_balances_by_account(app), get_balances_by_account(app, LOCKED.last_on)) == (
-        {"Livret": 600},
-        {"Banque" if is_locked else "Livret": 600},
-    )
+    assert get_balances_by_account(app) == {"Livret": 600}
+    assert get_balances_by_account(app, LOCKED.last_on) == {"Banque" if is_locked else "Livret": 600}
 
 
 def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> None:
@@ -592,7 +602,8 @@ def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> N
     app.service(BankService).unmatch(outgoing.id)
     assert get_balances_by_account(app) == {"Banque": -400, "Livret": 400}
 
-    app.service(BankService).unmatch(outgoing.id + 1)
+    incoming_id = outgoing.id + 1
+    app.service(BankService).unmatch(incoming_id)
     assert get_balances_by_account(app) == {}
 
 
@@ -605,10 +616,12 @@ def test_the_first_statement_sets_the_opening_balance_of_the_only_bank_account_u
     count = len(app.ledger.accounts())
 
     take(app, APRIL)
-    assert (len(app.ledger.accounts()), get_balances_by_account(app)) == (count, {name or "Banque": Decimal("2653.78")})
+    assert len(app.ledger.accounts()) == count
+    assert get_balances_by_account(app) == {name or "Banque": Decimal("2653.78")}
 
     app.service(BankService).remove_statement(app.service(BankService).statements(get_account_id(app))[0].id)
-    assert (len(app.ledger.accounts()), get_balances_by_account(app)) == (count, {})
+    assert len(app.ledger.accounts()) == count
+    assert get_balances_by_account(app) == {}
 
 
 def test_a_payment_on_its_way_when_the_first_statement_starts_still_counts(app: Application, brume_due_id: int) -> None:

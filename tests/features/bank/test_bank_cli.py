@@ -18,18 +18,25 @@ def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_pa
     unclear.write_text("Date;Texte;Somme\n02/03/2026;VIR;12,00\n", encoding="utf-8")
 
     (dry_run,) = json.loads(run("--db", demo, "bank", "import", march, "--dry-run", "--json").out)
-    assert (dry_run["is_written"], dry_run["statements"][0]["total"]) == (False, "1653.78")
+    assert not dry_run["is_written"]
+    assert dry_run["statements"][0]["total"] == "1653.78"
 
+    # A file that raises a question fails the command, but the other file is imported.
     imported = run("--db", demo, "bank", "import", unclear, march)
-    assert (imported.code, "4 nouvelles lignes" in imported.out, "--sign in" in imported.err) == (1, True, True)
+    assert imported.code == 1
+    assert "4 nouvelles lignes" in imported.out
+    assert "--sign in" in imported.err
 
     rows = json.loads(run("--db", demo, "bank", "list", "--year", "2026", "--json").out)
     assert [row["amount"] for row in rows] == ["480.00", "-47.88", "-12.90", "1234.56"]
     assert "ALIZE" in run("--db", demo, "bank", "list").out
 
+    # The check gives the balance, and the financial report warns of the unmatched lines.
     assert "Le solde sera vérifié" in run("--db", demo, "bank", "check").out
     assert "à rapprocher" in run("--db", demo, "finance", "report", "--year", "2026").err
     assert json.loads(run("--db", demo, "bank", "check", "--json").out)["accounts"][0]["balance"] == "2653.78"
+
+    # The error for an unknown account names the command that lists the accounts.
     assert "bank check" in run("--db", demo, "bank", "list", "--account", "Livret").err
 
 
@@ -55,6 +62,7 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
     assert certain["proposals"][0]["certain"] == "reference"
     assert "Référence reconnue" in run("--db", demo, "bank", "waiting").out
 
+    # Only the certain line is accepted; the others are matched one by one, if they have a proposal.
     assert run_bank_json("accept") == {"accepted": [certain["id"]], "total": first["balance"], "waiting": 4}
     assert (
         run_bank_json("match", other["id"], "--dues", second["reference"])["shares"][0]["number"] == second["reference"]
@@ -62,10 +70,12 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
     assert "bank waiting" in run("--db", demo, "bank", "match", rent["id"]).err
     assert run_bank_json("match", fees["id"])["shares"][0]["heading"] == "fees"
 
+    # An unknown category is refused with the list of the known ones.
     assert "Loyer" in run("--db", demo, "bank", "class", rent["id"], "other", "--label", "Loyer").out
     assert run_bank_json("explained")[-1]["shares"][0]["counterpart"] == "Loyers et salles"
     assert "Assurance" in run("--db", demo, "bank", "class", trial["id"], "inconnue").err
 
+    # An ignored line counts as explained until it is reopened.
     run_bank_json("ignore", trial["id"])
     kinds = [row["shares"][0]["kind"] for row in run_bank_json("explained")]
     assert kinds == ["payment", "payment", "classed", "classed", "ignored"]

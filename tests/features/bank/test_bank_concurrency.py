@@ -35,4 +35,5 @@ def test_the_second_workstation_waits_for_the_first_and_its_error_names_the_firs
         assert accept_first_proposals(app, *rows) == 900
         with pytest.raises(AlreadyMatchedError, match="Camille Morel"):
             second[0].result()
-    assert (len(app.dues.payments()), app.service(BankService).unmatched_lines()) == (2, ())
+    assert len(app.dues.payments()) == 2
+    assert app.service(BankService).unmatched_lines() == ()

@@ -63,18 +63,21 @@ def test_accepting_certain_lines_is_one_step_for_undo_and_redo(app: Application,
     assert all(row.is_certain for row in rows)
 
     assert accept_first_proposals(app, *rows) == 900
-    assert (get_balances_by_name(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
+    assert get_balances_by_name(app) == {"Nacelle": 1200}
+    assert app.service(BankService).unmatched_lines() == ()
     assert [(payment.paid_on.day, payment.allocated_to) for payment in app.dues.payments()] == [
         (4, "COT-2027-0002"),
         (3, "COT-2027-0001"),
     ]
 
     app.undo()
-    assert (sum(get_balances_by_name(app).values()), app.service(BankService).unmatched_lines()) == (2100, rows)
+    assert sum(get_balances_by_name(app).values()) == 2100
+    assert app.service(BankService).unmatched_lines() == rows
     assert all(payment.cancelled_on for payment in app.dues.payments())
 
     app.redo()
-    assert (get_balances_by_name(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
+    assert get_balances_by_name(app) == {"Nacelle": 1200}
+    assert app.service(BankService).unmatched_lines() == ()
 
 
 def test_a_batch_records_nothing_if_one_of_its_dues_was_paid_meanwhile(
@@ -95,7 +98,8 @@ def test_a_payment_that_was_typed_before_is_matched_and_not_recorded_again(
     payment_id = record_payment_of_600(app, members["Brume"])
     before = app.dues.payments()
     (row,) = import_bank_lines(app, BRUME)
-    assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, payment_id)
+    assert row.is_certain
+    assert row.proposals[0].shares[0].transaction_id == payment_id
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert [payment.number for payment in app.dues.payments()] == [before[0].number]
 
@@ -126,11 +130,9 @@ def test_a_line_is_split_among_members_and_a_category_and_its_payer_is_remembere
         classed(app, Decimal(48), CategoryKey.EVENTS),
     )
     (payment,) = app.dues.payments()
-    assert (payment.party_id, payment.amount, get_balances_by_name(app)) == (
-        None,
-        900,
-        {"Atelier Brume": 600, "Nacelle": 600},
-    )
+    assert payment.party_id is None
+    assert payment.amount == 900
+    assert get_balances_by_name(app) == {"Atelier Brume": 600, "Nacelle": 600}
 
     (again,) = import_bank_lines(app, "20/05/2027;VIR CASSIN PARTICIPATIONS;;600,00")
     assert again.proposals[0].shares[0].party_id == members["Nacelle"]
@@ -144,7 +146,9 @@ def test_an_overpayment_becomes_the_members_credit(app: Application, members: di
     assert app.dues.payment_draft(members["Brume"]).credit == 50
 
 
-def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str, int]) -> None:
+def test_shares_that_do_not_fit_and_an_unknown_line_are_refused_without_writing(
+    app: Application, members: dict[str, int]
+) -> None:
     (row,) = import_bank_lines(app, "03/05/2027;VIR CASSIN;;1000,00")
     brume = members["Brume"]
     caillou = members["Caillou"]
@@ -164,7 +168,8 @@ def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str,
             match_line(app, row, *shares)
 
     with pytest.raises(NotFoundError):
-        app.service(BankService).match([MatchLine(line_id=row.id + 1, shares=(build_payment_share(brume, 600),))])
+        unknown_line_id = row.id + 1
+        app.service(BankService).match([MatchLine(line_id=unknown_line_id, shares=(build_payment_share(brume, 600),))])
     assert dump_tables(app.store) == before
 
 
@@ -172,7 +177,8 @@ def test_a_bounced_cheque_is_owed_again_from_the_date_of_its_line(app: Applicati
     record_payment_of_600(app, members["Brume"], "5177729")
     (row,) = import_bank_lines(app, "19/05/2027;CHQ IMPAYE 5177729 SANS PROVISION;600,00;")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert ["Atelier Brume" in get_balances_by_name(app, date(2027, 5, day)) for day in (18, 19)] == [False, True]
+    assert "Atelier Brume" not in get_balances_by_name(app, date(2027, 5, 18))
+    assert "Atelier Brume" in get_balances_by_name(app, date(2027, 5, 19))
 
 
 def test_a_refunded_duplicate_payment_cannot_be_unmatched_but_its_refund_can(
@@ -182,7 +188,8 @@ def test_a_refunded_duplicate_payment_cannot_be_unmatched_but_its_refund_can(
     (duplicate,) = import_bank_lines(app, BRUME.replace("03/05", "10/05"))
     accept_first_proposals(app, duplicate)
     accept_first_proposals(app, *import_bank_lines(app, "20/05/2027;VIR EMIS ATELIER BRUME REMBOURSEMENT;600,00;"))
-    assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in get_balances_by_name(app)) == (0, False)
+    assert app.dues.payment_draft(members["Brume"]).credit == 0
+    assert "Atelier Brume" not in get_balances_by_name(app)
 
     with pytest.raises(PaymentReversedError, match="20/05/2027"):
         app.service(BankService).unmatch(duplicate.id)
@@ -210,7 +217,8 @@ def test_an_ignored_line_is_listed_as_matched_and_only_a_matched_line_can_be_unm
     ]
 
     assert_undoable(app, lambda: app.service(BankService).unmatch(brume.id))
-    assert (get_balances_by_name(app)["Atelier Brume"], app.service(BankService).unmatched_lines()) == (600, (brume,))
+    assert get_balances_by_name(app)["Atelier Brume"] == 600
+    assert app.service(BankService).unmatched_lines() == (brume,)
 
 
 def test_one_of_two_workstations_accepting_the_same_lines_at_once_gets_an_error(
@@ -269,7 +277,8 @@ def test_a_deposit_slip_matches_only_one_line(app: Application, members: dict[st
             )
         )
     first, second = import_bank_lines(app, *(f"0{day}/05/2027;REMISE CHEQUES REM-2027-001;;900,00" for day in (5, 6)))
-    assert (first.is_certain, second.proposals) == (True, ())
+    assert first.is_certain
+    assert second.proposals == ()
 
     assert_undoable(app, lambda: accept_first_proposals(app, first))
     with pytest.raises(AlreadyMatchedError):
@@ -290,11 +299,10 @@ def test_a_helloasso_order_becomes_a_member_a_due_and_a_payment_and_its_payout_i
     )
 
     app.service(BankService).import_file(orders)
-    assert (
-        app.service(BankService).unmatched_lines()[0].proposals,
-        app.service(BankService).detail().accounts[0].online_totals.paid_out,
-    ) == ((), 0)
+    assert app.service(BankService).unmatched_lines()[0].proposals == ()
+    assert app.service(BankService).detail().accounts[0].online_totals.paid_out == 0
 
+    # Once the buyer is imported as a member, the order and its payout are certain.
     app.imports.import_file(orders)
     rows = import_bank_lines(app, "25/05/2027;VIR SEPA RECU HELLOASSO;;60,00")
     assert [row.is_certain for row in rows] == [True, True]
@@ -305,13 +313,8 @@ def test_a_helloasso_order_becomes_a_member_a_due_and_a_payment_and_its_payout_i
     assert app.service(BankService).detail().accounts[1].online_totals.paid_out == 60
 
     app.undo()
-    assert (
-        get_balances_by_name(app)["Léo Aubert"],
-        [row.is_certain for row in app.service(BankService).unmatched_lines()],
-    ) == (
-        60,
-        [True, True],
-    )
+    assert get_balances_by_name(app)["Léo Aubert"] == 60
+    assert [row.is_certain for row in app.service(BankService).unmatched_lines()] == [True, True]
 
 
 def test_an_account_in_another_currency_is_shown_in_it_and_pays_no_dues(
@@ -320,6 +323,7 @@ def test_an_account_in_another_currency_is_shown_in_it_and_pays_no_dues(
     text = "Date;Libellé;Montant;Devise\n23/05/2027;VIR ATELIER BRUME;600,00;CHF\n24/05/2027;X;-1,00;CHF\n"
     app.service(BankService).import_file(text.encode())
     row = app.service(BankService).unmatched_lines()[0]
-    assert (row.proposals, format_bank_amount(row.line.amount, row.currency)) == ((), "600,00\u00a0CHF")
+    assert row.proposals == ()
+    assert format_bank_amount(row.line.amount, row.currency) == "600,00\u00a0CHF"
     with pytest.raises(ValidationError, match="autre monnaie"):
         match_line(app, row, build_payment_share(members["Brume"], 600))

@@ -19,7 +19,12 @@ GIVEN_ON = date(2027, 3, 1)
 
 @pytest.mark.both_databases
 @pytest.mark.parametrize(
-    ("name", "answer", "is_flagged"), [("DRATZKOW OMBELINE", False, True), ("1234", True, True), ("1234", False, False)]
+    ("name", "answer", "is_flagged"),
+    [
+        pytest.param("DRATZKOW OMBELINE", False, True, id="donor named"),
+        pytest.param("1234", True, True, id="user confirms"),
+        pytest.param("1234", False, False, id="user declines"),
+    ],
 )
 def test_a_refund_line_flags_the_tax_receipt_if_it_names_the_donor_or_the_user_confirms(
     app: Application, name: str, answer: bool, is_flagged: bool
@@ -32,10 +37,12 @@ def test_a_refund_line_flags_the_tax_receipt_if_it_names_the_donor_or_the_user_c
     with answering(lambda _question: answer):
         class_line(app, line, CategoryKey.GIFTS)
     gifts = app.service(GiftsService)
-    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (0, is_flagged)
+    assert gifts.book().total == 0
+    assert gifts.receipts()[0].must_be_cancelled == is_flagged
 
     app.undo()
-    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (50, False)
+    assert gifts.book().total == 50
+    assert not gifts.receipts()[0].must_be_cancelled
 
 
 @pytest.mark.parametrize("method", [PaymentMethod.TRANSFER, PaymentMethod.CHEQUE])

@@ -51,11 +51,13 @@ def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: A
     assert app.dues.payments() == (), "the money is the bank's to record"
 
     row = app.service(BankService).unmatched_lines()[1]
-    assert (row.proposals[0].shares[0].is_called, row.is_certain) == (True, False)
+    assert row.proposals[0].shares[0].is_called
+    assert not row.is_certain
     accept_first_proposals(app, row)
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
     assert (due.price, due.known, app.dues.payments()[0].credit) == (300, None, 0)
 
+    # The firm's real headcount, entered later, moves the due to the next bracket.
     app.dues.record_headcounts(RecordHeadcounts(counts={due.id: 12}))
     app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due.due_id: Decimal(300)}))
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
@@ -73,7 +75,8 @@ def test_an_order_is_not_imported_again_once_paid_out(app: Application, orders: 
 def test_a_known_order_marked_refunded_in_a_later_file_adds_one_refund_line(app: Application, orders: Path) -> None:
     accept_first_proposals(app, app.service(BankService).unmatched_lines()[0])
     later = ORDERS.replace("12:00;Payé", "12:00;Remboursé").replace("Refusé", "Remboursé").encode()
-    assert [app.service(BankService).import_file(later).added_count for _twice in range(2)] == [1, 0]
+    assert app.service(BankService).import_file(later).added_count == 1
+    assert app.service(BankService).import_file(later).added_count == 0, "the same file adds nothing again"
 
     (row,) = (row for row in app.service(BankService).unmatched_lines() if row.line.amount < 0)
     assert (row.line.amount, row.proposals[0].shares[0].kind) == (-600, MatchKind.REFUND)

@@ -105,7 +105,8 @@ def test_a_slip_typed_after_its_line_moves_back_with_its_cheques(app: Applicatio
     accept_first_proposals(app, *import_bank_lines(app, "28/08/2027;REMISE CHEQUES;;40,00"))
 
     report = app.ledger.report(2026)
-    assert ([account.closing for account in report.accounts], report.owed) == ([40, 255], 0)
+    assert [account.closing for account in report.accounts] == [40, 255]
+    assert report.owed == 0
 
 
 def test_unmatching_a_slip_gives_its_cheques_their_dates_back(app: Application, club: RenewingClub) -> None:
@@ -156,11 +157,14 @@ def test_money_booked_after_its_statement_or_year_gives_a_balance_warning(app: A
 
     tone, message = describe_balance_check(app.service(BankService).detail().accounts[0])
     warnings = {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2026).warnings}
-    assert (tone, warnings.get(ClosingIssueKind.BANK_DIFFERENCE)) == ("warn", 50)
+    assert tone == "warn"
+    assert warnings.get(ClosingIssueKind.BANK_DIFFERENCE) == 50
     assert "13/04/2027" in message
 
 
-def test_cash_dated_before_the_opening_balance_needs_an_answer(app: Application, club: RenewingClub) -> None:
+def test_cash_dated_before_the_opening_balance_is_refused_even_if_every_question_is_confirmed(
+    app: Application, club: RenewingClub
+) -> None:
     cash = next(row for row in app.ledger.accounts() if row.kind is AccountKind.CASH)
     app.ledger.save_account(
         SaveAccount(id=cash.id, version=cash.version, name=cash.name, kind=cash.kind, opened_on=date(2028, 9, 1))
@@ -222,7 +226,8 @@ def test_a_payment_dated_on_the_day_it_was_typed_is_proposed_for_an_older_line(
     assert_offers_to_move_back(row, payment_id)
 
     accept_first_proposals(app, row)
-    assert (club.balances(club.anne), app.ledger.report(2027).income) == ({2026: 0, 2027: 0}, 40)
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+    assert app.ledger.report(2027).income == 40
 
 
 def test_the_user_chooses_between_an_unpaid_season_and_a_later_payment(app: Application, club: RenewingClub) -> None:

@@ -73,30 +73,32 @@ def build_past_matches(*party_ids: int) -> list[PastMatch]:
 @pytest.mark.parametrize("written", ["COT-2027-0001", "cot 2027 0001", "REF:COT20270001", "Cotisation n° 2027-0001"])
 def test_a_due_reference_is_certain_however_it_is_spaced(written: str) -> None:
     proposal = get_best_proposal(build_line(f"VIR SEPA RECU ARDOISE CLOUD {written}"))
-    assert (proposal.is_certain, format_match_proof(proposal), proposal.shares[0].receivable_id) == (
-        True,
-        "Référence reconnue",
-        11,
-    )
+    assert proposal.is_certain
+    assert format_match_proof(proposal) == "Référence reconnue"
+    assert proposal.shares[0].receivable_id == 11
 
 
 def test_a_member_named_by_its_first_word_only_is_proposed_but_not_certain() -> None:
     proposal = get_best_proposal(
         build_line("VIR SEPA RECU VIGIE"), members=(MatchableMember(1, "Vigie Technologies"),), dues=DUES[:1]
     )
-    assert (proposal.is_certain, proposal.shares[0].party_id) == (False, 1)
+    assert not proposal.is_certain
+    assert proposal.shares[0].party_id == 1
 
 
 def test_the_name_wins_over_a_mistyped_reference_and_is_not_certain() -> None:
     proposal = get_best_proposal(build_line("VIR ARDOISE CLOUD COT-2027-0002"))
-    assert (proposal.is_certain, proposal.shares[0].party_id) == (False, 1)
+    assert not proposal.is_certain
+    assert proposal.shares[0].party_id == 1
     assert proposal.clues[-1].verdict == "against"
 
 
 @pytest.mark.parametrize("text", ["VIR FIDUCIAIRE DU VAL COT-2027-0007", "VIR DUPONT COT-2027-0007"])
 def test_a_reference_from_an_unknown_payer_or_a_namesake_is_only_probable(text: str) -> None:
     proposal = get_best_proposal(build_line(text))
-    assert (proposal.is_certain, proposal.score >= PROBABLE_SCORE, proposal.shares[0].party_id) == (False, True, 7)
+    assert not proposal.is_certain
+    assert proposal.score >= PROBABLE_SCORE
+    assert proposal.shares[0].party_id == 7
 
 
 @pytest.mark.parametrize(
@@ -112,16 +114,16 @@ def test_a_reference_from_an_unknown_payer_or_a_namesake_is_only_probable(text: 
 )
 def test_a_full_truncated_or_contact_name_gives_a_probable_match(text: str, party_id: int) -> None:
     proposal = get_best_proposal(build_line(text))
-    assert (proposal.shares[0].party_id, proposal.score >= PROBABLE_SCORE, proposal.is_certain) == (
-        party_id,
-        True,
-        False,
-    )
+    assert proposal.shares[0].party_id == party_id
+    assert proposal.score >= PROBABLE_SCORE
+    assert not proposal.is_certain
 
 
 def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
     proposal = get_best_proposal(build_line("VIR CASSIN", iban=IBAN), past_matches=build_past_matches(2))
-    assert (proposal.is_certain, proposal.proof, proposal.shares[0].party_id) == (True, MatchProof.PAYER, 2)
+    assert proposal.is_certain
+    assert proposal.proof == MatchProof.PAYER
+    assert proposal.shares[0].party_id == 2
     assert (
         format_match_clue(proposal.clues[0], "EUR").replace("\u00a0", " ")
         == "ce payeur a déjà payé pour cet adhérent le 4 juin 2026"
@@ -139,7 +141,8 @@ def test_a_line_dated_before_its_due_was_called_is_not_certain_and_has_a_clue_ag
     proposal = get_best_proposal(
         build_line("VIR CASSIN", iban=IBAN, day=date(2026, 12, 20)), past_matches=build_past_matches(2)
     )
-    assert (proposal.is_certain, proposal.clues[-1].verdict) == (False, "against")
+    assert not proposal.is_certain
+    assert proposal.clues[-1].verdict == "against"
 
 
 def test_a_known_payer_is_not_certain_if_another_member_of_its_group_owes_the_same_amount() -> None:
@@ -150,7 +153,8 @@ def test_money_for_several_members_is_shared_and_never_certain() -> None:
     proposal = get_best_proposal(
         build_line("VIR CASSIN FILIALES", 1200, iban=IBAN), past_matches=build_past_matches(5, 6)
     )
-    assert ([share.receivable_id for share in proposal.shares], proposal.is_certain) == ([15, 16], False)
+    assert [share.receivable_id for share in proposal.shares] == [15, 16]
+    assert not proposal.is_certain
 
 
 def test_a_surplus_goes_to_events_if_the_text_names_a_meal_and_otherwise_to_credit() -> None:
@@ -173,7 +177,8 @@ def test_only_the_first_of_two_lines_for_the_same_due_is_certain() -> None:
 def test_a_typed_payment_is_proposed_before_an_open_due_and_is_not_certain() -> None:
     typed = MatchablePayment(40, "PAI-2027-0001", "Orme", MAY - timedelta(days=2), Decimal(600), (2,), (3,))
     proposal = get_best_proposal(build_line("VIR ORME COT-2027-0002"), payments=[typed])
-    assert (proposal.shares[0].transaction_id, proposal.is_certain) == (40, False)
+    assert proposal.shares[0].transaction_id == 40
+    assert not proposal.is_certain
 
 
 def test_a_deposit_slip_is_certain_by_its_number_and_probable_by_its_total() -> None:
@@ -182,7 +187,9 @@ def test_a_deposit_slip_is_certain_by_its_number_and_probable_by_its_total() -> 
         get_best_proposal(build_line(text, 1850), deposit_slips=deposit_slips)
         for text in ("REMISE CHEQUES BORDEREAU 11", "REM CHQ 4471")
     )
-    assert (named.is_certain, other.is_certain, other.shares[0].transaction_id) == (True, False, 3)
+    assert named.is_certain
+    assert not other.is_certain
+    assert other.shares[0].transaction_id == 3
 
 
 def test_a_bounced_cheque_is_found_by_its_number() -> None:
@@ -190,10 +197,12 @@ def test_a_bounced_cheque_is_found_by_its_number() -> None:
         MatchablePayment(id_, "", "", MAY, Decimal(600), (id_,), (), f"517772{id_}", is_cheque=True) for id_ in (1, 2)
     ]
     proposal = get_best_proposal(build_line("CHQ IMPAYE 5177721 SANS PROVISION", -600), payments=cheques)
-    assert (proposal.shares[0].kind, proposal.shares[0].payment_id, proposal.is_certain) == (MatchKind.BOUNCE, 1, False)
+    assert proposal.shares[0].kind == MatchKind.BOUNCE
+    assert proposal.shares[0].payment_id == 1
+    assert not proposal.is_certain
 
 
-def test_a_recurring_text_is_proposed_after_one_match_and_certain_after_two() -> None:
+def test_a_recurring_text_is_proposed_after_one_match_and_certain_after_two_unless_the_amount_is_far_off() -> None:
     before = [
         PastMatch(
             build_line(f"PRLV SCI LOYER {name} 2027", -820, day=date(2027, month, 5)),
@@ -207,8 +216,10 @@ def test_a_recurring_text_is_proposed_after_one_match_and_certain_after_two() ->
         get_best_proposal(build_line("PRLV SCI LOYER MAI 2027", -820), past_matches=history)
         for history in (before[1:], before)
     )
-    assert (once.is_certain, once.shares[0].label) == (False, "Loyer")
-    assert (twice.is_certain, format_match_proof(twice)) == (True, "Même opération qu’en avril")
+    assert not once.is_certain
+    assert once.shares[0].label == "Loyer"
+    assert twice.is_certain
+    assert format_match_proof(twice) == "Même opération qu’en avril"
     assert not get_best_proposal(build_line("PRLV SCI LOYER MAI 2027", -8200), past_matches=before).is_certain
 
 
@@ -255,7 +266,9 @@ def test_a_ticket_is_proposed_however_the_bank_spells_the_name_and_is_never_cert
 def test_a_helloasso_payout_is_certain_when_its_payments_add_up_to_it() -> None:
     online = [(MAY - timedelta(days=days), Decimal(amount)) for days, amount in ((50, 70), (9, 300), (3, 45))]
     right, wrong = (get_best_proposal(build_line("VIR HELLOASSO", amount), online=online) for amount in (345, 340))
-    assert (right.is_certain, wrong.is_certain, wrong.shares[0].account_kind) == (True, False, AccountKind.ONLINE)
+    assert right.is_certain
+    assert not wrong.is_certain
+    assert wrong.shares[0].account_kind == AccountKind.ONLINE
 
 
 def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> None:
@@ -276,13 +289,15 @@ def test_a_helloasso_payout_without_its_payments_needs_an_explicit_choice() -> N
     (paid_out,) = propose_matches(
         [BankMovement(1, date(2027, 5, 3), Decimal(600), "VIR SEPA RECU HELLOASSO")], MatchingContext()
     )[1]
-    assert (paid_out.shares[0].account_kind, paid_out.is_certain) == (AccountKind.ONLINE, False)
+    assert paid_out.shares[0].account_kind == AccountKind.ONLINE
+    assert not paid_out.is_certain
     assert needs_explicit_choice([paid_out]), "those who paid there would stay late"
 
 
 def test_tied_proposals_need_an_explicit_choice() -> None:
     paid_out = get_best_proposal(build_line("VIR HELLOASSO", 300), online=[(MAY, Decimal(300))])
-    assert (needs_explicit_choice([paid_out]), needs_explicit_choice([paid_out, paid_out])) == (False, True)
+    assert not needs_explicit_choice([paid_out])
+    assert needs_explicit_choice([paid_out, paid_out])
 
 
 def test_past_helloasso_payouts_do_not_make_a_payout_without_payments_certain() -> None:
@@ -296,7 +311,8 @@ def test_past_helloasso_payouts_do_not_make_a_payout_without_payments_certain() 
     ]
 
     (paid_out,) = propose_matches([movement], MatchingContext(past_matches=past_matches))[1]
-    assert (paid_out.is_certain, paid_out.clues[0].verdict) == (False, "against")
+    assert not paid_out.is_certain
+    assert paid_out.clues[0].verdict == "against"
 
 
 @pytest.mark.parametrize("reference", ["", "COT-2027-0002"])
@@ -322,7 +338,8 @@ def test_the_campaign_type_decides_between_dues_and_a_ticket_of_the_same_price(
     email = "karim@ardoise.example"
     payment = build_line(f"Voile (type : {campaign_type})", email=email, is_online=True)
     proposal = get_best_proposal(payment, receivables=[build_ticket_due(1, 600)])
-    assert (proposal.proof, proposal.is_certain) == (proof, proof is not None)
+    assert proposal.proof == proof
+    assert proposal.is_certain == proof is not None
 
 
 @pytest.mark.parametrize(
@@ -357,7 +374,8 @@ def test_a_transfer_is_not_shared_with_dues_called_months_later() -> None:
 )
 def test_a_damaged_reference_is_proposed_and_not_certain(text: str, amount: int, due_ids: list[int]) -> None:
     proposal = get_best_proposal(build_line(f"VIR SEPA {text}", amount))
-    assert ([share.receivable_id for share in proposal.shares], proposal.is_certain) == (due_ids, False)
+    assert [share.receivable_id for share in proposal.shares] == due_ids
+    assert not proposal.is_certain
 
 
 def test_the_reason_quotes_the_invoice_number_that_was_read() -> None:

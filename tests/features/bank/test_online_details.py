@@ -32,6 +32,7 @@ def import_payments(app: Application, *lines: str) -> None:
 
 
 def test_a_line_keeps_its_details_and_learns_its_payout_from_a_later_export(app: Application) -> None:
+    # The last export is an older one again: it must not erase the date of the payout.
     for payout in ("", "10/02/2026", ""):
         import_payments(app, build_gift(1, 20, "15/01/2026", payout=payout))
 
