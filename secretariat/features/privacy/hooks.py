@@ -101,7 +101,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_years_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.privacy.ui.retention import RetentionPeriodsSection
+    from secretariat.features.privacy.ui.retention_periods import RetentionPeriodsSection
 
     return RetentionPeriodsSection
 

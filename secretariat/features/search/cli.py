@@ -10,8 +10,9 @@ from secretariat.cli.console import echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date, join_details
-from secretariat.features.search.rows import SearchResults, format_search_changes
+from secretariat.features.search.rows import SearchResults
 from secretariat.features.search.rules import MatchQuality
+from secretariat.features.search.text import format_search_changes
 from secretariat.hookspecs.cli import Subparsers
 from secretariat.hookspecs.search import SearchGroup
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import sqlite3
 import threading
-from bisect import bisect_right
 from collections.abc import Callable, Container, Iterable
 from datetime import date
 from functools import cache, lru_cache
-from itertools import accumulate, chain, combinations, count
+from itertools import chain, combinations, count
 from typing import NamedTuple
 
 from secretariat.core.i18n import get_language
@@ -17,6 +16,7 @@ from secretariat.core.routes import Route
 from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery, build_date_tokens
 from secretariat.core.search_vocabulary import get_month_tokens
 from secretariat.core.search_words import normalize_number_token, tokenize
+from secretariat.features.search.name_substrings import NameSubstringIndex
 from secretariat.features.search.rows import SearchResult, SearchResultSection
 from secretariat.features.search.rules import FtsExpressionBuilder, MatchQuality, QueryCoverage, count_precise_terms
 from secretariat.features.search.vocabulary import SearchVocabulary
@@ -37,6 +37,8 @@ _PAST = 1 << 19  # added to the distance of a past date, which so comes after al
 _NO_DAY = 1 << 21  # the distance of an entry without a date
 _FIRST_ARCHIVED_ID = SearchRank.ARCHIVED << _RANK_SHIFT
 _MAX_ID = (1 << 63) - 1
+
+_tokenize_kind = lru_cache(64)(tokenize)
 
 
 class _FtsRow(NamedTuple):
@@ -62,62 +64,6 @@ class _TermCombination(NamedTuple):
     score: float
     terms: tuple[QueryTerm, ...]
     needs_title: bool
-
-
-class NameSubstringIndex:
-    """Hold normalised names by row id. Additions become searchable after ``rebuild``."""
-
-    def __init__(self) -> None:
-        self._names: dict[int, str] = {}
-        self._is_up_to_date = True
-
-        # All the names in one string, with the end offset and the row id of each.
-        self._text = ""
-        self._ends: list[int] = []
-        self._ids: list[int] = []
-
-        # The next search usually adds one letter to the last one.
-        self._last_substring: str | None = None
-        self._last_ids: list[int] = []
-
-    def __getitem__(self, id_: int) -> str:
-        return self._names[id_]
-
-    def add(self, id_: int, name: str) -> None:
-        """Store a row's normalised name."""
-        self._names[id_] = name
-        self._is_up_to_date = False
-
-    def discard(self, id_: int) -> None:
-        """Remove a row's name, if it has one."""
-        if self._names.pop(id_, None) is not None:
-            self._is_up_to_date = False
-
-    def rebuild(self) -> None:
-        """Rebuild the concatenated search string if names have changed."""
-        if not self._is_up_to_date:
-            names = [f"{name} " for name in self._names.values()]
-            self._text = "".join(names)
-            self._ends = list(accumulate(map(len, names)))
-            self._ids = list(self._names)
-            self._is_up_to_date = True
-            self._last_substring = None
-
-    def find_containing(self, substring: str) -> list[int]:
-        """Return the row ids of the names that contain a substring."""
-        if self._last_substring is not None and self._last_substring in substring:
-            ids = self._last_ids
-        else:
-            ids = []
-            start = 0
-            while (start := self._text.find(substring, start)) >= 0:
-                index = bisect_right(self._ends, start)
-                ids.append(self._ids[index])
-                start = self._ends[index]
-
-        self._last_substring = substring
-        self._last_ids = [id_ for id_ in ids if substring in self._names.get(id_, "")]
-        return self._last_ids
 
 
 class SearchIndex:
@@ -214,7 +160,8 @@ class SearchIndex:
         if entry.group is SearchGroup.PEOPLE:
             joined_names = ("".join(tokenize(name)) for name in (entry.title, *entry.names))
             self._names.add(id_, " ".join(joined_names))
-        if entry.title and entry.group in (SearchGroup.PEOPLE, SearchGroup.OCCASIONS) and not entry.rank:
+        is_record = bool(entry.title) and entry.group in (SearchGroup.PEOPLE, SearchGroup.OCCASIONS)
+        if is_record and entry.rank == SearchRank.PRESENT:
             self._records[entry.route] = entry
 
     def _encode_date(self, day: date | None) -> tuple[str, int]:
@@ -227,7 +174,7 @@ class SearchIndex:
         distance = min(days_ahead, _PAST - 1) if days_ahead >= 0 else _PAST - days_ahead
         return date_text, distance
 
-    def _build_row(self, entry: SearchEntry, about: str, day: str, distance: int) -> _FtsRow:
+    def _build_row(self, entry: SearchEntry, about: str, date_tokens: str, distance: int) -> _FtsRow:
         title = tokenize(entry.title) if entry.title else []
         codes = [form for code in entry.codes for form in _build_code_tokens(code)]
         whole = ["".join(title), *codes]
@@ -247,7 +194,7 @@ class SearchIndex:
 
         dial = [form for number, _kind in entry.phones for form in _build_phone_tokens(number)]
         id_ = (entry.rank << _RANK_SHIFT) | (distance << _DISTANCE_SHIFT) | next(self._order)
-        return _FtsRow(id_, " ".join(whole), " ".join(title), " ".join(text), f"{about} {day}", " ".join(dial))
+        return _FtsRow(id_, " ".join(whole), " ".join(title), " ".join(text), f"{about} {date_tokens}", " ".join(dial))
 
     def find_by_route(self, route: Route) -> SearchEntry | None:
         """Return the entry of the current member, contact, event or meeting at a route, or None."""
@@ -385,9 +332,6 @@ def _list_combinations(
             if not needs_title:
                 candidates.append(_TermCombination(_TEXT_SHARE * weight, terms, needs_title=False))
     return sorted(candidates, key=lambda candidate: -candidate.score)
-
-
-_tokenize_kind = lru_cache(64)(tokenize)
 
 
 def _join_tokens(text: str) -> str:

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
-from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list, format_phone
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_phone
 from secretariat.core.routes import Route
 from secretariat.core.search_excerpts import (
     HighlightedText,
@@ -140,7 +140,7 @@ class SearchResultSection:
     @property
     def is_named(self) -> bool:
         """Return whether the query matches the title of the best result rather than its text."""
-        return self.results[0].quality <= MatchQuality.NAMED
+        return self.results[0].quality.is_named
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -163,23 +163,6 @@ class SearchResults:
     def ignored_words(self) -> tuple[str, ...]:
         """Return the typed words that the first results do not match."""
         return self.query.list_words_outside(self.sections[0].query.terms) if self.sections else ()
-
-
-def format_search_changes(typed: str, corrected_text: str, ignored_words: tuple[str, ...]) -> str:
-    """Say which text was searched instead of the typed one and which words were ignored; empty if neither."""
-    sentences = []
-    if corrected_text:
-        sentences.append(
-            _("No results for “{typed}”. Showing results for “{other}”.", typed=typed.strip(), other=corrected_text)
-        )
-    if ignored_words:
-        words = format_list([_("“{text}”", text=word) for word in ignored_words])
-        sentences.append(
-            ngettext(
-                "The word {words} was ignored.", "The words {words} were ignored.", len(ignored_words), words=words
-            )
-        )
-    return " ".join(sentences)
 
 
 @dataclass(frozen=True, slots=True)

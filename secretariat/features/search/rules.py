@@ -21,6 +21,11 @@ class MatchQuality(enum.IntEnum):
     IN_TEXT = 3  # the text contains the words
     NEAR = 4  # the entry contains synonyms
 
+    @property
+    def is_named(self) -> bool:
+        """Return whether the query matches the entry's name rather than its text."""
+        return self <= MatchQuality.NAMED
+
 
 class _Band(enum.IntEnum):
     """Band of result groups, in display order."""
@@ -44,7 +49,7 @@ def compute_group_rank(group: SearchGroup, quality: MatchQuality) -> tuple[int, 
     Title matches come before text matches: « règlement intérieur » lists that document before the minutes that mention
     it.
     """
-    is_named = quality <= MatchQuality.NAMED
+    is_named = quality.is_named
     if group is SearchGroup.ACTIONS:
         band = _Band.NAMED_ACTION if is_named else _Band.OTHER_ACTION
     elif is_named and group in (SearchGroup.PHONES, SearchGroup.PEOPLE):
@@ -121,7 +126,7 @@ class FtsExpressionBuilder:
         else:
             if group in self._coverage.in_title:
                 yield from self._iter_title_tiers(group)
-            if group is SearchGroup.PAYMENTS and not query.has_digits:
+            if self._needs_payment_title(group):
                 return
             yield from self._iter_text_tiers(is_name)
 
@@ -153,6 +158,10 @@ class FtsExpressionBuilder:
         yield MatchQuality.NAMED, self._match_all_terms("title", _MatchMode.BEGUN, is_name)
         yield MatchQuality.NAMED, self._match_title(group)
 
+    def _needs_payment_title(self, group: SearchGroup) -> bool:
+        """Return whether payments are searched without digits, so only by a kind and a name: « facture dupont »."""
+        return group is SearchGroup.PAYMENTS and not self._query.has_digits
+
     def _match_title(self, group: SearchGroup) -> str:
         mode = _MatchMode.NEAR if group in _KIND_GROUPS else _MatchMode.BEGUN
         return self._match_with_context("title", mode, group is SearchGroup.PEOPLE)
@@ -163,7 +172,7 @@ class FtsExpressionBuilder:
         With ``needs_title``, it matches only the entries that the query names.
         """
         query = self._query
-        if group is SearchGroup.PAYMENTS and not query.has_digits:  # found by a kind and a name: « facture dupont »
+        if self._needs_payment_title(group):
             return self._match_title(group) if len(query.terms) > 1 else ""
         applies = not query.is_amount if group is SearchGroup.PEOPLE else query.is_selective
         if not applies:
@@ -173,7 +182,7 @@ class FtsExpressionBuilder:
             return " OR ".join(
                 f"({expression})"
                 for quality, expression in self.iter_tiers(group)
-                if quality <= MatchQuality.NAMED or not needs_title
+                if quality.is_named or not needs_title
             )
 
         if needs_title:

@@ -23,6 +23,7 @@ from secretariat.db.store import Store
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.search import queries
+from secretariat.features.search.caller_briefing import load_caller_briefing
 from secretariat.features.search.index import SearchIndex
 from secretariat.features.search.rows import CallerBriefingLine, SearchResult, SearchResults, SearchResultSection
 from secretariat.features.search.rules import MatchQuality, compute_group_rank, count_precise_terms
@@ -103,12 +104,8 @@ class SearchService(BaseService):
 
         scores: dict[SearchGroup, float] = {}
         if is_forgiving and len(query.terms) > 1 and not any(section.is_named for section in sections):
-            by_group = {section.group: section for section in sections}
-            for score, section in state.index.search_partly(query, groups, limit, needs_title=bool(sections)):
-                if section.group not in by_group or _is_complete(section, query):
-                    by_group[section.group] = section
-                    scores[section.group] = score
-            sections = list(by_group.values())
+            partial_matches = state.index.search_partly(query, groups, limit, needs_title=bool(sections))
+            sections, scores = _merge_partial_matches(sections, partial_matches, query)
 
         return SearchResults(
             query=query,
@@ -150,9 +147,7 @@ class SearchService(BaseService):
     def caller_briefing(self, party_id: int, person_id: int | None = None) -> tuple[CallerBriefingLine, ...]:
         """Return the facts to know when a member, or its contact ``person_id``, phones."""
         with self._store.read() as unit:
-            return queries.load_caller_briefing(
-                unit.session, party_id, person_id, self._store.clock.now(), self._today(unit)
-            )
+            return load_caller_briefing(unit.session, party_id, person_id, self._store.clock.now(), self._today(unit))
 
     def document_content(self, digest: str) -> bytes:
         """Return the bytes of a stored document. Raises ``NotFoundError`` for an unknown digest."""
@@ -200,7 +195,9 @@ class SearchService(BaseService):
             return state
 
     def _index_documents(self, state: _IndexState, progress: Progress) -> None:
-        self._index_source(state, queries.iter_document_entries, partial(_iter_documents, state), progress)
+        self._index_source(
+            state, queries.iter_document_entries, partial(_iter_documents_noting_pending, state), progress
+        )
 
     def _index_source(
         self, state: _IndexState, source: object, read: Callable[[Session], Iterable[SearchEntry]], progress: Progress
@@ -268,6 +265,22 @@ class SearchService(BaseService):
             pass
 
 
+def _merge_partial_matches(
+    sections: list[SearchResultSection], partial_matches: list[tuple[float, SearchResultSection]], query: SearchQuery
+) -> tuple[list[SearchResultSection], dict[SearchGroup, float]]:
+    """Return the sections completed with partial matches, and the scores of those that were taken.
+
+    A partial match replaces the section of its group only if it has all the precise terms.
+    """
+    by_group = {section.group: section for section in sections}
+    scores = {}
+    for score, section in partial_matches:
+        if section.group not in by_group or _is_complete(section, query):
+            by_group[section.group] = section
+            scores[section.group] = score
+    return list(by_group.values()), scores
+
+
 def _is_complete(section: SearchResultSection, query: SearchQuery) -> bool:
     """Return whether a section matches all the precise terms of a query."""
     return count_precise_terms(section.query.terms) == count_precise_terms(query.terms)
@@ -291,12 +304,12 @@ def _compute_section_rank(
     return not is_member_number, -score, not is_asked_occasion, compute_group_rank(section.group, quality)
 
 
-def _iter_documents(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
+def _iter_documents_noting_pending(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
     """Yield the entries of the documents, then record those whose text is still to extract."""
     texts = state.unsaved_texts | queries.load_extracted_texts(session)
-    pending: dict[str, None] = {}
-    for passage in queries.iter_document_entries(session, state.features, texts):
-        if passage.file is not None and passage.file.digest not in texts:
-            pending[passage.file.digest] = None
-        yield passage
-    state.pending_digests = list(pending)
+    pending_digests = []
+    for entry in queries.iter_document_entries(session, state.features, texts):
+        if entry.file is not None and entry.file.digest not in texts:
+            pending_digests.append(entry.file.digest)
+        yield entry
+    state.pending_digests = list(dict.fromkeys(pending_digests))  # a file may be stored in several places

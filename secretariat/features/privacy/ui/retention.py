@@ -1,33 +1,29 @@
-"""Edit the retention periods, and list the people past theirs."""
+"""List the people whose retention period has ended or is running, to erase or keep them."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
 
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
-from secretariat.features.privacy.commands import SaveRetentionYears
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow
-from secretariat.features.privacy.rules.data_rights import DEFAULT_RETENTION_YEARS, RetentionCategory
 from secretariat.features.privacy.ui.erasure_dialog import open_erasure_dialog
 from secretariat.features.privacy.ui.section_base import PERSON_COLUMNS, PrivacySection, fill_remaining_height
 from secretariat.ui.context import UiContext
-from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label
-from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.value_edits import CountEdit
 
 if TYPE_CHECKING:
-    from secretariat.application import Application
+    pass
 
 
 _EXPIRED = "over"
@@ -65,25 +61,30 @@ class ExpiredRetentionSection(PrivacySection):
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.body.add((self.view, 1), (self.empty, 1))
 
-        self.count = label("", "muted")
+        self.count_label = label("", "muted")
         self.extend_button = button(_("Keep one more year"), on=self._extend_retention)
         self.erase = button(_("Anonymise…"), "primary", on=self._erase)
-        self.foot = self.add_footer(self.count, None, self.extend_button, self.erase)
+        self.foot = self.add_footer(self.count_label, None, self.extend_button, self.erase)
         self.empty.hide()
         self.foot.hide()
 
     def load(self) -> None:
+        # The last possible date gives everybody whose period has started, for both lists.
         self.run_query(lambda app: app.privacy.expired_people(date.max), self._show_people)
 
     def take_focus(self) -> None:
         self.view.setFocus(Qt.FocusReason.OtherFocusReason)
 
+    @property
+    def _shows_expired(self) -> bool:
+        return self.list_selector.current() == _EXPIRED
+
     def _show_people(self, rows: tuple[DataSubjectRow, ...]) -> None:
         self._rows = rows
         today = self.context.today()
-        shows_expired = self.list_selector.current() == _EXPIRED
+        shows_expired = self._shows_expired
         visible_rows = [
-            person for person in rows if person.until is not None and (person.until < today) == shows_expired
+            person for person in rows if person.until is not None and person.is_expired(today) == shows_expired
         ]
         self.model.replace(visible_rows)
 
@@ -99,7 +100,7 @@ class ExpiredRetentionSection(PrivacySection):
         self._update_count()
 
     def _is_ticked(self, row: DataSubjectRow) -> bool:
-        is_ticked_by_default = self.list_selector.current() == _EXPIRED
+        is_ticked_by_default = self._shows_expired
         return is_ticked_by_default != (row.id in self._toggled_ids)
 
     def _tick(self, rows: Sequence[DataSubjectRow], is_ticked: bool) -> None:
@@ -109,8 +110,10 @@ class ExpiredRetentionSection(PrivacySection):
     def _update_count(self) -> None:
         self.strip.hide()
         ticked = sum(map(self._is_ticked, self.model.rows))
-        count = len(self.model.rows)
-        self.count.setText(ngettext("{count} ticked of {total}", "{count} ticked of {total}", ticked, total=count))
+        total = len(self.model.rows)
+        self.count_label.setText(
+            ngettext("{count} ticked of {total}", "{count} ticked of {total}", ticked, total=total)
+        )
 
     def _get_ticked_or_warn(self) -> tuple[DataSubjectRow, ...]:
         if not (rows := tuple(filter(self._is_ticked, self.model.rows))):
@@ -126,63 +129,3 @@ class ExpiredRetentionSection(PrivacySection):
     def _erase(self) -> None:
         if rows := self._get_ticked_or_warn():
             open_erasure_dialog(self, self.context, rows)
-
-
-class RetentionPeriodsSection(FormSection):
-    """Show a number of years per retention category, with the default below it."""
-
-    permission = Permission.SECRETARIAT
-
-    def __init__(self, context: UiContext) -> None:
-        super().__init__(
-            context,
-            _("Retention periods"),
-            _(
-                "These periods, in years, start from the person’s last activity (departure, payment, event or call). "
-                "Nothing is erased automatically. When the period ends, the person appears under “Yearly review”."
-            ),
-        )
-        self._years: Mapping[RetentionCategory, int] = {}
-        self._categories = [
-            category
-            for category in DEFAULT_RETENTION_YEARS
-            if category is not RetentionCategory.PROSPECT or context.member_kind.has_organisations
-        ]
-
-        for category in self._categories:
-            years = DEFAULT_RETENTION_YEARS[category]
-            self.form.add(
-                category.value,
-                _(category.label),
-                CountEdit(N_("Type a number of years."), max_digits=2),
-                6,
-                required=True,
-                help=_("Usually {count}", count=years),
-            )
-
-        self.form.add_section(_("Documents that the law requires you to keep"))
-        legal_notice = _(
-            "Accounting records are kept for ten years. Minutes, meeting records and the names of board members are "
-            "kept for as long as the association exists. Anonymising does not change them."
-        )
-        self.form.add_widget(label(legal_notice, "muted", wrap=True))
-        self.form.finish()
-
-    def load(self) -> None:
-        self.run_query(lambda app: app.privacy.retention_years(), self._show_years)
-
-    def activate(self) -> None:
-        self.take_focus()
-
-    def _show_years(self, years: Mapping[RetentionCategory, int]) -> None:
-        self._years = years
-        self.fill({str(category): years[category] for category in self._categories})
-
-    def build_command(self, values: dict[str, Any]) -> SaveRetentionYears:
-        """Build the command that saves each category's retention period in years."""
-        return SaveRetentionYears(
-            years={RetentionCategory(key): years for key, years in values.items()}, over=self._years
-        )
-
-    def execute_command(self, app: Application, command: SaveRetentionYears) -> None:
-        app.privacy.save_retention_years(command)

@@ -15,9 +15,10 @@ from secretariat.core.routes import NewMemberRoute, NewTaskRoute
 from secretariat.core.search_query import QueryTerm, SearchQuery, parse_search_query
 from secretariat.core.search_words import tokenize
 from secretariat.core.user_guide import GuidePage, list_passage_names, load_all_pages, load_guide, search_guide
-from secretariat.features.search.rows import SearchResults, format_search_changes
+from secretariat.features.search.rows import SearchResults
 from secretariat.features.search.rules import MatchQuality, count_precise_terms
 from secretariat.features.search.service import RESULTS_PER_GROUP
+from secretariat.features.search.text import format_search_changes
 from secretariat.features.search.ui.palette_actions import (
     DynamicPaletteActions,
     PaletteAction,
