@@ -72,7 +72,7 @@ from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_
 from secretariat.features.members_tab.ui.merge_target_picker import MergeTargetPicker
 from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
 from secretariat.features.members_tab.ui.removal_dialog import RemovalDialog
-from secretariat.features.members_tab.ui.timeline import TimelineEntryDialog
+from secretariat.features.members_tab.ui.timeline_entry_dialog import TimelineEntryDialog
 from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.routes import NewsletterRoute

@@ -26,12 +26,13 @@ from secretariat.ui.dialogs.confirmation_dialog import ConfirmationDialog
 from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
 from secretariat.ui.theme import Theme
-from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
+from secretariat.ui.widgets.filter_chips import Chip, ChipBar
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
 from secretariat.ui.widgets.notice_bar import NoticeBar
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.progress_stepper import ProgressStep, ProgressStepper
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.timeline import TimelineItem, TimelineWidget
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.widget_gallery import build_gallery

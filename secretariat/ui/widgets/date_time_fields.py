@@ -114,10 +114,10 @@ class DateEdit(ValueEdit[date]):
 class TimeEdit(ValueEdit[time]):
     """Edit a time typed as « 8h30 », « 18:30 », « 1830 » or « 18 ». ↑ and ↓ move by 15 minutes."""
 
-    def __init__(self, at: time | None = None, *, parent: QWidget | None = None) -> None:
+    def __init__(self, initial_time: time | None = None, *, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setPlaceholderText(_("for example 18:30"))
-        self.set_value(at)
+        self.set_value(initial_time)
 
     def _parse(self, text: str) -> time:
         return parse_time(text)
@@ -127,9 +127,9 @@ class TimeEdit(ValueEdit[time]):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Step by quarter hours on Up and Down."""
-        current = self.value()
-        if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and current is not None and not self.isReadOnly():
-            quarters = (current.hour * 60 + current.minute) // _TIME_STEP_MINUTES
+        shown_time = self.value()
+        if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and shown_time is not None and not self.isReadOnly():
+            quarters = (shown_time.hour * 60 + shown_time.minute) // _TIME_STEP_MINUTES
             quarters += 1 if event.key() == Qt.Key.Key_Up else -1
             minutes = quarters * _TIME_STEP_MINUTES
             moved = time(minutes // 60 % 24, minutes % 60)

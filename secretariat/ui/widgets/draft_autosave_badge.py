@@ -1,4 +1,4 @@
-"""Save a form's input as a draft, and show a « Non enregistré » badge."""
+"""Keep a form's input as a draft, at once or after a pause, with a badge if the form has no footer."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class FormDraft(QObject):
         self._drafts = drafts
         self._form = form
         self._boxes = boxes or {}
-        self._name = ""
+        self._name = ""  # empty until ``begin`` has ended: nothing is saved meanwhile
         self._saved_values: dict[str, Any] = {}
         form.changed.connect(self._on_changed)
         for box in self._boxes.values():
@@ -57,7 +57,8 @@ class FormDraft(QObject):
 
     def save(self) -> None:
         """Save the draft, or delete it if nothing differs from the saved values."""
-        if self._name and (typed := self._build_draft()):
+        typed = self._build_draft() if self._name else {}
+        if typed:
             self._drafts.save(self._name, typed)
             self.kept_changed.emit(True)
         else:
@@ -68,6 +69,7 @@ class FormDraft(QObject):
         self.kept_changed.emit(False)
 
     def _is_saved(self, draft: Mapping[str, Any]) -> bool:
+        """Return whether every change that a draft holds is already among the saved values."""
         changed_keys = draft.get(ORIGINAL_VALUES_KEY, {})
         return bool(changed_keys) and all(self._saved_values.get(key) == draft.get(key) for key in changed_keys)
 

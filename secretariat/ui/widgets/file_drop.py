@@ -62,7 +62,7 @@ class FileDropOverlay(QWidget):
         on_drop: Callable[[Sequence[Path]], object],
         *,
         message: str = _ATTACH_MESSAGE,
-        accepts: Callable[[Sequence[Path]], bool] = bool,
+        accepts: Callable[[Sequence[Path]], bool] = lambda paths: len(paths) > 0,
     ) -> None:
         super().__init__(target)
         self._message = message

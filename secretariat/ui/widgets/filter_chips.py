@@ -1,19 +1,18 @@
-"""Provide the filter chips and segmented controls shown above lists."""
+"""Provide the filter chips shown above lists."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Literal
 
 from PySide6.QtCore import QRect, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent
-from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QLayout, QMenu, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QLayout, QMenu, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_number
-from secretariat.ui.icons import icon_pixmap, set_icon
+from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basic_controls import divider_line, row, set_layout_spacing
+from secretariat.ui.widgets.basic_controls import divider_line, set_layout_spacing
 from secretariat.ui.widgets.flow_layout import FlowLayout
 
 
@@ -50,6 +49,10 @@ class Chip(QPushButton):
             self.setCheckable(True)
         self._update_text()
 
+    @property
+    def is_field(self) -> bool:
+        return self._kind == "field"
+
     def set_count(self, count: int | None) -> None:
         """Set the count shown after the chip's label."""
         if count != self._count:
@@ -73,7 +76,7 @@ class Chip(QPushButton):
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the chip; a field chip also gets a cross when set and a down arrow when empty."""
         super().paintEvent(event)
-        if self._kind != "field":
+        if not self.is_field:
             return
 
         painter = QPainter(self)
@@ -102,7 +105,7 @@ class Chip(QPushButton):
     def _update_text(self) -> None:
         caption = self._value or format_counted_label(self._label, self._count)
         text = caption.replace("&", "&&")
-        if self._kind == "field":
+        if self.is_field:
             text += "     "  # room for the icon painted at the right
         self.setText(text)
         self.setAccessibleName(caption)
@@ -143,7 +146,7 @@ class ChipBar(QWidget):
 
     def add_field(self, key: str, text: str) -> Chip:
         """Add a chip that opens a list (connect ``clicked``) and shows the value that is chosen there."""
-        if not any(chip._kind == "field" for chip in self._chips.values()) and self._chips:
+        if self._chips and not any(chip.is_field for chip in self._chips.values()):
             separator = divider_line(vertical=True)
             separator.setFixedHeight(20)
             self._layout.addWidget(separator)
@@ -156,7 +159,7 @@ class ChipBar(QWidget):
     def show_field(self, key: str, is_shown: bool) -> None:
         """Show or hide a field chip. The separator is hidden when all field chips are."""
         self._chips[key].setVisible(is_shown)
-        fields = [chip for chip in self._chips.values() if chip._kind == "field"]
+        fields = [chip for chip in self._chips.values() if chip.is_field]
         if self._separator is not None:
             self._separator.setVisible(not all(chip.isHidden() for chip in fields))
 
@@ -181,72 +184,3 @@ class ChipBar(QWidget):
 
     def _on_chip_clicked(self, chip: QPushButton) -> None:
         self.chosen.emit(self.current())
-
-
-class SegmentedControl(QFrame):
-    """Show two to four exclusive options side by side. ``chosen`` emits the selected key."""
-
-    chosen = Signal(str)
-
-    def __init__(
-        self,
-        options: Sequence[tuple[str, str] | tuple[str, str, str]],
-        *,
-        name: str = "",
-        stretch: bool = False,
-        parent: QWidget | None = None,
-    ) -> None:
-        """Create a button for each (key, text) or (key, text, icon) option."""
-        super().__init__(parent)
-        self.setProperty("segment", True)
-        self.setAccessibleName(name)
-        self._group = QButtonGroup(self)
-        self._buttons: dict[str, QPushButton] = {}
-        layout = row(spacing=0, margins=(2,))
-        self.setLayout(layout)
-
-        for key, text, *icon in options:
-            part = QPushButton(text.replace("&", "&&"))
-            part.setProperty("kind", "segment")
-            part.setCheckable(True)
-            part.setAutoDefault(False)
-            part.setSizePolicy(
-                QSizePolicy.Policy.Expanding if stretch else QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed
-            )
-            if icon:
-                set_icon(part, icon[0], "text2", on_token="text")
-            self._group.addButton(part)
-            self._buttons[key] = part
-            layout.addWidget(part)
-
-        next(iter(self._buttons.values())).setChecked(True)
-        self.setSizePolicy(
-            QSizePolicy.Policy.Expanding if stretch else QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed
-        )
-        self._group.buttonClicked.connect(lambda _button: self.chosen.emit(self.current()))
-
-    def current(self) -> str:
-        """Return the key of the selected option."""
-        return next((key for key, part in self._buttons.items() if part.isChecked()), "")
-
-    def choose(self, key: str) -> None:
-        """Select an option, and emit ``chosen`` if the selection changed."""
-        if key in self._buttons and not self._buttons[key].isChecked():
-            self._buttons[key].setChecked(True)
-            self.chosen.emit(key)
-
-    def set_text(self, key: str, text: str) -> None:
-        """Set an option's label. An empty label hides the option."""
-        self._buttons[key].setText(text.replace("&", "&&"))
-        self._buttons[key].setVisible(bool(text))
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Choose the previous or next segment on Left or Right, wrapping around."""
-        keys = [key for key, part in self._buttons.items() if part.isChecked() or (part.isEnabled() and part.text())]
-        step = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()))
-        if step is None:
-            super().keyPressEvent(event)
-            return
-        index = (keys.index(self.current()) + step) % len(keys)
-        self._buttons[keys[index]].setFocus()
-        self.choose(keys[index])

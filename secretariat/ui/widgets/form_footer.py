@@ -83,7 +83,10 @@ class FormFooter(QWidget):
             self.box.insertWidget(0, self._draft_bar)
 
     def set_has_draft(self, has_draft: bool) -> None:
-        if self._draft_bar is not None and self._draft_bar.isHidden() == has_draft:
+        if self._draft_bar is None:
+            return
+        was_shown = not self._draft_bar.isHidden()
+        if has_draft != was_shown:
             self._draft_bar.setVisible(has_draft)
             self._place_draft_bar()
 

@@ -63,14 +63,15 @@ class FormErrorSummary(QFrame):
         room = frame.width() - _SUMMARY_PADDING - self.fontMetrics().horizontalAdvance(heading)
         for index, (key, text) in enumerate(field_labels.items()):
             room -= _LINK_PADDING
-            shown = self.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, room)
-            if index and shown != text:
-                self._row.addWidget(label("…", "small", tone="bad"))
-                break
-            if index:
+            link_text = self.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, room)
+            is_first = index == 0
+            if not is_first:
+                if link_text != text:
+                    self._row.addWidget(label("…", "small", tone="bad"))
+                    break
                 self._row.addWidget(label("·", "small", tone="bad"))
-            self._row.addWidget(button(shown, "link", compact=True, on=self._make_link_handler(key)))
-            room -= self.fontMetrics().horizontalAdvance(shown)
+            self._row.addWidget(button(link_text, "link", compact=True, on=self._make_link_handler(key)))
+            room -= self.fontMetrics().horizontalAdvance(link_text)
         self._row.addStretch()
 
     def show_message(self, text: str) -> None:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QComboBox
 
 from secretariat.core.i18n import _
 from secretariat.features.committees.rules import PROTOCOL_ORDER, MandateFunction, format_offices_title
-from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 
 class OfficeField(QComboBox):

@@ -29,9 +29,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 HANDOVER_KEY = "settled"
 """Key of the handover card among the fields of its form."""

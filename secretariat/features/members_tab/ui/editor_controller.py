@@ -28,7 +28,7 @@ from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
-from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_column import TICK_COLUMN_KEY
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
 

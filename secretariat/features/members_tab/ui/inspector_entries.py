@@ -27,7 +27,7 @@ from secretariat.features.members_tab.rows import (
 )
 from secretariat.features.members_tab.ui import cell_values
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings
-from secretariat.features.members_tab.ui.timeline import format_journal_time
+from secretariat.features.members_tab.ui.timeline_view import format_journal_time
 from secretariat.ui.indicator_painting import PillSpec, get_tone_text_token
 from secretariat.ui.widgets.inspector_items import ListEntry
 

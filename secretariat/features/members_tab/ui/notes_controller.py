@@ -20,12 +20,9 @@ from secretariat.features.members.commands import EditContact
 from secretariat.features.members_tab.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.features.members_tab.ui.side_panel import MembersPageLayout
-from secretariat.features.members_tab.ui.timeline import (
-    JournalLineAction,
-    MemberTimelinePane,
-    MemberTimelineView,
-    TimelineEntryDialog,
-)
+from secretariat.features.members_tab.ui.timeline import MemberTimelinePane
+from secretariat.features.members_tab.ui.timeline_entry_dialog import JournalLineAction, TimelineEntryDialog
+from secretariat.features.members_tab.ui.timeline_view import MemberTimelineView
 from secretariat.features.tasks.rows import PartyFileRow
 from secretariat.features.tasks.rules.tasks import EDITABLE_NOTE_KINDS
 from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog

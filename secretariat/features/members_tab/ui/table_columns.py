@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from functools import lru_cache
-from operator import itemgetter
 from typing import Any
 
 from secretariat.core import locale_formatting
@@ -29,14 +28,14 @@ from secretariat.features.members_tab.member_display_status import format_member
 from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow
 from secretariat.features.members_tab.ui import cell_values
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings
-from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_column import TICK_COLUMN_KEY, TableColumn, checkbox_column
 
 # Shown on a wide window unless the user chose otherwise.
 WIDE_COLUMNS = ("email", "college")
 
 
 # « Ville (dépt) » is two columns in a file, so that it can be read back.
-_CITY = (
+_CITY_EXPORT_COLUMNS = (
     TableColumn(key="city", title=lambda: _("Town")),
     TableColumn(key="departement", title=lambda: _("Département")),
 )
@@ -102,7 +101,7 @@ def _adapt_columns_to_persons(
     general = {column.key: column for column in columns if column.key not in (*OrganisationField, "called")}
 
     shown = (
-        general["tick"],
+        general[TICK_COLUMN_KEY],
         replace(
             general["name"],
             title=lambda: _("Name"),
@@ -142,7 +141,7 @@ def _adapt_columns_to_persons(
             width=208,
         ),
         *(
-            replace(general[f"extra.{field.name}"], width=96, min_width=80, max_width=220, stretch=1)
+            replace(general[_get_extra_column_key(field)], width=96, min_width=80, max_width=220, stretch=1)
             for field in setting().custom_fields[:1]  # more would cut off the e-mail addresses
         ),
     )
@@ -200,7 +199,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
             stretch=1,
             min_width=96,
             sort=lambda row: _normalize_cached(row.city) or None,
-            export_columns=_CITY,
+            export_columns=_CITY_EXPORT_COLUMNS,
             is_brief=True,
         ),
         TableColumn(
@@ -355,20 +354,25 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
 def iter_optional_columns(extra_fields: Sequence[ExtraField]) -> Iterator[TableColumn]:
     """Yield a hidden column for each secondary member field, then for each extra field."""
     for index, name in enumerate(OTHER_FIELDS):
-        yield _build_secondary_column(name, itemgetter(index))
+        yield _build_secondary_column(name, index)
     yield from map(_build_extra_column, extra_fields)
 
 
-def _build_secondary_column(name: str, get_value: Callable[[Any], Any]) -> TableColumn:
+def _build_secondary_column(name: str, index: int) -> TableColumn:
+    """Build the column of a field of ``OTHER_FIELDS``. A row holds its value at the same ``index`` of ``others``."""
     return TableColumn(
         key=name,
         title=lambda: BY_KEY[name].label,
         kind="muted",
         width=140,
         is_hidden=True,
-        text=lambda row: format_field_value(name, get_value(row.others)),
-        value=lambda row: get_value(row.others) or None,
+        text=lambda row: format_field_value(name, row.others[index]),
+        value=lambda row: row.others[index] or None,
     )
+
+
+def _get_extra_column_key(field: ExtraField) -> str:
+    return f"extra.{field.name}"
 
 
 def _build_extra_column(field: ExtraField) -> TableColumn:
@@ -386,7 +390,7 @@ def _build_extra_column(field: ExtraField) -> TableColumn:
         return (math.inf, normalize(raw_value))
 
     return TableColumn(
-        key=f"extra.{field.name}",
+        key=_get_extra_column_key(field),
         title=lambda: field.title,
         width=140,
         is_hidden=True,

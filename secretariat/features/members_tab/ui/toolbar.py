@@ -206,24 +206,28 @@ class MemberFilterBar(QFrame):
         self.remind.setVisible(can_remind and not shows_papers)
 
         order = [key for key in _HIDE_ORDER if key not in hidden]
-        self._update_chip_texts(hidden)
+        self._update_field_chips(hidden)
         while self._compute_required_width(hidden, _MAX_SEARCH_WIDTH) > self.width() and order:
             hidden.add(order.pop(0))
-            self._update_chip_texts(hidden)
+            self._update_field_chips(hidden)
 
         space = self.width() - self._compute_required_width(hidden, search_width=0)
         self.search.setFixedWidth(max(_MIN_SEARCH_WIDTH, min(_MAX_SEARCH_WIDTH, space)))
         for key in STATES:
-            self.chips.chip(key).setVisible(key not in hidden or key == self.chips.current())
+            self.chips.chip(key).setVisible(self._is_state_shown(key, hidden))
         for key in _DEDICATED_CHIPS:
             self.fields[key].setVisible(key not in hidden)
+
+    @property
+    def _offers_candidates(self) -> bool:
+        return self._has_organisations or self._has_candidates
 
     def _find_unused_chips(self) -> set[str]:
         """Return the keys of the chips that this association has no use for, whatever the width."""
         unused = {UNPAID, NOT_RENEWED} if self._has_organisations else {UP_TO_DATE, LATE, "departement", "college"}
         if not self._has_renewals:
             unused.add(NOT_RENEWED)
-        if not (self._has_organisations or self._has_candidates):
+        if not self._offers_candidates:
             unused.add(CANDIDATES)
         if "college" in self.filters and not self.filters["college"].choices:
             unused.add("college")
@@ -231,8 +235,12 @@ class MemberFilterBar(QFrame):
             unused.add(ACTIVITY)
         return unused
 
+    def _is_state_shown(self, key: str, hidden: set[str]) -> bool:
+        """Return whether a state's chip is shown. The chosen one always is."""
+        return key not in hidden or key == self.chips.current()
+
     def _compute_required_width(self, hidden: set[str], search_width: int) -> int:
-        visible_chips = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
+        visible_chips = [self.chips.chip(key) for key in STATES if self._is_state_shown(key, hidden)]
         visible_chips += [chip for key, chip in self.fields.items() if key not in hidden]
         chips_width = sum(chip.sizeHint().width() + _SPACING for chip in visible_chips)
 
@@ -243,7 +251,8 @@ class MemberFilterBar(QFrame):
         )
         return _FIXED_WIDTH + search_width + chips_width + buttons_width
 
-    def _update_chip_texts(self, hidden: set[str]) -> None:
+    def _update_field_chips(self, hidden: set[str]) -> None:
+        """Show the active values on the field chips, and note which filters the « Filtres » chip stands for."""
         for key in _DEDICATED_CHIPS:
             self.fields[key].set_value(_truncate(self._format_filter_value(key)))
 
@@ -280,7 +289,7 @@ class MemberFilterBar(QFrame):
 
         self.lists_requested.emit(menu)
         for state in (UNPAID, NOT_RENEWED, CANDIDATES, FORMER):
-            is_useful = state != CANDIDATES or self._has_organisations or self._has_candidates
+            is_useful = state != CANDIDATES or self._offers_candidates
             if is_useful and not self.chips.chip(state).isVisibleTo(self):
                 action = menu.addAction(format_state_chip(state))
                 action.triggered.connect(self._build_state_handler(state))

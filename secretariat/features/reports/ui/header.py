@@ -20,10 +20,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 TEXT_VIEW = "text"
 

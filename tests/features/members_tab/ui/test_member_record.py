@@ -18,7 +18,7 @@ from secretariat.core.routes import HomeRoute, LogCallRoute, MemberJournalRoute,
 from secretariat.features.members.commands import AddContact, AddMember, EditMember, NewContact
 from secretariat.features.members_tab.rows import MemberTimelineEntry
 from secretariat.features.members_tab.ui.page import MembersPage
-from secretariat.features.members_tab.ui.timeline import PAGE_SIZE, MemberTimelineView
+from secretariat.features.members_tab.ui.timeline_view import PAGE_SIZE, MemberTimelineView
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.inspector_items import FactButton

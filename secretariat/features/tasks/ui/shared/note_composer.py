@@ -48,10 +48,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
-from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 _MIN_WIDTH_FOR_TIME = 570
 _NOBODY = 0  # in place of the id of a contact person
