@@ -90,30 +90,38 @@ def page(window: MainWindow, home: Path) -> MeetingsPage:
 def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: MeetingsPage, user: SimulatedUser) -> None:
     counting_user = CountingUser(user, page)
     held_on = page.app.today - timedelta(days=11)
+
+    # Create the meeting, with its attendance as totals.
     counting_user.click_button("Nouvelle réunion")
     counting_user.fill(held_on=f"{held_on:%d/%m/%Y}", starts="18h", room="Salle des fêtes")
     counting_user.click_button("Créer")
     counting_user.fill(present="141", represented="96")
     counting_user.click_button("Enregistrer")
 
+    # Say who chaired it and how it was convened.
     counting_user.click_button("président de séance")
     counting_user.fill(chaired_by="Anne Allain", secretary="Bruno Barbier", closed_at="20h")
     counting_user.click_button("Enregistrer")
     counting_user.click_button("envoi de la convocation")
     counting_user.fill(sent_on=f"{held_on - timedelta(days=21):%d/%m/%Y}")
-    counting_user.press("Tab", "Down")
+    counting_user.press("Tab", "Down")  # chooses how the convocation was sent
     counting_user.click_button("Enregistrer")
 
+    # Type the first result in figures; the next three are unanimous.
     counting_user.click_button("résultat du vote")
     counting_user.fill(for_0="230", against_0="4", abstention_0="3")
     counting_user.press("Ctrl+Return")
     for _vote in range(3):
         counting_user.click_button("unanimité")
         counting_user.click_button("suivant")
+
+    # Name the three officers elected.
     for line, name in enumerate(("Anne Allain", "Claire Caron", "Bruno Barbier")):
         counting_user.fill(**{f"person_{line}": name})
         counting_user.press("Down", "Return")  # « Ajouter », as the file does not know them
     counting_user.click_button("Enregistrer")
+
+    # Finish the minutes, and confirm.
     counting_user.click_button("Terminer")
     counting_user.click_button("Terminer")
 
@@ -134,7 +142,7 @@ def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: Meetings
     assert counting_user.count <= MAX_GESTURES
 
 
-def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
+def test_totals_are_typed_corrected_and_cleared_on_the_day_of_the_meeting(
     page: MeetingsPage, user: SimulatedUser
 ) -> None:
     app = page.app
@@ -145,6 +153,7 @@ def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
     page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     user.wait(500)
 
+    # The quorum needs the number of members, so the form asks for it.
     counting_user = CountingUser(user, page)
     counting_user.click_button("liste des présents")
     counting_user.fill(present="141", represented="96")
@@ -154,6 +163,7 @@ def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
     counting_user.press("Return")
     assert "237 présents ou représentés sur 400" in " ".join(editor_text(page.minutes).split())
 
+    # F2 on the attendance sentence corrects the totals.
     page.minutes.text.go_to_fact("attendance")
     counting_user.press("F2")
     counting_user.fill(present="114")
@@ -161,6 +171,7 @@ def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
     assert app.meetings.detail(meeting_id).totals == AttendanceTotals(present=114, represented=96, members=400)
     assert app.meetings.detail(meeting_id).is_typed_up  # Nothing is left to convene.
 
+    # The attendance step can clear them.
     page.show_meeting()
     user.wait(500)
     page.go_to_step(MeetingStep.ATTEND)
@@ -204,7 +215,7 @@ def test_amendments_are_typed_up_with_their_part_majority_and_blank_votes(
 
     counting_user.click_button("résultat du vote")
     counting_user.click_button("Autre majorité")
-    counting_user.press("Down", "Down", "Down", "Down")
+    counting_user.press("Down", "Down", "Down", "Down")  # down to the three-quarters majority
     counting_user.fill(for_0="70", against_0="13", blank_0="3")
     counting_user.click_button("Enregistrer")
     text = " ".join(editor_text(page.minutes).split())
@@ -212,6 +223,7 @@ def test_amendments_are_typed_up_with_their_part_majority_and_blank_votes(
     assert "3 blancs" in text
     assert "secret" not in text
 
+    # A second vote on the same item takes the same majority, which 50 votes out of 86 do not reach.
     counting_user.add("Vote")
     counting_user.fill(title="Second amendement", for_0="50", against_0="36")
     counting_user.click_button("Enregistrer")

@@ -54,6 +54,7 @@ def test_member_at_the_absence_limit_is_listed_with_the_count_and_the_article(
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
 
+    # The line has a button that opens Hugo's mandate.
     edit = next(
         widget
         for widget in board.findChildren(QPushButton)

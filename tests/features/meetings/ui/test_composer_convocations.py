@@ -232,6 +232,7 @@ def test_template_changed_by_a_colleague_is_replaced_only_after_confirmation(
     )
     user.click(composer.editing.editor.save_template_box)
 
+    # The user first declines to replace the colleague's text, then agrees.
     for agrees, text in ((False, "Sien"), (True, "Mien")):
         context.ask = lambda *_question, answer=agrees, **_options: answer
         user.press("Ctrl+Return")

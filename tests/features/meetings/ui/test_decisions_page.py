@@ -26,6 +26,7 @@ def test_a_decision_is_added_and_found_and_its_task_leads_to_the_meeting(
     assert isinstance(page, DecisionsPage)
     assert page.list.table.current_row().id == decision_id
 
+    # Add the decision « Piano », and type « Zyx » two fields further.
     page.new_record()
     settle(demo_window)
     user.type("Piano")
@@ -34,9 +35,11 @@ def test_a_decision_is_added_and_found_and_its_task_leads_to_the_meeting(
     user.press("Ctrl+S")
     settle(demo_window)
 
+    # The search finds it by that other field.
     page.list.model.set_search("zyx")
     assert [row.text for row in page.list.model.shown_rows()] == ["Piano"]
 
+    # On the home page, its task links to the meeting.
     demo_window.show_tab("home")
     settle(demo_window)
     (card,) = demo_window.findChildren(TasksCard)

@@ -48,6 +48,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection des dirigeants"))
     app.close_without_backup()
 
+    # Open the minutes, passing through the attendance step.
     open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
@@ -58,6 +59,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     view = page.minutes
     settle(window)
 
+    # Add the election at the item that awaits it.
     view.text.go_to_fact(f"awaited {item_id}")
     next(addition for addition in view.missing.additions.suggestions if addition.text == "Élection").take()
     settle(window)
@@ -88,6 +90,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     QTest.keyClick(QApplication.activePopupWidget() or president, Qt.Key.Key_Tab)
     assert president.text() == "Anne Allain"
 
+    # Yves leaves, the other outgoing officer is re-elected, and Anne becomes president.
     assert fields[f"result_of_{leaving_id}"].control.value() == "stays"
     fields[f"result_of_{leaving_id}"].control.choose("leaves")
     next(child for child in dialog.findChildren(QPushButton) if child.text() == "Tous réélus").click()
@@ -98,6 +101,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     )
     assert statement + "Yves Briand quitte ses fonctions." in editor_text(view)
 
+    # Correct the election to say that those elected accept.
     view.text.go_to_fact(next(key for key in view.text.page.entries if key.startswith("election")))
     view.actions_.correct_current_fact()
     submit_fact_dialog(lambda: settle(window), is_accepted=True)
@@ -131,6 +135,7 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
     app = window.context.opened
     page = window.findChildren(MeetingsPage)[0]
 
+    # Two friends vote for, but the founder, who weighs two thirds, votes against.
     open_election_dialog(page, meeting_id)
     submit_fact_dialog(lambda: settle(window), person_0="Yves Briand", college_0_for_count=2, college_1_against_count=1)
     ((election_id, statement),) = app.minutes.election_statements(meeting_id).items()
@@ -138,6 +143,7 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
     assert "1/3" in statement
     assert not app.committees.mandates()
 
+    # Once the founder's vote is corrected, the list is elected.
     open_election_dialog(page, meeting_id, election_id=election_id)
     submit_fact_dialog(lambda: settle(window), college_1_for_count=1, college_1_against_count=0)
     assert [mandate.person for mandate in app.committees.mandates()] == ["Yves Briand"]
@@ -163,6 +169,7 @@ def test_elections_use_the_name_of_a_renamed_board_and_ask_which_body_elected_th
         settle(window)
         return next(child for child in window.findChildren(FactDialog) if child.isVisible())
 
+    # Elect Anne to the board; Enter accepts her name and moves to the next line.
     dialog = open_dialog()
     fields = dialog.form.fields
     fields["body_id"].control.choose(str(board_id))
@@ -171,6 +178,7 @@ def test_elections_use_the_name_of_a_renamed_board_and_ask_which_body_elected_th
     assert dialog.focusWidget() is fields["person_1"].control
     submit_fact_dialog(lambda: settle(window))
 
+    # Electing the bureau then requires saying which body elected it.
     dialog = open_dialog()
     dialog.form.fields["person_0"].control.setText("Allain")
     dialog.submit()
@@ -181,6 +189,7 @@ def test_elections_use_the_name_of_a_renamed_board_and_ask_which_body_elected_th
         "Le Comité directeur élit Mme\u00a0Anne Allain comme présidente.",
     ]
 
+    # A later assembly re-elects her to the board.
     app = window.context.opened
     held_on += timedelta(days=5)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
@@ -230,7 +239,8 @@ def test_board_reelected_at_its_first_recorded_assembly_needs_no_declaration(win
     assert club.officers() == {"Alice": "Présidente", "Bruno": "Trésorier et secrétaire", "Denise": "Administratrice"}
     assert club.changes_to_declare() == []
     tasks = club.app.minute_book.post_meeting_tasks(club.meeting_id)
-    assert (tasks.deadline, tasks.lacks_offices) == (None, False)
+    assert tasks.deadline is None
+    assert not tasks.lacks_offices
 
 
 def test_one_click_adds_a_candidate_while_names_are_suggested(

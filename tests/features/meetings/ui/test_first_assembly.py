@@ -60,7 +60,7 @@ def test_first_convocation_offers_the_statutes_and_asks_for_the_sender(club: Mai
     dialog = find_dialog(club)
     dialog.form.set_values({"city": "Riom", "signatory": "Françoise Allain", "title": "Présidente"})
     dialog.record.click()
-    dialog.record.click()
+    dialog.record.click()  # A double click must not add the signatory twice.
     settle(club)
     assert app.meetings.detail(meeting_id).gaps == ()
     assert len(app.association.signatories()) == 1
@@ -99,7 +99,7 @@ def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> N
 
     treasurer.setText("bria")
     dialog.record.click()
-    dialog.record.click()
+    dialog.record.click()  # A double click must not add the mandates twice.
     settle(club)
     assert [row.person for row in club.context.opened.committees.mandates()] == ["Françoise Allain", "Yves Briand"]
 

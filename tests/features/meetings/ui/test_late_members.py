@@ -63,22 +63,26 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(
         user.wait(200)
         return demo_window.current_page()
 
+    # The list of members.
     members = open_page(MembersRoute())
     members.toolbar.chips.choose("late")
     user.wait(200)
     active = {row.id for row in app.overview.rows() if row.state is State.ACTIVE}
     assert {row.id for row in members.model.shown_rows()} == late & active
 
+    # The roll of an assembly.
     with app.store.read() as unit:
         roll = load_voters(unit.session, app.today, checks_dues=True, held_on=app.today)
     assert {entry.party_id for entry in roll if entry.unpaid} == late & {entry.party_id for entry in roll}
 
+    # The dues of the year.
     campaign = open_page(DuesRoute()).season
     campaign.list.select_filter("late")
     of_the_year = {due.id for due in dues if due.year == app.today.year}
     assert {row.due.id for row in campaign.list.model.shown_rows()} == of_the_year
     assert {row.id for row in campaign.list.model.rows if row.can_be_reminded} == late
 
+    # The late dues, where only some of the late members are to be reminded.
     view = open_page(LateDuesRoute()).debts
     assert {row.id for row in view.list.model.rows if row.late} == late
     view.list.select_filter("remind")
@@ -86,6 +90,7 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(
     assert reminded == late - not_to_remind - {due.party_id for due in dues if due.has_left}
     assert view.card.remind.text() == f"Relancer ({len(reminded)})"
 
+    # The home page.
     (row,) = (
         widget
         for widget in open_page(HomeRoute()).findChildren(TodoRow)
@@ -94,6 +99,7 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(
     assert row.line.title == f"{len(reminded)} adhérents en retard à relancer"
     assert row.line.detail.startswith(format_money(sum(due.overdue for due in dues if due.party_id in reminded), EUR))
 
+    # The composer that its button opens.
     user.click(row.action_button)
     user.wait(200)
     composer: Any = demo_window.current_page()

@@ -32,6 +32,7 @@ def test_typing_three_letters_and_enter_checks_a_member_in(driver: LiveMeetingDr
     assert driver.page.presence.quorum.gauge.accessibleName().startswith("Quorum\u00a0: 1 ")
     assert driver.page.presence.check_in.arrival.field.text() == ""
 
+    # Entering her again shows when she arrived, and records nothing.
     driver.type("lgue")
     driver.key(Qt.Key.Key_Return)
     assert "14\u00a0h\u00a051" in driver.page.presence.check_in.status_strip.detail.text()
@@ -70,7 +71,7 @@ def test_departure_button_is_beside_the_check_in_field(driver: LiveMeetingDriver
     assert_no_cut_text(panel)
 
 
-def test_digit_chooses_a_search_result_and_ctrl_enter_checks_in_by_video(driver: LiveMeetingDriver) -> None:
+def test_digit_chooses_a_search_result(driver: LiveMeetingDriver) -> None:
     driver.type("l")
     lines = driver.page.presence.check_in.arrival.results.lines()
     assert len(lines) > 1
@@ -80,8 +81,11 @@ def test_digit_chooses_a_search_result_and_ctrl_enter_checks_in_by_video(driver:
     assert driver.page.live is not None
     assert driver.page.live.is_present(lines[1].id)
 
+
+def test_ctrl_enter_checks_in_by_video(driver: LiveMeetingDriver) -> None:
     driver.type("roy")
     driver.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    assert driver.page.live is not None
     assert driver.page.live.snapshot.quorum.remote == 1
 
 
@@ -91,6 +95,7 @@ def test_open_button_is_enabled_only_with_a_quorum(driver: LiveMeetingDriver) ->
     assert not driver.page.opening.quorum_failure_button.isHidden()
     assert "8 pour un quorum de 9" in driver.page.opening.strip.detail.text()
 
+    # With a ninth member, Enter opens the meeting.
     check_in_people(driver, 0)
     driver.app.live_meeting.check_in(MeetingCheckIn(meeting_id=driver.meeting, party_id=driver.people["Quentin"]))
     driver.settle()
@@ -142,6 +147,7 @@ def test_a_resolution_is_voted_from_the_keyboard_alone(driver: LiveMeetingDriver
     assert not driver.page.vote.proclaim.isEnabled()
     assert "2 voix" in driver.page.vote.strip.text.text()
 
+    # A moves to the abstentions, and R gives them the remaining votes.
     driver.key(Qt.Key.Key_A)
     driver.key(Qt.Key.Key_R)
     assert [driver.page.vote.boxes[choice].value for choice in driver.page.vote.boxes][:3] == [12, 3, 2]
@@ -184,6 +190,7 @@ def test_vote_with_missing_votes_is_proclaimed_only_once_explained(driver: LiveM
 def test_undo_button_of_an_arrival_undoes_the_arrival_and_not_the_count(driver: LiveMeetingDriver) -> None:
     open_live_meeting(driver, 12)
 
+    # Check a latecomer in, then start a count.
     driver.page.edit_record()
     live = driver.page.live
     assert live is not None
@@ -220,12 +227,13 @@ def test_vote_shortcuts_do_not_act_in_a_text_field(driver: LiveMeetingDriver) ->
     driver.page.edit_record()
     driver.type("pca")
     assert driver.page.presence.check_in.arrival.field.text() == "pca"
-    assert all(box.value == 0 for box in driver.page.vote.boxes.values())
+    assert {box.value for box in driver.page.vote.boxes.values()} == {0}
 
 
-def test_departing_member_can_give_a_proxy_to_somebody_present(driver: LiveMeetingDriver) -> None:
+def test_departing_member_keeps_a_vote_only_by_giving_a_proxy(driver: LiveMeetingDriver) -> None:
     open_live_meeting(driver)
 
+    # F3 asks who leaves, then who takes the proxy.
     driver.clock.instant = at(15, 48)
     driver.key(Qt.Key.Key_F3)
     driver.type("delm")
@@ -254,6 +262,7 @@ def test_a_lost_quorum_blocks_the_vote(driver: LiveMeetingDriver) -> None:
     driver.key(Qt.Key.Key_R)
     assert driver.page.vote.proclaim.isEnabled()
 
+    # One of the nine leaves without giving a proxy.
     driver.key(Qt.Key.Key_F3)
     driver.type("delm")
     driver.key(Qt.Key.Key_Return)
@@ -286,8 +295,9 @@ def test_secret_ballot_marks_who_voted_and_hides_its_counts_on_the_room_screen(d
     driver.key(Qt.Key.Key_Return)
     detail = driver.app.voting.vote_detail(resolution.id)
     assert detail.voted_votes == 1
-    assert all(row.choice is None for row in detail.voters)
+    assert {row.choice for row in detail.voters} == {None}
 
+    # Count eight votes for and one blank, with the room screen shown.
     driver.page.show_screen()
     driver.key(Qt.Key.Key_P)
     driver.type("8")

@@ -73,6 +73,7 @@ def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly
     assembly.key(ENTER)
     assert assembly.page.vote.table.isVisible()
 
+    # For, against and abstentions of the first college, then of the second.
     for votes in ("2", "0", "0", "0", "2", "0"):
         assembly.type(votes)
         assembly.key(ENTER)
@@ -86,7 +87,8 @@ def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly
     assembly.key(ENTER)
     figures = assembly.app.voting.resolutions(assembly.meeting)[0].figures
     assert figures is not None
-    assert (figures.score, figures.is_adopted) == ("2/3", True)
+    assert figures.score == "2/3"
+    assert figures.is_adopted
     assert [(result.college, result.tally.for_count, result.tally.against_count) for result in figures.by_college] == [
         ("Entreprises", 2, 0),
         ("Écoles", 0, 2),
@@ -94,12 +96,14 @@ def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly
 
 
 @pytest.mark.parametrize(
-    ("keys", "verdict"), [((Qt.Key.Key_Space,), Verdict.CASTING_FOR), ((Qt.Key.Key_Right,), Verdict.CASTING_AGAINST)]
+    ("key", "casting", "verdict"),
+    [
+        pytest.param(Qt.Key.Key_Space, BallotChoice.FOR, Verdict.CASTING_FOR, id="for"),
+        pytest.param(Qt.Key.Key_Right, BallotChoice.AGAINST, Verdict.CASTING_AGAINST, id="against"),
+    ],
 )
 def test_the_casting_vote_of_the_president_decides_a_tie(
-    assembly: LiveMeetingDriver,
-    keys: tuple[Qt.Key, ...],
-    verdict: Verdict,
+    assembly: LiveMeetingDriver, key: Qt.Key, casting: BallotChoice, verdict: Verdict
 ) -> None:
     set_assembly_rules(assembly, casting_vote=True)
     check_in_then_open(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
@@ -114,8 +118,7 @@ def test_the_casting_vote_of_the_president_decides_a_tie(
     assert "président de séance" in vote.strip.text.text()
 
     assembly.key(ENTER)  # goes to the choice of the chair
-    for key in keys:
-        assembly.key(key)
+    assembly.key(key)
     assert vote.proclaim.isEnabled()
     assert_accessible(assembly.page)
     assert_no_cut_text(assembly.page, allow_elided=True)
@@ -124,7 +127,7 @@ def test_the_casting_vote_of_the_president_decides_a_tie(
     row = assembly.app.voting.resolutions(assembly.meeting)[0]
     assert row.figures is not None
     assert row.figures.verdict is verdict
-    assert row.figures.casting is (BallotChoice.FOR if verdict is Verdict.CASTING_FOR else BallotChoice.AGAINST)
+    assert row.figures.casting is casting
 
 
 def test_a_tie_without_a_casting_vote_is_a_rejection(assembly: LiveMeetingDriver) -> None:
@@ -160,6 +163,7 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: LiveMeetingDriv
     check_in_then_open(mixed, "Abeille", "Tramontane")
     quorum = mixed.page.presence.quorum
 
+    # Two members are enough to adopt the accounts, but not to vote on the statutes.
     for key in (ENTER, Qt.Key.Key_R, ENTER):
         mixed.key(key)
     assert mixed.states()[0] is ResolutionState.ADOPTED
@@ -169,6 +173,7 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: LiveMeetingDriv
     assert not mixed.page.vote.proclaim.isEnabled()
     assert_no_cut_text(mixed.page, allow_elided=True)
 
+    # X withholds that resolution from the vote.
     mixed.page.setFocus()
     mixed.key(Qt.Key.Key_X)
     mixed.type("Quorum des deux tiers non atteint")
@@ -176,6 +181,7 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: LiveMeetingDriv
     assert mixed.states()[1] is ResolutionState.NOT_PUT
     assert mixed.page.vote.card.title.text() == "Siège"
 
+    # Two more members give the extraordinary part its quorum.
     check_in_members(mixed, "Perdue", "Doyenne")
     assert quorum.pill.text == "Atteint"
     mixed.page.setFocus()
@@ -224,6 +230,8 @@ def test_meeting_that_loses_its_quorum_before_any_vote_ends_as_failed(assembly: 
             MeetingCheckOut(meeting_id=assembly.meeting, party_id=assembly.people[name])
         )
     assembly.settle()
+
+    # The user declines the first question and accepts the second.
     asked: list[str] = []
     assembly.page.context.ask = lambda _parent, title, *_args, **_more: asked.append(title) or len(asked) > 1
 

@@ -37,6 +37,7 @@ def test_a_vote_counted_in_two_windows_keeps_every_number(driver: LiveMeetingDri
     assert vote.entry is not None
     assert vote.entry.tally() == counted.tally
 
+    # Erasing one's own figure keeps the other window's.
     driver.key(Qt.Key.Key_A)
     driver.key(Qt.Key.Key_Backspace)
     vote.flush_autosave()
@@ -68,4 +69,6 @@ def test_a_round_counted_in_two_windows_keeps_every_number(driver: LiveMeetingDr
     driver.settle()
 
     (round_,) = driver.app.voting.election(election).round_rows
-    assert (round_.ballot_count, round_.blank_count, round_.votes) == (17, 1, {first: 9, second: 7})
+    assert round_.ballot_count == 17
+    assert round_.blank_count == 1
+    assert round_.votes == {first: 9, second: 7}
