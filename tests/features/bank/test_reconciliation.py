@@ -87,6 +87,8 @@ def test_card_payments_left_in_the_bank_account_give_a_balance_warning(
     app: Application, members: dict[str, int]
 ) -> None:
     type_card_payments(app, members)
+
+    # Unlike in the previous test, the question raised by the payout is answered yes.
     with answering(lambda _question: True):
         accept_first_proposals(app, *import_statement(app, PAYOUT))
     assert read_verdict(app) == ("warn", {ClosingIssueKind.UNSEEN: 950, ClosingIssueKind.NEGATIVE_ONLINE: -900})
@@ -153,6 +155,7 @@ def test_days_around_a_statement_are_reported_missing_only_if_money_may_have_mov
         gaps = [issue.days for issue in issues if issue.lack is ClosingIssueKind.STATEMENT]
         return [(first.day, last.day) for first, last in gaps]
 
+    # An opening balance of 1000 is that before the statement's line. One of 900 is not, and the rent comes after it.
     assert list_missing_days(1000) == []
     record(app, "-75", CategoryKey.RENT, april.last_on)
     assert list_missing_days(900) == [(1, 27), (29, 30)]

@@ -59,7 +59,10 @@ def list_proposed_names(line: ReconciliationLineRow) -> list[str]:
 def test_answers_to_form_questions_are_left_out_of_the_line_text(app: Application, question: str) -> None:
     prepare_workshop(app)
     text = import_as_statement(app, *ORDER, headers=HELLOASSO.replace("Repas", question))[0].line.text
-    assert [word in text for word in ("gluten", "http", "Adhérent", "billet 61")] == [False, False, True, True]
+    assert "gluten" not in text
+    assert "http" not in text
+    assert "Adhérent" in text
+    assert "billet 61" in text
 
 
 def test_each_ticket_is_matched_once_by_its_number(app: Application) -> None:
@@ -67,10 +70,8 @@ def test_each_ticket_is_matched_once_by_its_number(app: Application) -> None:
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *ORDER))
     (duplicate,) = import_as_statement(app, *ORDER, ORDER[0])
     assert not duplicate.is_certain
-    assert (
-        [row.paid for row in registrations_by_name(app, event_id).values()],
-        list_proposed_names(*app.service(BankService).unmatched_lines()),
-    ) == ([45, 45], [])
+    assert [row.paid for row in registrations_by_name(app, event_id).values()] == [45, 45]
+    assert list_proposed_names(*app.service(BankService).unmatched_lines()) == []
 
 
 def test_a_ticket_refunded_online_leaves_its_registration_unpaid(app: Application) -> None:
@@ -82,7 +83,8 @@ def test_a_ticket_refunded_online_leaves_its_registration_unpaid(app: Applicatio
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *later))
     assert import_as_statement(app, *later) == []
     row = registrations_by_name(app, event_id)["Nadia Nasri"]
-    assert (row.paid, load_online_balance(app)) == (0, 45)
+    assert row.paid == 0
+    assert load_online_balance(app) == 45
 
 
 def test_an_unknown_ticket_bought_for_another_person_pays_neither_the_buyers_dues_nor_her_ticket(
@@ -94,11 +96,9 @@ def test_an_unknown_ticket_bought_for_another_person_pays_neither_the_buyers_due
     payers_line, guests_line = import_as_statement(
         app, *(line.replace("45,00", f"{row.price:.0f},00") for line in ORDER)
     )
-    assert (
-        list_proposed_names(payers_line)[0],
-        list_proposed_names(guests_line),
-        guests_line.proposals[0].shares[0].category_key,
-    ) == ("Nadia Nasri", [], CategoryKey.EVENTS)
+    assert list_proposed_names(payers_line)[0] == "Nadia Nasri"
+    assert list_proposed_names(guests_line) == []
+    assert guests_line.proposals[0].shares[0].category_key == CategoryKey.EVENTS
 
 
 def test_a_ticket_buyer_is_not_offered_as_a_new_member(app: Application) -> None:
@@ -111,7 +111,8 @@ def test_a_line_above_its_ticket_price_is_reported_and_does_not_overpay_the_tick
     event_id = prepare_workshop(app)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, ORDER[0]))
     result = app.service(BankService).import_file(encode_lines(HELLOASSO, ORDER[0].replace("45,00", "55,00")))
-    assert ("10,00" in result.order_notes[0], load_online_balance(app)) == (True, 55)
+    assert "10,00" in result.order_notes[0]
+    assert load_online_balance(app) == 55
     assert registrations_by_name(app, event_id)["Nadia Nasri"].paid == 45
 
 
@@ -175,11 +176,10 @@ def test_a_ticket_and_its_refund_count_the_price_plus_options_less_the_promo_cod
     sold = ticket(7, "Karim Khelifi", "karim@courriel.example", price, **overrides)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, ORDER[0], sold))
 
-    assert (import_as_statement(app, ORDER[0], sold), load_online_balance(app)) == ([], 45 + paid)
-    assert (import_as_statement(app, ORDER[0], sold.replace("Validé", "Remboursé")), load_online_balance(app)) == (
-        [],
-        45,
-    )
+    assert import_as_statement(app, ORDER[0], sold) == []
+    assert load_online_balance(app) == 45 + paid
+    assert import_as_statement(app, ORDER[0], sold.replace("Validé", "Remboursé")) == []
+    assert load_online_balance(app) == 45
 
 
 def test_a_ticket_first_imported_without_its_promo_code_is_not_imported_twice(app: Application) -> None:
@@ -196,7 +196,8 @@ def test_a_ticket_first_imported_without_its_promo_code_is_not_imported_twice(ap
 def test_a_line_below_its_ticket_price_corrects_its_payment_with_a_notice(app: Application) -> None:
     app.tickets.import_participants(build_list_import(prepare_workshop(app), HELLOASSO, ORDER[0]))
     result = app.service(BankService).import_file(encode_lines(HELLOASSO, ORDER[0].replace("45,00", "35,00")))
-    assert ("corrigé" in result.order_notes[0], load_online_balance(app)) == (True, 35)
+    assert "corrigé" in result.order_notes[0]
+    assert load_online_balance(app) == 35
 
 
 def test_a_ticket_made_free_by_a_promo_code_adds_no_money(app: Application) -> None:

@@ -98,10 +98,8 @@ def test_after_a_new_version_members_who_have_not_signed_it_are_asked_once(app: 
         text_of(io.BytesIO(renewal.files[0].content))
     )
     first_request = app.outbox.message_content(sent[ids[-1]].id)
-    assert (collapse_spaces(first_request.subject), "vous avez signé" in first_request.text) == (
-        "À signer : Charte",
-        False,
-    )
+    assert collapse_spaces(first_request.subject) == "À signer : Charte"
+    assert "vous avez signé" not in first_request.text
 
     assert app.outbox.message_content(sent[ids[2]].id).channel is Channel.PAPER
     paper_letter = io.BytesIO()
@@ -170,8 +168,11 @@ def test_a_member_who_withdrew_is_neither_published_nor_asked_and_may_sign_again
         WithdrawSignature(id=sign(app, charter, ids[WOMAN], is_public=True), withdrawn_on=date(2027, 3, 1))
     )
     line = load_lines_by_name(app, charter)[WOMAN]
-    assert (line.commitment, line.is_published, line.is_to_ask) == (SignatureStatus.WITHDRAWN, False, False)
+    assert line.commitment == SignatureStatus.WITHDRAWN
+    assert not line.is_published
+    assert not line.is_to_ask
 
+    # No signature may be dated before the withdrawal, nor may the withdrawn one be moved after it.
     with pytest.raises(ValidationError, match="plus ancienne"):
         charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND))
     with pytest.raises(ValidationError, match="signature antérieure"):
@@ -282,7 +283,9 @@ def test_a_non_member_who_signs_a_manifesto_is_asked_again_and_keeps_her_signatu
     letters = app.service(CharterDocumentsService).build_requests(manifesto)
     club = next(addressee for addressee in letters.addressees if addressee.name == "Club du Port")
     text = str(letters.build_letter(club, by_email=True).parts)
-    assert (club.email, "vous avez signé" in text, "adhérent" in text) == ("bureau@port.example", True, False)
+    assert club.email == "bureau@port.example"
+    assert "vous avez signé" in text
+    assert "adhérent" not in text
 
     charters.record_signatures(RecordSignatures(pledge_id=manifesto, line_ids=(club.party_id,), signed_on=TODAY))
     assert collapse_spaces(format_signature_rate(charters.detail(manifesto))) == "1 signataire (adhérents : 0)"
@@ -339,7 +342,7 @@ def test_poster_and_website_list_only_the_names_allowed_for_publication(app: App
     assert all(
         phrase in outputs["wall"] for phrase in ("Version 1 du 10 janvier 2026", "4 signataires", "ne figure pas")
     )
-
+    # A signatory's certificate names the organisation and who signed for it.
     certificate_text = read_pdf_text(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
     assert f"{WOMAN} a signé le 15 janvier 2027" in certificate_text
     assert "signé par Claire Aubert, gérante" in certificate_text
@@ -355,7 +358,7 @@ def test_a_poster_of_400_signatories_prints_each_name_once(app: Application) -> 
     charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=ids, signed_on=TODAY, is_public=True))
 
     poster = read_pdf_text(app.service(CharterDocumentsService).write_poster, charter)
-    assert [poster.count(name[:13]) for name in names] == [1] * 400
+    assert [poster.count(name[: len("Compagnie 000")]) for name in names] == [1] * 400
 
 
 def test_the_hatvp_threshold_is_near_at_eight_approaches_and_passed_at_eleven(app: Application) -> None:
@@ -388,7 +391,8 @@ def test_consent_withdrawn_in_the_member_record_ends_the_publication_of_an_earli
             unit.add(Consent(party_id=ids[name], purpose=Purpose.PUBLICATION, given_on=FIRST, withdrawn_on=day))
 
     detail = app.service(ChartersService).detail(text)
-    assert ([line.name for line in detail.published], len(detail.signatories)) == ([MAN], 2)
+    assert [line.name for line in detail.published] == [MAN]
+    assert len(detail.signatories) == 2
 
     with pytest.raises(ValidationError) as refused:
         sign(app, text, ids[WOMAN], id=early, is_public=True)

@@ -24,4 +24,6 @@ def test_the_signatories_of_the_charter_are_counted(service: ChartersService) ->
     charter, _manifesto = service.charters()
     detail = service.detail(charter.id)
     counts = [detail.count_members((SignatureStatus(name),)) for name in ("signed", "outdated", "unsigned")]
-    assert [detail.count_members(), *counts, len(detail.to_ask)] == [184, 121, 40, 23, 63]
+    assert detail.count_members() == 184
+    assert counts == [121, 40, 23]
+    assert len(detail.to_ask) == 63

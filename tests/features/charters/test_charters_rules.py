@@ -27,18 +27,19 @@ def test_accounts_closed_on_31_december_are_declared_by_31_march() -> None:
 @given(st.dates(date(2000, 1, 1), date(2100, 1, 1)))
 def test_the_declaration_is_due_at_the_end_of_the_third_month(closing: date) -> None:
     due = compute_lobbying_deadline(closing)
-    assert ((due + timedelta(days=1)).day, (due.year - closing.year) * 12 + due.month - closing.month) == (1, 3)
+    assert (due + timedelta(days=1)).day == 1
+    assert (due.year - closing.year) * 12 + due.month - closing.month == 3
 
 
 def test_approaches_are_counted_by_person_over_twelve_months() -> None:
     """Test rule NET-44."""
-    signatures = [
+    approaches = [
         ("Léa Ursin", date(2026, 6, 1)),
         ("Léa Ursin", date(2026, 6, 2)),
         ("URSIN Lea", DAY),
         ("Hugo Odin", DAY),
     ]
-    assert find_most_active_lobbyist(signatures, DAY) == ("Léa Ursin", 2)
+    assert find_most_active_lobbyist(approaches, DAY) == ("Léa Ursin", 2)
     assert find_most_active_lobbyist([("Yann Le Goff", DAY), ("Legoff Yann", DAY)], DAY) == ("Yann Le Goff", 2)
     assert find_most_active_lobbyist([], DAY) == ("", 0)
 

@@ -93,13 +93,15 @@ def test_migration_turns_the_former_dates_into_signatures_of_a_new_charter(
 
     charters = app.service(ChartersService)
     migrated = charters.detail(charters.charters()[1].id)
-    assert (migrated.charter.title, charters.detail(existing).signatories) == ("Charte (dates reprises des fiches)", ())
+    assert migrated.charter.title == "Charte (dates reprises des fiches)"
+    assert charters.detail(existing).signatories == ()
     assert {line.id: line.signatures[0].signed_on for line in migrated.signatories} == {
         members[0]: date(2024, 2, 3),
         members[1]: date(2025, 5, 6),
     }
     assert {line.signatures[0].means for line in migrated.signatories} == {SigningMethod.UNKNOWN}
-    assert (migrated.published, "charters" in app.enabled_features) == ((), True)
+    assert migrated.published == ()
+    assert "charters" in app.enabled_features
     assert [app.members.member(party_id).extra for party_id in members[:3]] == [{}, {}, {"Charte signée le": "oui"}]
     assert list_members(app, *app.members.saved_lists()[0].criteria) == {members[1]}
 
@@ -117,4 +119,5 @@ def test_an_action_that_wrote_the_former_field_is_shown_but_not_undone(app: Appl
 def test_a_file_without_the_former_field_gets_no_charter(app: Application, members: list[int]) -> None:
     app.association.set_feature_enabled("charters", False)
     migrate_again(app)
-    assert (app.service(ChartersService).charters(), "charters" in app.enabled_features) == ((), False)
+    assert app.service(ChartersService).charters() == ()
+    assert "charters" not in app.enabled_features

@@ -101,7 +101,8 @@ def test_a_whole_statement_is_matched_by_keyboard(demo_window: MainWindow, user:
 
     # Enter accepts the three certain lines.
     press(user, "Return")
-    assert (read_notice(demo_window)[:20], view.line.title.text()) == ("3 lignes rapprochées", "Ligne 1 sur 5")
+    assert read_notice(demo_window)[:20] == "3 lignes rapprochées"
+    assert view.line.title.text() == "Ligne 1 sur 5"
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
 
@@ -142,6 +143,7 @@ def test_a_double_key_press_or_click_matches_no_line_that_was_not_shown_yet(
     user.double_click(view.line.match)
     assert len(get_app(demo_window).service(BankService).unmatched_lines()) == 4
 
+    # A double click on the button of the split card saves one line, in one action.
     user.wait(view._input_guard.interval())
     press(user, "R")
     assert view.line.split_card is not None
@@ -159,11 +161,13 @@ def test_an_unticked_certain_line_stays_unmatched_and_undo_restores_the_accepted
     before = app.dues.debts()
 
     press(user, "Space", "Return")
-    assert (view.line.row, view.line.title.text()) == (first, "Ligne 1 sur 6")
+    assert view.line.row == first
+    assert view.line.title.text() == "Ligne 1 sur 6"
 
     press(user, "Ctrl+Z")
     assert [due.balance for due in app.dues.debts()] == [due.balance for due in before]
-    assert (view.certain.isVisible(), view.certain.accept.text()) == (True, "Valider les 2 lignes")
+    assert view.certain.isVisible()
+    assert view.certain.accept.text() == "Valider les 2 lignes"
 
 
 def test_the_header_checkbox_unticks_every_line_and_ctrl_a_ticks_them_again(
@@ -172,9 +176,11 @@ def test_the_header_checkbox_unticks_every_line_and_ctrl_a_ticks_them_again(
     header = view.certain.table.horizontalHeader()
     waiting = get_app(demo_window).service(BankService).unmatched_lines()
 
-    QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, header.height() // 2))
+    checkbox_position = QPoint(20, header.height() // 2)
+    QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=checkbox_position)
     press(user, "Return")
-    assert (len(view.certain.unticked), get_app(demo_window).service(BankService).unmatched_lines()) == (3, waiting)
+    assert len(view.certain.unticked) == 3
+    assert get_app(demo_window).service(BankService).unmatched_lines() == waiting
 
     press(user, "Ctrl+A")
     assert view.certain.accept.text() == "Valider les 3 lignes"
@@ -186,12 +192,14 @@ def test_a_line_offers_a_searched_member_and_can_be_ignored_then_reopened(
     app = get_app(demo_window)
     other = list_single_late_dues(app)[8]
 
+    # After the certain lines, "/" searches for a member to propose.
     press(user, "Return", "/")
     user.type(other.number)
     press(user, "Return")
     assert view.line.proposals[0].shares[0].party_id == other.party_id
     assert len(app.service(BankService).unmatched_lines()) == 5
 
+    # "I" ignores the line.
     press(user, "Esc", "Esc", "I")
     (ignored,) = (row for row in app.service(BankService).matched_lines() if row.shares[0].kind is MatchKind.IGNORED)
 
@@ -231,6 +239,7 @@ def test_a_transfer_for_tickets_asks_which_receivable_it_pays(demo_window: MainW
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
 
+    # "N" refuses the proposals and "E" chooses tickets.
     press(user, "N", "E", "Ctrl+Return")
     card = get_bank_view(demo_window).line.split_card
     assert card is not None
@@ -264,7 +273,8 @@ def test_a_statement_dropped_on_any_page_opens_the_bank_page_and_is_imported_onc
         demo_window.go_to(HomeRoute())
         demo_window.opening.open_or_import(file)
         user.wait(READ_MS)
-        assert (get_bank_view(demo_window).certain.isVisible(), read_notice(demo_window)) == (True, message)
+        assert get_bank_view(demo_window).certain.isVisible()
+        assert read_notice(demo_window) == message
 
 
 def test_an_ambiguous_file_raises_questions_and_its_balance_can_be_typed(
@@ -275,6 +285,7 @@ def test_an_ambiguous_file_raises_questions_and_its_balance_can_be_typed(
     view = get_bank_view(demo_window)
     assert view.empty.isVisible()
 
+    # The sign of the amount is asked for.
     file = tmp_path / "autre.csv"
     file.write_text("Date;Texte;Somme\n22/03/2027;VIR;12,00\n", encoding="utf-8")
     view.import_panel.import_file(file)
@@ -282,6 +293,7 @@ def test_an_ambiguous_file_raises_questions_and_its_balance_can_be_typed(
     assert view.import_panel.question.isVisible()
     press(user, "Return")
 
+    # The balance is saved once, although Enter is pressed twice.
     user.type("112", into=view.account_pane.balance)
     last_entry_id = get_app(demo_window).history(limit=1)[0].id
     with user.slow_computer():
@@ -291,6 +303,7 @@ def test_an_ambiguous_file_raises_questions_and_its_balance_can_be_typed(
     assert [account.balance for account in get_app(demo_window).service(BankService).accounts()] == [112]
     assert not view.account_pane.balance.isVisible()
 
+    # A later file that leaves a month's gap raises a question too.
     file.write_text("Date;Libellé;Montant;Solde\n22/05/2027;FRAIS;-5,00;300,00\n", encoding="utf-8")
     view.import_panel.import_file(file)
     user.wait(READ_MS)
@@ -304,12 +317,14 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(
 ) -> None:
     demo_window.resize(911, 500)
     user.wait(READ_MS)
-    assert (view.account_pane.isVisible(), view.chips.chip("open").text()) == (False, "À traiter 5")
+    assert not view.account_pane.isVisible()
+    assert view.chips.chip("open").text() == "À traiter 5"
     assert view.certain.accept.isVisible()
     assert view.chips.parentWidget().isAncestorOf(view.certain.accept)  # type: ignore[union-attr]
     assert_no_cut_text(view, allow_elided=True)
     press(user, "Return", "Down", "Return")
-    assert (view.line.title.text(), view.certain.accept.isVisible()) == ("Ligne 2 sur 4", False)
+    assert view.line.title.text() == "Ligne 2 sur 4"
+    assert not view.certain.accept.isVisible()
     assert_no_cut_text(view, allow_elided=True)
 
 
@@ -336,19 +351,25 @@ def test_a_double_enter_skips_no_import_question_and_a_statement_is_removed_from
     user.wait(READ_MS)
     view = get_bank_view(demo_window)
 
+    # The second Enter does not answer the second question.
     user.press_twice("Return")
     user.wait(READ_MS)
-    assert (view.import_panel.question.isVisible(), "autre nom" in view.import_panel.question.text()) == (True, True)
+    assert view.import_panel.question.isVisible()
+    assert "autre nom" in view.import_panel.question.text()
 
     press(user, "Return")
     assert len(app.service(BankService).lines()) == 4
     assert "SORBIER" in view.account_pane.status_label.text()
 
+    # The first entry of the menu removes the statement just imported.
     view.account_pane.files.click()
     view.account_pane.files_menu.actions()[0].trigger()
     view.account_pane.files_menu.close()
     user.wait(READ_MS)
-    assert (len(app.service(BankService).lines()), read_notice(demo_window)) == (3, "Relevé « autre.csv » retiré")
+    assert len(app.service(BankService).lines()) == 3
+    assert read_notice(demo_window) == "Relevé « autre.csv » retiré"
+
+    # The line now shown is a debit, so its quick categories are expenses.
     assert not view.line.category_buttons[CategoryKey.GRANTS].isVisible(), "money that was spent is no grant"
     assert view.line._find_quick_category(CategoryKey.EVENTS).key is CategoryKey.EVENT_COSTS
 
@@ -358,7 +379,8 @@ def test_the_demonstration_offers_a_statement_to_try(demo_window: MainWindow, us
     user.wait(READ_MS)
     user.click(get_bank_view(demo_window).sample)
     user.wait(READ_MS)
-    assert (read_notice(demo_window), get_bank_view(demo_window).certain.isVisible()) == ("7 nouvelles lignes.", True)
+    assert read_notice(demo_window) == "7 nouvelles lignes."
+    assert get_bank_view(demo_window).certain.isVisible()
 
 
 def test_importing_membership_orders_of_unknown_payers_opens_the_member_import(
@@ -406,7 +428,8 @@ def test_enter_does_not_accept_a_payout_without_its_payments_and_ctrl_i_opens_th
     user.wait(READ_MS)
 
     press(user, "Return", "Ctrl+I")
-    assert (len(app.service(BankService).unmatched_lines()), dialog_titles) == (1, ["Importer un relevé"])
+    assert len(app.service(BankService).unmatched_lines()) == 1
+    assert dialog_titles == ["Importer un relevé"]
 
     press(user, "1", "Return")
     assert not app.service(BankService).unmatched_lines()
@@ -467,7 +490,8 @@ def test_an_unrecognised_table_is_imported_with_the_chosen_columns_which_are_rem
     demo_window.go_to(BankLinesRoute(file))
     user.wait(READ_MS)
     dialog = QApplication.activeModalWidget()
-    assert (dialog.review.keys(), dialog.problem.isVisible()) == (("day", "", "email", "", ""), True)
+    assert dialog.review.keys() == ("day", "", "email", "", "")
+    assert dialog.problem.isVisible()
 
     for position, key in ((1, "text"), (3, "amount")):
         dialog.review.choosers[position].choose(key)

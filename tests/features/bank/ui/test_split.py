@@ -1,4 +1,4 @@
-"""Test the splitter between a list and its panel."""
+"""Test the splitter between a list and its panel: the panel's width, and the layout of a narrow window."""
 
 from __future__ import annotations
 
@@ -56,6 +56,8 @@ def test_a_width_chosen_with_the_handle_stays_until_the_page_asks_for_another(sp
 def test_layout_changed_is_emitted_once_for_each_change_of_layout(splitter: ListPanelSplitter, qtbot: QtBot) -> None:
     emitted: list[int] = []
     splitter.layout_changed.connect(lambda: emitted.append(splitter.width()))
+
+    # Only 1150 and 1650 cross a threshold of the layout.
     for width in (1450, 1150, 1100, 1650, 1700):
         splitter.resize(width, 600)
     assert emitted == [1150, 1650]

@@ -45,12 +45,14 @@ def test_the_next_signature_typed_keeps_the_date_but_not_the_consent_to_publish(
     page = open_charters_page(demo_window)
     first, second, *others = list_numbers_to_ask(page)
 
+    # The first signature is dated yesterday, and Space allows its publication.
     user.press("Ctrl+N")
     user.type(first)
     user.press("Return", "Return")
     user.type("hier")
     user.press("Return", "Space", "Ctrl+Return")
 
+    # The second signature keeps what the form proposes.
     user.type(second)
     user.press("Return", "Return", "Ctrl+Return")
 
@@ -58,7 +60,9 @@ def test_the_next_signature_typed_keeps_the_date_but_not_the_consent_to_publish(
     first_line, second_line = (
         next(line for line in page.detail.lines if line.number == number) for number in (first, second)
     )
-    assert (list_numbers_to_ask(page), first_line.is_published, second_line.is_published) == (others, True, False)
+    assert list_numbers_to_ask(page) == others
+    assert first_line.is_published
+    assert not second_line.is_published
     assert first_line.signatures[0].signed_on == second_line.signatures[0].signed_on < demo_window.context.today()
     assert second_line.signatures[0].signer == second_line.representative != ""
 
@@ -74,7 +78,9 @@ def test_members_ticked_across_searches_are_recorded_and_undone_in_one_step(
         user.type(number)
         user.press("Return", "Space")
     user.press("Ctrl+N", "Ctrl+Return")
-    assert (list_numbers_to_ask(page), page.ticked_ids, page.bulk.isVisible()) == (before[3:], set(), False)
+    assert list_numbers_to_ask(page) == before[3:]
+    assert page.ticked_ids == set()
+    assert not page.bulk.isVisible()
 
     demo_window.undo()
     settle(demo_window)
@@ -89,7 +95,8 @@ def test_after_a_new_version_the_composer_addresses_every_member_and_back_return
     find_open_form(demo_window).window().activateWindow()
     user.type("Nous recyclons. ")
     user.press("Ctrl+Return")
-    assert (page.charter.edition.number, len(list_names_to_ask(page))) == (3, 40)
+    assert page.charter.edition.number == 3
+    assert len(list_names_to_ask(page)) == 40
 
     demo_window.activateWindow()
     user.click(page.card.ask)
@@ -98,7 +105,8 @@ def test_after_a_new_version_the_composer_addresses_every_member_and_back_return
     assert [recipient.name for recipient in composer.correspondence.addressees] == list_names_to_ask(page)  # type: ignore[attr-defined]
 
     demo_window.go_to(PreviousPageRoute())
-    assert (demo_window.current_page(), demo_window.header.tab("network").isChecked()) == (page, True)
+    assert demo_window.current_page() == page
+    assert demo_window.header.tab("network").isChecked()
 
 
 def test_the_menus_print_export_attach_a_proof_and_withdraw_a_signature(
@@ -130,7 +138,8 @@ def test_the_menus_print_export_attach_a_proof_and_withdraw_a_signature(
     choose(page.build_signatory_menu(page.detail.published[0]), "Retirer la signature")
     user.press("Ctrl+Return")
     (line,) = (line for line in page.detail.lines if line.id == signatory.id)
-    assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
+    assert line.commitment == "withdrawn"
+    assert line.signatures[0].digest
 
 
 def find_charter_sections(window: MainWindow) -> list[Any]:
@@ -154,7 +163,9 @@ def test_a_members_record_leads_to_its_charters(demo_window: MainWindow, qtbot: 
     settle(demo_window)
     page = demo_window.current_page()
     assert isinstance(page, ChartersPage)
-    assert (page.charter.kind, page.side.name.whole_text(), page.side.state.text) == ("manifesto", line.name, "Signée")
+    assert page.charter.kind == "manifesto"
+    assert page.side.name.whole_text() == line.name
+    assert page.side.state.text == "Signée"
 
 
 def test_home_and_the_charter_card_warn_near_the_hatvp_threshold(demo_window: MainWindow) -> None:
@@ -165,6 +176,7 @@ def test_home_and_the_charter_card_warn_near_the_hatvp_threshold(demo_window: Ma
         with ThreadPoolExecutor() as executor:  # the window itself never reads the file
             return executor.submit(load_todos, app).result()
 
+    # There is no warning before the first approach, nor just before the eighth.
     for count in range(1, 9):
         if count in (1, 8):
             assert "lobbying" not in [line.key for line in load_home_todos()]
