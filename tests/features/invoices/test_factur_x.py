@@ -75,14 +75,10 @@ def test_the_xml_has_the_figures_and_names_of_the_day_of_issue(app: Application,
     assert read_xml_values(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER_SIRET[:9]]
     assert read_xml_values(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
 
+    # The PDF declares itself as PDF/UA-1 and PDF/A-3, with Factur-X data.
     metadata = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
-    assert [
-        element.text for name in ("part", "ConformanceLevel") for element in metadata.findall(f".//{{*}}{name}")
-    ] == [
-        "1",
-        "3",
-        "EN 16931",
-    ]
+    assert [element.text for element in metadata.findall(".//{*}part")] == ["1", "3"]
+    assert [element.text for element in metadata.findall(".//{*}ConformanceLevel")] == ["EN 16931"]
     assert b"/AFRelationship/Alternative" in pdf
     assert b"/OutputIntents" in pdf
 
@@ -102,6 +98,8 @@ def test_a_paid_invoice_has_nothing_payable_and_its_credit_note_refers_to_it(
         note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount"
     )
     assert values == ["381", "FAC-2027-0001", "600.00"]
+
+    # Once credited, the invoice itself embeds no XML.
     assert read_embedded_xml(build_invoice_pdfs(app, invoice)[0]) is None
 
 
@@ -136,6 +134,7 @@ def test_a_buyer_is_addressed_by_siren_or_email_and_a_company_without_a_siren_gi
     )
     assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.OUTSIDE)
 
+    # A VAT number gives the SIREN.
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
     assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.VAT)

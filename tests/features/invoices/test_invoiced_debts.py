@@ -106,14 +106,18 @@ def test_the_command_line_issues_a_credit_note_only_with_consent(
 
     invoice()
     refused = run("--db", demo, "undo")
-    assert (refused.code, "FAC-" in refused.err, "--yes" in refused.err) == (1, True, True)
+    assert refused.code == 1
+    assert "FAC-" in refused.err
+    assert "--yes" in refused.err
     assert run("--yes", "--db", demo, "undo").code == 0
 
+    # In a terminal the command asks: choice 2 declines and choice 1 agrees.
     invoice()
-    answers = iter("21")
+    answers = iter(["2", "1"])
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
     monkeypatch.setattr("builtins.input", lambda: next(answers))
-    assert [run("--db", demo, "undo").code for _answer in "21"] == [1, 0]
+    assert run("--db", demo, "undo").code == 1
+    assert run("--db", demo, "undo").code == 0
 
 
 @pytest.mark.parametrize(

@@ -107,9 +107,8 @@ def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, co
 def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxation: Taxation) -> None:
     euro = get_currency("EUR")
     nothing = Decimal(0)
-    assert (sum(compute_net_amounts(amounts, nothing, taxation, euro)),) == compute_net_amounts(
-        [sum(amounts)], nothing, taxation, euro
-    )
+    (net_of_total,) = compute_net_amounts([sum(amounts)], nothing, taxation, euro)
+    assert sum(compute_net_amounts(amounts, nothing, taxation, euro)) == net_of_total
 
 
 def test_an_invoice_needs_a_confirmation_when_the_file_was_taken_over_from_another_user(
@@ -178,9 +177,11 @@ def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_and_its_credi
 
     for name, party_id in members.items():
         for text in read_letter_texts(letters, party_id):
-            assert ("acquittée" in text, "Comment payer" in text) == (name == "Awa", name != "Awa")
+            assert ("acquittée" in text) == (name == "Awa")
+            assert ("Comment payer" in text) == (name != "Awa")
             assert ("40 €" in text) == (code == "EUR" and name not in ("Awa", "Yann"))
-            assert ("€" in text, "TTC" in text) == (code == "EUR", False)
+            assert ("€" in text) == (code == "EUR")
+            assert "TTC" not in text
         for text in read_letter_texts(notes, party_id):
             assert "annule en totalité notre facture FAC-2027-000" in text
             assert "Comment payer" not in text
@@ -196,15 +197,18 @@ def test_an_invoices_content_does_not_change_with_a_new_address_or_a_payment(
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, name="Autre nom", street="1 rue Neuve"))
     printed, email = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
-    assert (printed.partition("Voici")[2], email) == (before[0].partition("Voici")[2], before[1])
+    assert printed.partition("Voici")[2] == before[0].partition("Voici")[2]
+    assert email == before[1]
     assert "1 RUE NEUVE" in printed, "the envelope uses the current address"
 
     pay(app, party_id, "1200")
     later = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
     for earlier, text in zip(before, later, strict=True):
-        assert ("acquittée" in text, "Comment payer" in text) == (True, False)
+        assert "acquittée" in text
+        assert "Comment payer" not in text
         assert earlier[earlier.index("Émetteur") : earlier.index("Comment payer")] in text
 
+    # Issuing again returns the same invoice.
     assert issue(app, party_id) == ids
     assert list_invoice_numbers(app) == ["FAC-2027-0001"]
 
@@ -228,6 +232,7 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
         with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
             change()
 
+    # Neither a credited invoice nor a credit note can be credited.
     note = app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
     for document_id in (invoice, note):
         with pytest.raises(InvoiceImmutableError):
@@ -242,11 +247,14 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
     ]
 
     for text in read_letter_texts(app.service(InvoicesService).prepare_invoices([invoice]), members["Écume"]):
-        assert ("Annulée par l’avoir AV-2027-0001" in text, "régler" in text) == (True, False)
+        assert "Annulée par l’avoir AV-2027-0001" in text
+        assert "régler" not in text
 
 
 def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, members: dict[str, int]) -> None:
     issue(app, members["Écume"], members["Awa"])
+
+    # Declining the two credit notes leaves the invoices as they are.
     with answering(lambda question: "2 avoirs" in flat(question.proposed)), pytest.raises(NothingToUndoError):
         app.undo_log.undo()
     assert list_invoice_numbers(app) == ["FAC-2027-0001", "FAC-2027-0002"]
@@ -261,23 +269,30 @@ def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, membe
 def test_a_refused_invoice_issues_nothing_and_leaves_no_gap_in_the_numbers(
     app: Application, members: dict[str, int]
 ) -> None:
+    # VAT needs a SIRET, and the TGC does not apply in this territory.
     with pytest.raises(CannotInvoiceError, match="SIRET"):
         issue(app, members["Écume"], taxation=Taxation.VAT)
     with pytest.raises(ValidationError):
         issue(app, members["Écume"], taxation=Taxation.TGC)
 
+    # One debtor without an address stops the whole batch.
     version = app.members.member(members["Nuage"]).version
     app.members.edit_member(EditMember(party_id=members["Nuage"], version=version, street="", postcode="", city=""))
     with pytest.raises(CannotInvoiceError, match="Nuage IA"):
         issue(app, *members.values())
 
+    # A cancelled due cannot be invoiced.
     due = due_of(app, members["Yann"])
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="erreur")])
     with pytest.raises(CannotInvoiceError, match="Yann"):
         issue(app, members["Yann"])
 
+    # The refusals have used no number.
     issue(app, members["Écume"])
     assert list_invoice_numbers(app) == ["FAC-2027-0001"]
+
+
+def test_no_invoice_is_issued_without_the_address_of_the_association(app: Application, members: dict[str, int]) -> None:
 
     settle(app, street="")
     with pytest.raises(CannotInvoiceError, match="siège"):
@@ -294,8 +309,10 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
 
     issue(app, members["Écume"], taxation=Taxation.VAT)
     (row,) = app.service(InvoicesService).invoices().rows
-    assert ([amount for _text, amount in row.lines], row.tax) == ([600, 50], 130)
+    assert [amount for _text, amount in row.lines] == [600, 50]
+    assert row.tax == 130
 
+    # The tax follows a new amount.
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
@@ -351,10 +368,8 @@ def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_paym
 
     pay(app, members["Horizon"], "1200")
     assert print_invoice(app, invoice_id, file) == before
-    assert ("acquittée" in before, "acquittée" in print_invoice(app, invoice_id, file, is_updated=True)) == (
-        False,
-        True,
-    )
+    assert "acquittée" not in before
+    assert "acquittée" in print_invoice(app, invoice_id, file, is_updated=True)
 
 
 def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_cancelled(
@@ -451,7 +466,8 @@ def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, mem
 
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Démission")])
     assert list_invoice_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
-    assert ("AV-2027-0001" in " ".join(seen[0].notices), seen[0].is_undoable) == (True, False)
+    assert "AV-2027-0001" in " ".join(seen[0].notices)
+    assert not seen[0].is_undoable
 
 
 @pytest.mark.parametrize(("is_still_owed", "owed", "vat"), [(True, 520, 120), (False, 0, 0)])
@@ -468,7 +484,8 @@ def test_a_credit_note_ends_the_debt_and_its_vat_unless_it_is_still_owed(
     note = service.credit_invoice(CreditInvoice(id=invoice, reason="Erreur", is_still_owed=is_still_owed))
 
     collected = sum_vat(app)
-    assert (service.debts([due.id])[0].balance, collected) == (owed, vat)
+    assert service.debts([due.id])[0].balance == owed
+    assert collected == vat
     for text in read_letter_texts(service.prepare_invoices([note]), members["Écume"]):
         assert ("520,00 € reste due" in text) is is_still_owed
 
@@ -499,6 +516,7 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
         assert "cotisation" not in text.lower()
     assert b"20270610" in letters.build_factur_x(letters.addressees[0])
 
+    # The price of the invoiced place cannot change.
     cheaper = EditRegistration(
         registration_id=place.id, version=place.version, name=place.name, organisation_name="Écume", price=Decimal(5)
     )
@@ -506,10 +524,8 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
         app.tickets.edit_registration(cheaper)
 
     app.events.cancel_registration(place.id)
-    assert (list_invoice_numbers(app), service.debts([place.receivable_id])[0].balance) == (
-        ["FAC-2027-0001", "AV-2027-0001"],
-        0,
-    )
+    assert list_invoice_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
+    assert service.debts([place.receivable_id])[0].balance == 0
 
 
 @pytest.mark.parametrize(("agrees", "owed", "paper_count"), [(False, 300, 1), (True, 280, 2)])
@@ -525,7 +541,8 @@ def test_an_invoiced_ticket_takes_a_new_price_only_if_confirmed(
     prices |= {"member_price": Decimal(280), "guest_price": Decimal(280)}
     with answering(lambda question: agrees and not question.needs_consent):
         app.events.edit_event(edited(app, place.event_id, **prices))
-    assert (app.events.registrations(place.event_id)[0].left, len(list_invoice_numbers(app))) == (owed, paper_count)
+    assert app.events.registrations(place.event_id)[0].left == owed
+    assert len(list_invoice_numbers(app)) == paper_count
 
 
 def test_a_credited_ticket_still_owes_nothing_once_its_registration_is_cancelled(
@@ -562,7 +579,8 @@ def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
 
     ids = service.issue_invoices(IssueInvoices(due_ids=(app.ledger.save_receivable(sale),), taxation=Taxation.OUTSIDE))
     for text in read_letter_texts(service.prepare_invoices(ids), members["Écume"]):
-        assert ("Bannière" in text, "800,00 €" in text) == (True, True)
+        assert "Bannière" in text
+        assert "800,00 €" in text
 
 
 @pytest.mark.parametrize("kind", PartyKind)
@@ -592,6 +610,7 @@ def test_a_non_member_is_invoiced_at_the_typed_address_and_is_not_late_before_th
     with app.store.read() as unit:
         assert [(row.due_on, row.overdue) for row in load_other_debts(unit.session, app.today)] == [(app.today, 0)]
 
+    # A credit note brings back the first due date.
     service.credit_invoice(CreditInvoice(id=ids[0], reason="Erreur"))
     assert app.ledger.receivables(ReceivableFilter(ids=(id_,)))[0].due_on == called_on
 
@@ -649,23 +668,28 @@ def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
 
     invoice = invoice_place(app, luc)
     assert invoice.receivable_ids == (ana.receivable_id, luc.receivable_id)
-    assert (invoice.total, invoice.tax, sum_vat(app)) == (200, Decimal("33.33"), Decimal("33.33"))
+    assert invoice.total == 200
+    assert invoice.tax == Decimal("33.33")
+    assert sum_vat(app) == Decimal("33.33")
     assert flat(invoice.lines[1][0]).startswith("Stage – Luc Roy, du 1er juin 2027 au 2 juin 2027")
     assert invoice_place(app, ana) == invoice
 
+    # The price of a place cannot change while it is invoiced.
     cheaper = EditRegistration(
         registration_id=luc.id, version=luc.version, name=luc.name, organisation_name="Écume", price=Decimal(5)
     )
     with pytest.raises(InvoiceImmutableError):
         app.tickets.edit_registration(cheaper)
 
+    # Ana's withdrawal credits the whole invoice, and Luc's place is still owed.
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.events.cancel_registration(ana.id)
     assert "1 autre place y figurait" in flat(" ".join(commits[0].notices))
     assert [(row.signed_total, row.debt.balance) for row in service.listed_invoices()] == [(-200, 100), (200, 100)]
 
-    assert (invoice_place(app, luc).total, sum_vat(app)) == (100, Decimal("16.67"))
+    assert invoice_place(app, luc).total == 100
+    assert sum_vat(app) == Decimal("16.67")
 
 
 @pytest.mark.usefixtures("members")

@@ -59,7 +59,10 @@ def test_an_advance_is_income_of_its_season_in_both_reports_and_the_journal(
 
     before = app.ledger.report(2026)
     after = app.ledger.report(2027)
-    assert (before.income, before.credits, before.deferred, after.income) == (0, 0, unpaid, income)
+    assert before.income == 0
+    assert before.credits == 0
+    assert before.deferred == unpaid
+    assert after.income == income
 
     for report, advances, deferred in ((before, [0, 300], 300 + unpaid), (after, [300, 0], 0)):
         (line,) = build_balance_tables(report)[1].lines

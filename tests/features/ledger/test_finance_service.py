@@ -90,7 +90,12 @@ def test_a_transfer_moves_both_accounts_and_undo_restores_them(book: Application
 
 @pytest.mark.parametrize(
     ("amount", "days", "field"),
-    [("10", 1, "paid_on"), ("10", -4_000, "paid_on"), ("0.005", 0, "amount"), ("0", 0, "amount")],
+    [
+        pytest.param("10", 1, "paid_on", id="tomorrow"),
+        pytest.param("10", -4_000, "paid_on", id="over ten years ago"),
+        pytest.param("0.005", 0, "amount", id="half a cent"),
+        pytest.param("0", 0, "amount", id="zero"),
+    ],
 )
 def test_an_impossible_date_or_amount_is_refused_beside_its_field(
     book: Application, amount: str, days: int, field: str
@@ -110,9 +115,12 @@ def test_a_bill_cannot_be_paid_beyond_what_is_left(book: Application) -> None:
     assert [row.balance for row in book.ledger.receivables(ReceivableFilter())] == [-200]
 
 
-def test_the_only_cash_box_and_a_built_in_category_cannot_be_deleted(book: Application) -> None:
+def test_the_only_cash_box_cannot_be_deleted(book: Application) -> None:
     with pytest.raises(ValidationError):
         book.ledger.delete_account(next(row.id for row in book.ledger.accounts() if row.kind is AccountKind.CASH))
+
+
+def test_a_built_in_category_cannot_be_deleted(book: Application) -> None:
     with pytest.raises(UserError, match="Masquez-la"):
         book.ledger.delete_category(find_rent_id(book))
 

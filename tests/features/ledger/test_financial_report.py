@@ -190,12 +190,16 @@ def test_an_unpaid_bill_is_to_pay_and_is_an_expense_on_the_accrual_basis_only(cl
     add_debt(cluster, "-90", CategoryKey.RENT, date(2027, 2, 1))
     accrued = cluster.ledger.report(2027)
     paid = cluster.ledger.report(2027, CASH)
-    assert (accrued.expenses, paid.expenses, accrued.to_pay, paid.to_pay, paid.owed) == (90, 0, 90, 90, 0)
+    assert accrued.expenses == 90
+    assert paid.expenses == 0
+    assert accrued.to_pay == 90
+    assert paid.to_pay == 90
+    assert paid.owed == 0
     assert paid.accounts == ()
     assert_figures_equal_their_lists(cluster, accrued)
 
 
-def test_francs_have_no_decimals_in_the_vat_held_or_in_a_budget(app: Application) -> None:
+def test_the_vat_held_in_francs_has_no_decimals(app: Application) -> None:
     InitialSetup(CreateAssociation(name="Grappe", territory=Territory.CALEDONIE, currency="XPF")).perform(app)
     sale = add_debt(app, "10000", CategoryKey.SERVICES, date(2027, 1, 4))
     add_vat(app, sale, "1100", date(2027, 1, 4))
@@ -203,6 +207,11 @@ def test_francs_have_no_decimals_in_the_vat_held_or_in_a_budget(app: Application
 
     report = app.ledger.report(2027, CASH)
     assert (report.income, report.vat) == (4505, 495)
+
+
+def test_a_budget_in_francs_cannot_have_decimals(app: Application) -> None:
+    InitialSetup(CreateAssociation(name="Grappe", territory=Territory.CALEDONIE, currency="XPF")).perform(app)
+
     with pytest.raises(UserError, match="décimales"):
         app.ledger.set_budget(find_category(app, CategoryKey.RENT), 2028, Decimal("10.50"))
 
@@ -236,7 +245,8 @@ def test_the_activity_report_quotes_the_financial_report_until_it_is_frozen(club
     club.reports.freeze(2025)
     record(club, "-10", CategoryKey.RENT)
     detail = club.reports.detail(2025)
-    assert (detail.report.value("result"), set(detail.changed)) == (34230, {"expenses", "result"})
+    assert detail.report.value("result") == 34230
+    assert set(detail.changed) == {"expenses", "result"}
 
 
 def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Path) -> None:

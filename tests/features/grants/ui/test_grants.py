@@ -48,6 +48,7 @@ def submit_form(window: MainWindow, user: SimulatedUser, **typed: str) -> None:
 
 
 def click_step(view: GrantsView, user: SimulatedUser, rank: int) -> None:
+    """Click near the left edge of one of the six steps, counted from 0."""
     user.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
 
 
@@ -85,7 +86,8 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     year = demo_window.context.today().year - 2
     user.click(view.create_button)
     submit_form(demo_window, user, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
-    assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à terminer")
+    assert view.title.whole_text() == f"Cyber {year}"
+    assert view.pill.text == "Demande à terminer"
 
     # Enter the budget, then share an expense beyond 100 % and correct it.
     app = demo_window.context.opened
@@ -105,7 +107,8 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     table = view.costs.table
     user.click(table.viewport(), table.visualRect(view.costs.model.index(0, 3)).center())
     submit_form(demo_window, user, percent1="10")
-    assert (list_warnings(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
+    assert list_warnings(view) == []
+    assert view.costs.total.texts["kept"] == "36\u202f600\xa0€"
 
     # Send the request.
     dialog, request = open_then_save_dossier(demo_window, user, home / "demande.zip")
@@ -115,10 +118,8 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     user.click(dialog.sent_button)
     submit_form(demo_window, user, done_on=f"02/01/{year}")
     assert view.pill.text == "Décision attendue"
-    assert (view.dossier_card.entries.isVisible(), "demande.zip" in view.dossier_card.saved_copy_label.text()) == (
-        False,
-        True,
-    )
+    assert not view.dossier_card.entries.isVisible()
+    assert "demande.zip" in view.dossier_card.saved_copy_label.text()
 
     # Record the decision and the agreement, and plan an advance.
     click_step(view, user, 1)
@@ -148,7 +149,8 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     settle(demo_window)
     user.click(dialog.supply_button)
     settle(demo_window)
-    assert (dialog.document_kind, dialog.preview.page_count) == (GrantDocumentKind.CONVENTION, 2)
+    assert dialog.document_kind == GrantDocumentKind.CONVENTION
+    assert dialog.preview.page_count == 2
     user.click(
         next(button for button in dialog.findChildren(QPushButton) if button.accessibleName() == "Page suivante")
     )
@@ -159,18 +161,18 @@ def test_a_grant_is_followed_from_its_request_to_its_final_report(
     dialog, account = open_then_save_dossier(demo_window, user, home / "compte.zip")
     assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())
     left = account.read("00-a-fournir.txt").decode()
-    assert ("04 · Justificatifs" in left, "Bilan de l’action" in left, "Convention" in left) == (True, False, False)
+    assert "04 · Justificatifs" in left
+    assert "Bilan de l’action" not in left
+    assert "Convention" not in left
     user.click(dialog.sent_button)
     submit_form(demo_window, user)
     click_step(view, user, 5)
     choose_in_open_menu("Saisir un paiement…")
     save_payment(demo_window, paid_on="hier")
     assert view.row is not None
-    assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (
-        GrantStatus.SETTLED,
-        24000,
-        False,
-    )
+    assert view.row.standing == GrantStatus.SETTLED
+    assert view.row.received == 24000
+    assert not view.costs.add_button.isVisible()
 
 
 def test_an_import_asks_for_its_columns_and_which_account_paid(
@@ -201,11 +203,14 @@ def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_grant_and_back(
     view = grants(demo_window)
     demo_window.activateWindow()
     user.wait()
-    assert (view.list.table.hasFocus(), view.detail.isVisible()) == (True, False)
+    assert view.list.table.hasFocus()
+    assert not view.detail.isVisible()
     user.press("Return")
-    assert (view.steps.hasFocus(), view.list.isVisible()) == (True, False)
+    assert view.steps.hasFocus()
+    assert not view.list.isVisible()
     user.press("Esc")
-    assert (view.list.table.hasFocus(), view.list.isVisible()) == (True, True)
+    assert view.list.table.hasFocus()
+    assert view.list.isVisible()
 
 
 def test_the_documents_of_a_dossier_are_browsed_and_ticked_with_the_keyboard(
@@ -217,7 +222,8 @@ def test_the_documents_of_a_dossier_are_browsed_and_ticked_with_the_keyboard(
     second = dialog.dossier.documents[1]
     user.press("Down", "Space")
     settle(demo_window)
-    assert (dialog.document_kind, dialog.table.current_row().is_wanted) == (second.kind, not second.is_wanted)
+    assert dialog.document_kind == second.kind
+    assert dialog.table.current_row().is_wanted == (not second.is_wanted)
     dialog.reject()
 
 
@@ -237,18 +243,29 @@ def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
         SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"})
     )
     settle(demo_window)
-    assert ("a changé" in dialog.saved_strip.text.text(), dialog.sent_button.isVisible()) == (True, False)
+    assert "a changé" in dialog.saved_strip.text.text()
+    assert not dialog.sent_button.isVisible()
 
     user.click(dialog.save_button)
     settle(demo_window)
-    assert ("a changé" in dialog.saved_strip.text.text(), dialog.sent_button.isVisible()) == (False, True)
+    assert "a changé" not in dialog.saved_strip.text.text()
+    assert dialog.sent_button.isVisible()
     dialog.reject()
 
 
 def test_typing_the_beginning_of_a_known_name_suggests_that_name() -> None:
     check = build_new_name_check(["Salon du numérique"], "Nouvelle")
     assert check("Salon") == ("warning", "Nouvelle. Vouliez-vous dire « Salon du numérique » ?")
-    assert (check("salon du numerique"), check("Forum")) == (None, ("help", "Nouvelle"))
+
+
+def test_a_known_name_needs_no_hint_whatever_its_case_and_accents() -> None:
+    check = build_new_name_check(["Salon du numérique"], "Nouvelle")
+    assert check("salon du numerique") is None
+
+
+def test_an_unrelated_name_is_announced_as_new() -> None:
+    check = build_new_name_check(["Salon du numérique"], "Nouvelle")
+    assert check("Forum") == ("help", "Nouvelle")
 
 
 def test_doubtful_amount_column_is_imported_only_after_a_warning(
@@ -260,6 +277,8 @@ def test_doubtful_amount_column_is_imported_only_after_a_warning(
     view.import_expenses()
     settle(demo_window)
     dialog = QApplication.activeModalWidget()
+
+    # The first click only warns, and the second imports.
     for is_imported in (False, True):
         dialog.import_button.click()
         settle(demo_window)
