@@ -99,6 +99,7 @@ def test_fec_matches_the_expected_file_byte_for_byte() -> None:
 
 
 def test_file_is_named_by_the_siren_and_the_closing_day() -> None:
+    """Test rule FEC-4 of ``docs/rules.md``."""
     assert build_fec_file_name("123456782", date(2026, 12, 31)) == "123456782FEC20261231.txt"
 
 

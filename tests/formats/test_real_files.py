@@ -37,7 +37,8 @@ def test_real_lists_give_their_rows(
     name: str, encoding: str, delimiter: str, row_count: int, column_count: int
 ) -> None:
     table = read_table(REAL_FILES / name)
-    assert (table.encoding, table.delimiter, table.has_header) == (encoding, delimiter, True)
+    assert (table.encoding, table.delimiter) == (encoding, delimiter)
+    assert table.has_header
     assert (len(table.rows), len(table.headers)) == (row_count, column_count)
 
 
@@ -54,6 +55,10 @@ def test_debits_and_credits_of_a_real_fec_add_up() -> None:
     table = read_table(REAL_FILES / "111111111FEC20221231.TXT")
     for header in ("Debit", "Credit"):
         assert sum(Decimal(cell.replace(",", ".") or "0") for cell in _column(table, header)) == Decimal("225682.23")
+
+
+def test_degree_signs_of_a_real_fec_are_decoded() -> None:
+    table = read_table(REAL_FILES / "111111111FEC20221231.TXT")
     assert any("°" in cell for row in table.rows for cell in row.cells)
 
 

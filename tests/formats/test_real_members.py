@@ -103,7 +103,7 @@ def _expand_field_names(wanted: list[str]) -> set[str]:
 
 
 def _judge_cell(draft: MemberImportDraft, cell: str, wanted: list[str]) -> str:
-    """Return whether a cell is in the ``right`` field, ``stored`` in the notes, ``warned`` about or ``lost``."""
+    """Return whether a cell is in the ``right`` field, ``kept`` in the notes, ``warned`` about or ``lost``."""
     names = _expand_field_names(wanted)
     filled = list(_iter_draft_values(draft))
     if any(key in names and _is_cell_imported(cell, key, value) for key, value in filled):

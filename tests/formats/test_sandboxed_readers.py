@@ -83,11 +83,11 @@ def test_vcards_are_read_in_the_sandbox_only_where_they_are_accepted() -> None:
 def test_workbook_that_kills_its_reader_is_reported_as_damaged(tmp_path: Path) -> None:
     """Test a stray cell at the far end of a sheet."""
 
-    def filled(book: Any) -> None:
+    def write_list(book: Any) -> None:
         book.add_worksheet("Liste").write_column(0, 0, ["Nom", "Écume"])
 
     buffer = io.BytesIO()
-    with zipfile.ZipFile(io.BytesIO(xlsx(filled))) as source, zipfile.ZipFile(buffer, "w") as target:
+    with zipfile.ZipFile(io.BytesIO(xlsx(write_list))) as source, zipfile.ZipFile(buffer, "w") as target:
         for name in source.namelist():
             target.writestr(name, source.read(name).replace(b"</sheetData>", STRAY_CELL))
     stray = tmp_path / "liste.xlsx"

@@ -44,16 +44,18 @@ def fingerprints(text: str) -> list[int]:
         (LCL + CLOSING_ROW.replace("Z", "Z;;;;"), None),
         ("".join(reversed((OPENING_ROW + LCL + CLOSING_ROW).splitlines(keepends=True))), 100000),
     ],
+    ids=["both balances", "closing last", "closing first", "trailing separators", "latest row first"],
 )
 def test_row_with_an_account_number_and_no_text_is_a_balance(text: str, opening: int | None) -> None:
     assert read_section_fields(text, "number", "count", "opening", "closing") == ("00999123456Z", 3, opening, 140710)
 
 
-@pytest.mark.parametrize("text", ["", "SOLDE", "Solde 2026"])
-def test_row_that_may_be_a_balance_or_a_payment_raises_a_question(text: str) -> None:
-    text = f"{PLAIN}31/03/2026;{text};150,00\n"
+@pytest.mark.parametrize("label", ["", "SOLDE", "Solde 2026"])
+def test_row_that_may_be_a_balance_or_a_payment_raises_a_question(label: str) -> None:
+    text = f"{PLAIN}31/03/2026;{label};150,00\n"
     question = read(text).metadata["question"]
-    assert (question.about, question.sample[:10]) == ("bare", "31/03/2026")
+    assert question.about == "bare"
+    assert question.sample.startswith("31/03/2026")
     assert read_section_fields(text, "count", "closing", bare="balance") == (2, 15000)
     assert read_section_fields(text, "count", "closing", bare="movement") == (3, None)
 
@@ -82,7 +84,8 @@ def test_line_that_was_never_booked_is_counted_as_pending(state: str) -> None:
 def test_unknown_state_raises_a_question(state: str, about: str) -> None:
     text = STATES.format(state)
     assert read(text).metadata["question"].about == about
-    assert (amounts(text, **{about: "yes"}), amounts(text, **{about: "no"})) == ([48000, -5000], [48000])
+    assert amounts(text, **{about: "yes"}) == [48000, -5000]
+    assert amounts(text, **{about: "no"}) == [48000]
 
 
 WALLET = [
@@ -93,7 +96,7 @@ WALLET = [
 ]
 
 
-@pytest.mark.parametrize("step", [1, -1])
+@pytest.mark.parametrize("step", [1, -1], ids=["oldest first", "latest first"])
 def test_fees_confirmed_by_the_balance_become_separate_lines(step: int) -> None:
     text = "Type,Date de début,Date de fin,Description,Montant,Frais,Devise,État,Solde\n" + "".join(WALLET[::step])
     assert amounts(text)[::step] == [48000, -20000, -20, 6000, -100]
@@ -109,8 +112,10 @@ def test_fees_confirmed_by_the_balance_become_separate_lines(step: int) -> None:
         "Date;Description;Avant commission;Commission;Net;Solde\n"
         "13/03/2026;ALIZE;480,00;-7,45;472,55;472,55\n14/03/2026;ORME;-60,00;1,15;-58,85;413,70\n",
     ],
+    ids=["English headers with two dates", "French headers with a balance"],
 )
 def test_payment_has_its_gross_amount_and_creation_date_and_a_separate_fee(text: str) -> None:
+    # Repeat the first payment on 15 March, with the balance that follows it.
     text += text.splitlines(keepends=True)[1].replace(";472,55\n", ";886,25\n").replace("13", "15")
     assert amounts(text) == [48000, -745, -6000, 115, 48000, -745]
     assert read_section_fields(text, "first_on") == (date(2026, 3, 13),)
@@ -119,7 +124,8 @@ def test_payment_has_its_gross_amount_and_creation_date_and_a_separate_fee(text:
 def test_fees_without_a_balance_to_confirm_them_raise_a_question() -> None:
     text = "Date;Libellé;Montant;Frais\n13/03/2026;ALIZE;480,00;\n14/03/2026;LOYER;-200,00;0,20\n"
     assert read(text).metadata["question"].about == "fees"
-    assert (amounts(text, fees="apart"), amounts(text, fees="within")) == ([48000, -20000, -20], [48000, -20000])
+    assert amounts(text, fees="apart") == [48000, -20000, -20]
+    assert amounts(text, fees="within") == [48000, -20000]
 
 
 def test_balances_are_kept_when_a_row_is_missing() -> None:

@@ -57,13 +57,15 @@ def test_the_account_is_known_where_the_file_names_it(bank: str, number: str) ->
     assert section["number"] == number
 
 
-@pytest.mark.parametrize("text", [OFX, camt("02"), camt("08")])
-def test_ofx_and_camt_give_the_same_lines_and_balance(text: str) -> None:
+@pytest.mark.parametrize(
+    ("text", "pending"), [(OFX, 0), (camt("02"), 1), (camt("08"), 1)], ids=["OFX", "camt version 2", "camt version 8"]
+)
+def test_ofx_and_camt_give_the_same_lines_and_balance(text: str, pending: int) -> None:
     metadata, lines = read(text)
     assert summarise(lines) == sorted(LINES)
     (section,) = metadata["sections"]
     assert (section["closing"], section["closing_on"]) == (265378, date(2026, 3, 16))
-    assert section["pending"] == (1 if "camt" in text else 0)
+    assert section["pending"] == pending
 
 
 def test_camt_payer_is_the_counterparty_of_each_line() -> None:
@@ -206,7 +208,8 @@ def test_each_ambiguity_raises_one_question_and_remembered_answers_are_reused() 
 
 def test_payments_of_helloasso_are_money_that_came_in() -> None:
     metadata, lines = read(HELLOASSO)
-    assert (metadata["is_online"], metadata["sections"][0]["pending"]) == (True, 1)
+    assert metadata["is_online"]
+    assert metadata["sections"][0]["pending"] == 1
     assert [(line.amount, line.payer, line.email) for line in lines] == [(6000, "Aubert", "claire@abeille.example")]
 
 
@@ -218,10 +221,15 @@ def test_line_has_the_same_fingerprint_in_every_encoding_and_a_repeat_gets_a_new
     assert fingerprints(text.encode("utf-8").decode("cp1252")) == expected, "accents read wrongly once"
 
     with_repeat = fingerprints(text + "16/03/2026;REMISE 3 CHÈQUES é;;1 234,56;;\n")
-    assert (with_repeat[:4], len(set(with_repeat))) == (expected, 5)
+    assert with_repeat[:4] == expected
+    assert len(set(with_repeat)) == 5
 
 
-@pytest.mark.parametrize("text", [LISTS["Crédit mutuel"], LISTS["Crédit agricole"], CFONB, OFX])
+@pytest.mark.parametrize(
+    "text",
+    [LISTS["Crédit mutuel"], LISTS["Crédit agricole"], CFONB, OFX],
+    ids=["Crédit mutuel", "Crédit agricole", "CFONB", "OFX"],
+)
 def test_file_that_contains_itself_twice_gives_no_new_fingerprint(text: str) -> None:
     expected = set(fingerprints(text))
     assert set(fingerprints(text + text)) == expected
@@ -260,7 +268,8 @@ def test_statement_is_read_through_the_sandbox() -> None:
     (section,) = file.sections
     assert (section.first_on, section.total) == (date(2026, 3, 2), 165378)
     ((section_index, lines),) = file.blocks
-    assert (section_index, [(str(line.booked_on), line.amount, line.text) for line in lines]) == (0, LINES)
+    assert section_index == 0
+    assert [(str(line.booked_on), line.amount, line.text) for line in lines] == LINES
 
 
 def test_question_is_returned_from_the_sandbox() -> None:
@@ -290,6 +299,9 @@ def test_ofx_purchases_without_a_sign_are_asked_about() -> None:
     assert read(text).metadata["question"].about == "direction"
     assert [line.amount for line in read(text, direction="out").lines] == [-1250, -3000, 500]
     assert [line.amount for line in read(text, direction="in").lines] == [1250, 3000, -500]
+
+
+def test_ofx_operations_with_the_usual_signs_raise_no_question() -> None:
     for plain in (_card_statement(("CREDIT", "12.50")), _card_statement(("POS", "12.50"), ("FEE", "-1.00"))):
         assert "question" not in read(plain).metadata
 
@@ -311,9 +323,12 @@ def _camt_entries(*entries: tuple[str, str]) -> str:
     return f"<Document><BkToCstmrStmt><Stmt>{account}{lines}</Stmt></BkToCstmrStmt></Document>"
 
 
-def test_camt_takes_the_currency_of_its_amounts_and_asks_for_a_missing_direction() -> None:
+def test_camt_takes_the_currency_of_its_amounts() -> None:
     (section,) = read(_camt_entries(("CHF", "CRDT"), ("CHF", "DBIT"), ("EUR", "CRDT"))).metadata["sections"]
     assert (section["currency"], section["count"], section["foreign"]) == ("CHF", 2, 1)
+
+
+def test_camt_entry_without_a_direction_raises_a_question() -> None:
     assert read(_camt_entries(("EUR", ""))).metadata["question"].about == "direction"
 
 

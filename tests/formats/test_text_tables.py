@@ -84,7 +84,9 @@ def test_a_single_column_is_a_table() -> None:
 
 def test_the_separator_that_excel_declares_is_obeyed() -> None:
     table = read_table(b"sep=|\r\nNom|CP\r\nMartin|16000\r\n")
-    assert (table.delimiter, table.headers, table.rows[0]) == ("|", ("Nom", "CP"), (3, ("Martin", "16000")))
+    assert table.delimiter == "|"
+    assert table.headers == ("Nom", "CP")
+    assert table.rows[0] == (3, ("Martin", "16000"))
 
 
 def test_titles_above_the_headers_are_left_out_and_counted() -> None:
@@ -98,7 +100,7 @@ def test_titles_above_the_headers_are_left_out_and_counted() -> None:
     assert [row.line for row in table.rows] == [7, 8]
 
 
-@pytest.mark.parametrize("mark", ["", "\ufeff"])
+@pytest.mark.parametrize("mark", ["", "\ufeff"], ids=["plain", "byte order mark"])
 def test_repeated_title_and_header_rows_are_skipped_with_a_warning(mark: str) -> None:
     """Test two lists put one below the other."""
     title = "Liste des adhérents;;;;;\r\n"
@@ -251,10 +253,16 @@ def test_a_wrong_file_is_refused_with_what_to_do(data: bytes, message: str) -> N
     assert sentence.endswith((".", ")."))
 
 
-def test_imposed_encoding_is_used_and_refused_if_wrong_or_unknown() -> None:
+def test_imposed_encoding_is_used() -> None:
+    assert read_table("Nom\nZoé\n".encode("cp1252"), encoding="latin-1").rows[0].cells == ("Zoé",)
+
+
+def test_wrong_imposed_encoding_is_refused_with_the_line() -> None:
     with pytest.raises(UnreadableFileError, match="ligne 2"):
         read_table("Nom;CP\nZoé;16000\n".encode("cp1252"), encoding="utf-8")
-    assert read_table("Nom\nZoé\n".encode("cp1252"), encoding="latin-1").rows[0].cells == ("Zoé",)
+
+
+def test_unknown_imposed_encoding_is_refused() -> None:
     with pytest.raises(UnreadableFileError, match="inconnu"):
         read_table(b"Nom\nA\n", encoding="klingon")
 
@@ -264,9 +272,12 @@ def test_a_separator_longer_than_a_character_is_refused() -> None:
         read_table(b"Nom\nA\n", delimiter="ab")
 
 
-def test_a_missing_file_and_a_folder_are_refused_by_name(tmp_path: Path) -> None:
+def test_a_missing_file_is_refused_by_name(tmp_path: Path) -> None:
     with pytest.raises(UnreadableFileError, match=r"absent\.csv"):
         read_table(tmp_path / "absent.csv")
+
+
+def test_a_folder_is_refused(tmp_path: Path) -> None:
     with pytest.raises((UnreadableFileError, InfrastructureError)):
         read_table(tmp_path)
 
@@ -320,7 +331,8 @@ def test_portuguese_accents_are_not_taken_for_mojibake() -> None:
 def test_two_header_rows_are_merged_and_not_counted_as_preamble() -> None:
     text = "Société;;Contact;\nNom;Ville;Nom;Prénom\nTannerie;Cognac;Aubert;Claire\n"
     table = read_table(text.encode())
-    assert (table.preamble_count, table.headers[0], table.headers[3]) == (0, "Société : Nom", "Contact : Prénom")
+    assert table.preamble_count == 0
+    assert (table.headers[0], table.headers[3]) == ("Société : Nom", "Contact : Prénom")
     assert read_table(f"Liste des adhérents\n{text}".encode()).preamble_count == 1
 
 

@@ -201,4 +201,4 @@ def test_folding_cuts_no_character_and_no_line_is_too_long(text: str) -> None:
     folded = fold_content_line(text)
     assert all(len(line) <= 75 for line in folded.split(b"\r\n"))
     assert folded.replace(b"\r\n ", b"").decode() == text + "\r\n"
-    folded.decode()
+    folded.decode()  # raises if a fold falls inside a character

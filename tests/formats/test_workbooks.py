@@ -98,12 +98,18 @@ def test_the_xml_that_assoconnect_calls_xls_is_read(codec: str) -> None:
     ]
 
 
-def test_xml_with_entities_or_cut_off_is_refused() -> None:
+def test_xml_with_entities_is_refused() -> None:
     bomb = '<!DOCTYPE x [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;">]>'
     with pytest.raises(UnreadableFileError, match="XML"):
         read_table(SPREADSHEETML.replace("<Workbook", f"{bomb}<Workbook", 1).encode())
+
+
+def test_cut_off_xml_is_refused() -> None:
     with pytest.raises(UnreadableFileError, match="endommagé"):
         read_table(SPREADSHEETML[:-200].encode())
+
+
+def test_xml_with_an_impossible_index_is_refused() -> None:
     with pytest.raises(UnreadableFileError, match="endommagé"):
         read_table(SPREADSHEETML.replace('ss:Index="5"', 'ss:Index="999999999"').encode())
 
@@ -129,19 +135,26 @@ def test_old_xls_truncated_anywhere_is_refused(size: int) -> None:
         read_table(XLS[:size])
 
 
-@pytest.mark.parametrize("position", [30, 32, 44, 48, 76])
+@pytest.mark.parametrize(
+    "position",
+    [30, 32, 44, 48, 76],
+    ids=["sector size", "mini sector size", "FAT sector count", "first directory sector", "first FAT sector"],
+)
 def test_an_old_xls_with_a_wrong_header_is_refused(position: int) -> None:
     with pytest.raises(UnreadableFileError):
         read_table(XLS[:position] + bytes([XLS[position] ^ 0x41]) + XLS[position + 1 :])
 
 
 def test_old_xls_with_a_loop_in_its_sector_chain_is_refused() -> None:
+    # Bytes 76 to 79 give the first sector of the allocation table; sectors of 512 bytes follow the header.
     fat = (int.from_bytes(XLS[76:80], "little") + 1) * 512
     with pytest.raises(UnreadableFileError, match="endommagé"):
         read_table(XLS[:fat] + b"\0" * 64 + XLS[fat + 64 :])
 
 
-@pytest.mark.parametrize(("record", "offset"), [(b"\x00\x02\x0e\x00", 11), (b"\xfc\x00", 11)])
+@pytest.mark.parametrize(
+    ("record", "offset"), [(b"\x00\x02\x0e\x00", 11), (b"\xfc\x00", 11)], ids=["sheet dimensions", "shared strings"]
+)
 def test_an_old_xls_that_announces_too_much_is_refused_before_memory_is_reserved(record: bytes, offset: int) -> None:
     position = XLS.index(record) + offset
     with pytest.raises(UnreadableFileError, match="endommagé"):
@@ -204,7 +217,11 @@ def test_merged_cells_and_formulas_are_in_their_column_wherever_the_table_begins
     ]
 
 
-@pytest.mark.parametrize(("first", "last"), [((4, 8), (5, 8)), ((3, 7), (4, 9)), ((3, 0), (4, 0)), ((5, 1), (9, 1))])
+@pytest.mark.parametrize(
+    ("first", "last"),
+    [((4, 8), (5, 8)), ((3, 7), (4, 9)), ((3, 0), (4, 0)), ((5, 1), (9, 1))],
+    ids=["column on the right", "block on the right", "on the left", "below"],
+)
 def test_empty_cells_merged_around_the_table_do_not_matter(first: tuple[int, int], last: tuple[int, int]) -> None:
     def framed(book: Any) -> None:
         worksheet = book.add_worksheet("Liste")

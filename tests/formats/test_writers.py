@@ -150,6 +150,10 @@ def test_what_is_written_is_read_back_without_loss(
 @given(CELL_TEXTS)
 def test_unescaping_reverses_the_formula_escape(text: str) -> None:
     assert unescape_formula_cell(escape_csv_cell(text)) == text
+
+
+@given(CELL_TEXTS)
+def test_an_escaped_cell_never_starts_with_an_equals_or_at_sign(text: str) -> None:
     assert escape_csv_cell(text)[:1] not in tuple("=@")
 
 
