@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from pathlib import Path
+from typing import Any
 
 import pytest
 from sqlalchemy import event
@@ -93,7 +94,8 @@ def test_a_member_with_contacts_addresses_and_headcount_is_added_in_one_undo_ste
         "Contact@cobalt.fr",
         "+33549000000",
     )
-    assert (detail.departement, detail.is_departement_manual) == ("16", False)
+    assert detail.departement == "16"
+    assert not detail.is_departement_manual
     assert (detail.membership.state, detail.membership.state_since) == (State.ACTIVE, date(2019, 3, 1))
     assert [(contact.name, contact.roles) for contact in detail.contacts] == [
         ("Julien Marchand", (ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS)),
@@ -200,6 +202,8 @@ def test_a_member_number_cannot_be_used_twice(app: Application, category_id: int
     second = app.members.add_member(build_member(category_id, name="Autre"))
     with pytest.raises(NumberTakenError):
         app.members.edit_member(EditMember(party_id=second, version=1, number="0001"))
+
+    # A member may keep its own number.
     app.members.edit_member(EditMember(party_id=first, version=1, number="0001"))
 
 
@@ -228,7 +232,7 @@ def test_many_members_are_one_undo_step(app: Application, category_id: int) -> N
     assert dump_tables(app.store) == before
 
 
-def test_bulk_insertion_takes_the_same_number_of_statements_for_ten_and_for_a_hundred(
+def test_bulk_insertion_takes_no_more_statements_for_a_hundred_members_than_for_ten(
     app: Application, category_id: int
 ) -> None:
     statement_counts = []
@@ -284,10 +288,11 @@ def test_only_the_given_fields_change(app: Application, category_id: int) -> Non
         "79",
         "Contact@cobalt.fr",
     )
-    assert (detail.domains, detail.membership.college) == (("Data",), "Collège A")
+    assert detail.domains == ("Data",)
+    assert detail.membership.college == "Collège A"
 
 
-def test_a_departement_set_by_hand_stays(app: Application, category_id: int) -> None:
+def test_a_departement_set_by_hand_stays_until_it_is_emptied(app: Application, category_id: int) -> None:
     party = app.members.add_member(build_complete_member(category_id))
     app.members.edit_member(EditMember(party_id=party, version=1, departement="17"))
     app.members.edit_member(EditMember(party_id=party, version=2, postcode="86000", city="Poitiers"))
@@ -320,16 +325,17 @@ def test_a_member_is_not_its_own_group() -> None:
 
 def test_headcounts_keep_their_history(app: Application, category_id: int) -> None:
     party = app.members.add_member(build_complete_member(category_id))
+
+    # The second count replaces the first, which is of the same day.
     for count, day in ((25, date(2027, 5, 1)), (26, date(2027, 5, 1)), (18, date(2026, 1, 1))):
         command = SetHeadcount(party_id=party, count=count, counted_on=day)
         assert_undoable(app, lambda command=command: app.members.set_headcount(command))
     assert [row.count for row in app.members.member(party).headcounts] == [26, 22, 18]
 
 
-def test_a_negative_headcount_is_refused(app: Application, category_id: int) -> None:
-    party = app.members.add_member(build_complete_member(category_id))
+def test_a_negative_headcount_is_refused() -> None:
     with pytest.raises(ValidationError):
-        SetHeadcount(party_id=party, count=-3, counted_on=date(2027, 1, 1))
+        SetHeadcount(party_id=1, count=-3, counted_on=date(2027, 1, 1))
 
 
 def test_striking_off_needs_a_decision(app: Application, category_id: int) -> None:
@@ -373,9 +379,12 @@ def test_a_state_that_cannot_follow_is_refused(app: Application, category_id: in
 def test_a_readmitted_member_keeps_the_record_and_gets_a_new_membership(app: Application, category_id: int) -> None:
     party = app.members.add_member(build_member(category_id))
     comeback = Readmit(party_id=party, category_id=category_id, joined_on=date(2027, 5, 1))
+
+    # A current member cannot be readmitted.
     with pytest.raises(WrongStateError):
         app.members.readmit(comeback)
 
+    # Once it has left, a change of state does not bring it back, nor does a date before its departure.
     app.members.change_state(ChangeState(party_id=party, state=State.RESIGNED, since=date(2026, 12, 31)))
     with pytest.raises(WrongStateError):
         app.members.change_state(ChangeState(party_id=party, state=State.ACTIVE, since=date(2027, 1, 2)))
@@ -390,6 +399,7 @@ def test_a_readmitted_member_keeps_the_record_and_gets_a_new_membership(app: App
         ("0001", date(2019, 3, 1), date(2026, 12, 31)),
     ]
 
+    # A readmission cannot start in a state of departure.
     with pytest.raises(ValidationError):
         Readmit(party_id=party, category_id=category_id, joined_on=date(2027, 5, 1), state=State.RESIGNED)
 
@@ -463,13 +473,20 @@ def test_a_bulk_change_names_those_whose_state_forbids_it(app: Application, cate
     assert dump_tables(app.store) == before
 
 
-def test_a_bulk_change_needs_members_and_something_to_change() -> None:
+@pytest.mark.parametrize(
+    "values",
+    [
+        pytest.param({"party_ids": (), "channel": Channel.PAPER}, id="no member"),
+        pytest.param({"party_ids": (1,)}, id="nothing to change"),
+        pytest.param(
+            {"party_ids": (1,), "state": State.STRUCK_OFF, "since": date(2027, 1, 1)},
+            id="striking off without a decision",
+        ),
+    ],
+)
+def test_an_incomplete_bulk_change_is_refused(values: dict[str, Any]) -> None:
     with pytest.raises(ValidationError):
-        BulkChange(party_ids=(), channel=Channel.PAPER)
-    with pytest.raises(ValidationError):
-        BulkChange(party_ids=(1,))
-    with pytest.raises(ValidationError):
-        BulkChange(party_ids=(1,), state=State.STRUCK_OFF, since=date(2027, 1, 1))
+        BulkChange(**values)
 
 
 def test_the_case_of_persons_names_is_tidied(app: Application, category_id: int) -> None:
@@ -489,6 +506,7 @@ def test_archiving_and_unarchiving_a_member_can_be_undone(app: Application, cate
     assert_undoable(app, lambda: app.members.archive_members([party]))
     assert app.members.member(party).is_archived
     assert_undoable(app, lambda: app.members.archive_members([party], archived=False))
+    assert not app.members.member(party).is_archived
 
 
 def test_deleting_a_member_leaves_no_row_and_can_be_undone(app: Application, category_id: int) -> None:
@@ -496,6 +514,7 @@ def test_deleting_a_member_leaves_no_row_and_can_be_undone(app: Application, cat
     party = app.members.add_member(build_complete_member(category_id))
     assert_undoable(app, lambda: app.members.delete_members([party]))
 
+    # The member's domains stay in the association's list of domains.
     left = dump_tables(app.store)
     left.pop("competence_domain")
     empty.pop("competence_domain")
@@ -514,7 +533,8 @@ def test_deleting_a_member_keeps_a_person_who_is_also_another_members_contact(
     second = app.members.add_member(build_member(category_id, name="Corail", contacts=(someone,), parent_id=first))
     app.members.delete_members([first])
     detail = app.members.member(second)
-    assert (detail.contacts[0].name, detail.parent_id) == ("Julien Marchand", None)
+    assert detail.contacts[0].name == "Julien Marchand"
+    assert detail.parent_id is None
 
 
 def test_a_member_whose_contact_holds_a_mandate_cannot_be_deleted(app: Application, category_id: int) -> None:

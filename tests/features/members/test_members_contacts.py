@@ -60,7 +60,7 @@ def test_a_new_representative_ends_the_old_one_the_day_before(app: Application, 
     assert periods == {date(2019, 3, 1): date(2027, 5, 9), date(2027, 5, 10): None}
 
 
-def test_a_known_person_is_recognised_by_name_and_email(app: Application, firm_id: int) -> None:
+def test_a_known_person_is_recognised_by_name_and_email_but_a_namesake_is_not(app: Application, firm_id: int) -> None:
     someone = NewContact(first_name="JULIEN", last_name="MARCHAND", email="jm@cobalt.fr")
     app.members.add_contact(AddContact(organisation_id=firm_id, contact=someone))
     first, second = app.members.member(firm_id).contacts
@@ -96,6 +96,7 @@ def test_a_contact_is_changed_with_its_person_and_its_roles(app: Application, fi
         (ContactRoleKind.INVOICING,),
     )
 
+    # An edit from the former version is refused.
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.members.edit_contact(EditContact(contact_id=contact, version=1, function="Gérante"))
 
@@ -104,7 +105,9 @@ def test_a_removed_contact_keeps_its_history(app: Application, firm_id: int) -> 
     (julien,) = app.members.member(firm_id).contacts
     assert_undoable(app, lambda: app.members.remove_contact(julien.id))
     (gone,) = app.members.member(firm_id).contacts
-    assert (gone.until, gone.is_present(TODAY), gone.roles) == (date(2027, 5, 31), False, ())
+    assert gone.until == date(2027, 5, 31)
+    assert not gone.is_present(TODAY)
+    assert gone.roles == ()
     assert load_roles(app, firm_id, date(2027, 5, 31)) == {"Julien Marchand": (ContactRoleKind.REPRESENTATIVE,)}
 
 
@@ -130,6 +133,9 @@ def test_a_contact_needs_a_last_name_and_a_valid_email_and_phone() -> None:
     with pytest.raises(ValidationError) as error:
         AddContact(organisation_id=1, contact=NewContact(email="nobody", phone="12"))
     assert set(error.value.errors) == {"last_name", "email", "phone"}
+
+
+def test_an_edit_of_a_contact_with_a_blank_last_name_and_an_invalid_mobile_is_refused() -> None:
     with pytest.raises(ValidationError) as error:
         EditContact(contact_id=1, last_name=" ", mobile="12")
     assert set(error.value.errors) == {"last_name", "mobile"}

@@ -56,6 +56,8 @@ def test_a_qr_code_equals_the_one_that_segno_draws(token: str) -> None:
 
 def test_a_code_is_sixteen_millimetres_with_a_quiet_margin() -> None:
     page = render_grey_page(_build_pdf([card()]))
+
+    # The bounds are millimetres on the page: left, top, right and bottom around the first card's code.
     box = find_printed_bounds(page, 78, 40, 99.9, 67)
     assert box == pytest.approx((79, 46.5, 95, 62.5), abs=0.25)
 
@@ -72,6 +74,8 @@ def test_a_long_name_is_never_cut_nor_over_the_code(name: str, sheet: str) -> No
 @pytest.mark.parametrize("name", ["Abeille Data", *LONG_NAMES])
 def test_nothing_comes_nearer_than_five_millimetres_to_the_edge(name: str) -> None:
     data = _build_pdf([card(name=name, holder="Jean-Philippe-Emmanuel de La Rochefoucauld-Montbel de Saint-Aulaire")])
+
+    # The bounds are millimetres on the page, just inside the first card.
     box = find_printed_bounds(render_grey_page(data), 15.5, 14, 99.5, 67)
     assert box is not None
     left, top, right, bottom = box
@@ -83,6 +87,8 @@ def test_nothing_comes_nearer_than_five_millimetres_to_the_edge(name: str) -> No
 
 def test_cut_marks_stay_outside_the_cells() -> None:
     page = render_grey_page(_build_pdf([card()], start_cell=10))
+
+    # The card is in the last cell, so the four rows above it must be blank in both columns.
     for column in (15, 110):
         assert find_printed_bounds(page, column + 0.5, 14, column + 84.5, 229) is None
     assert find_printed_bounds(page, 0, 10, 14, 70) is not None
@@ -90,6 +96,8 @@ def test_cut_marks_stay_outside_the_cells() -> None:
 
 def test_cards_begin_at_the_chosen_cell_and_follow_the_offset() -> None:
     page = render_grey_page(_build_pdf([card()], start_cell=4, offset_mm=(2.0, -1.0)))
+
+    # The bounds are millimetres on the page, around the fourth cell.
     box = find_printed_bounds(page, 113, 68, 198, 120)
     assert box is not None
     assert box[:2] == pytest.approx((117.0, 71.5), abs=0.3)
@@ -114,7 +122,8 @@ def test_letters_that_no_font_has_are_seen_as_boxes_not_left_out() -> None:
 
     assert blank is None
     assert written is not None
-    assert written[2] - written[0] > 8
+    left, _top, right, _bottom = written
+    assert right - left > 8
     assert "□□□□" in texts(_build_pdf([card(name="株式会社", holder="")]))[0], "a sign, not the hole of a font (PDF/UA)"
 
 

@@ -72,6 +72,7 @@ def test_every_name_is_on_the_printed_sheets(app: Application, tmp_path: Path) -
     printed = cards.print_cards(draft, tmp_path / "cartes.pdf", start_cell=7)
     assert (printed.cards, printed.pages) == (6, 2)
     text = text_of(tmp_path / "cartes.pdf")
+    assert len(draft.cards) == 6
     assert all(card.name in text for card in draft.cards)
 
 
@@ -98,10 +99,14 @@ def test_cards_go_to_those_enrolled_or_else_to_all_and_always_to_ticked_members(
     create_club(app)
     anne = add_person(app, "Anne Roy")
     luc = add_person(app, "Luc Bon")
+
+    # While nobody is enrolled for the season, everybody gets a card.
     assert [card.party_id for card in app.cards.draft(year=2027).cards] == [luc, anne]
 
     app.dues.enrol([anne], 2027)
     assert [card.party_id for card in app.cards.draft(year=2027).cards] == [anne]
+
+    # A member who is not enrolled gets one only when ticked, not when merely listed.
     assert app.cards.draft(year=2027, listed_ids=[luc]).cards == ()
     assert [card.party_id for card in app.cards.draft(year=2027, party_ids=[luc]).cards] == [luc]
 
@@ -152,4 +157,6 @@ def test_ten_cards_with_photos_and_fields_keep_readable_codes(
 
         with pypdfium2.PdfDocument(file) as document:
             images = [part for part in document[0].get_objects() if isinstance(part, pypdfium2.PdfImage)]
+
+            # Every other member has a photo.
             assert sum(image.get_px_size() == (280, 360) for image in images) == 5

@@ -96,6 +96,7 @@ def test_an_import_matches_a_category_whatever_its_plural_case_and_apostrophe(ap
     written = ("Membres d’honneur", "Membre d'honneur", "MEMBRES D HONNEUR")
     rows = [["Raison sociale", "Catégorie"], *([f"Sage {index}", name] for index, name in enumerate(written))]
 
+    # The second file holds the same members, with a blank row to make it another file.
     for blank_count in range(2):
         blank_rows = [["", ""]] * blank_count
         report = app.imports.import_file(csv_file(tmp_path / f"{blank_count}.csv", [*rows, *blank_rows]))

@@ -56,6 +56,8 @@ def test_photo_is_stored_upright_cropped_and_without_metadata(app: Application, 
     assert b"Secret" not in photo
     stored = Image.open(io.BytesIO(photo)).convert("L")
     assert stored.size == (280, 360)
+
+    # Turned upright, the black half is at the top.
     assert [stored.getpixel(corner) for corner in ((275, 5), (5, 355))] == [0, 255]
 
 
@@ -68,14 +70,22 @@ def test_replacing_and_removing_a_photo_can_be_undone(app: Application, anne: in
         assert load_photo(app, anne) == photo
 
 
-def test_bad_picture_or_folder_is_refused_and_the_photo_stays(app: Application, anne: int, tmp_path: Path) -> None:
+def test_truncated_picture_is_refused_and_the_photo_stays(app: Application, anne: int) -> None:
     (photo,) = give_photos(app, anne, "red")
     with pytest.raises(UserError, match="PNG ou JPEG"):
         app.photos.set_photo(anne, draw_portrait()[:200])
-    with pytest.raises(UserError, match="aucune photo"):
-        app.photos.import_folder(tmp_path)
-    with pytest.raises(UserError, match="ne peut pas être ouvert"):
-        app.photos.import_folder(tmp_path / "missing")
+    assert load_photo(app, anne) == photo
+
+
+@pytest.mark.parametrize(
+    ("subfolder", "message"), [("", "aucune photo"), ("missing", "ne peut pas être ouvert")], ids=["empty", "missing"]
+)
+def test_folder_without_photos_is_refused_and_the_photo_stays(
+    app: Application, anne: int, tmp_path: Path, subfolder: str, message: str
+) -> None:
+    (photo,) = give_photos(app, anne, "red")
+    with pytest.raises(UserError, match=message):
+        app.photos.import_folder(tmp_path / subfolder)
     assert load_photo(app, anne) == photo
 
 
@@ -97,6 +107,7 @@ def test_folder_gives_only_the_photos_whose_owner_is_certain(app: Application, a
     assert [bool(load_photo(app, party_id)) for party_id in party_ids] == [True, True, False, True, False, False]
     assert {problem.split("\u00a0")[1] for problem in report.problems} == {*doubtful, "Paul Fabre.heic"}
 
+    # Importing the folder again adds no undo step.
     assert app.photos.import_folder(tmp_path) == report
     app.undo()
     assert not any(load_photo(app, party_id) for party_id in party_ids)

@@ -137,7 +137,9 @@ def test_an_export_imported_elsewhere_exports_the_same(
 
     assert app.overview.export_members(first).count == 4
     report = other.imports.import_file(first)
-    assert (counts(report), report.warnings, report.notes) == ({"new": 4}, 0, ())
+    assert counts(report) == {"new": 4}
+    assert report.warnings == 0
+    assert report.notes == ()
 
     other.overview.export_members(second)
     first_table = read_table(first)
@@ -258,10 +260,8 @@ def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app:
     )
     assert app.overview.export_rows(tmp_path / "vue.csv", columns, rows) == 2
     table = read_table(tmp_path / "vue.csv")
-    assert (table.headers, [row.cells for row in table.rows]) == (
-        ("Nom", "Effectif"),
-        [("Tonnelier", "42"), ("Jean Le Goff", "")],
-    )
+    assert table.headers == ("Nom", "Effectif")
+    assert [row.cells for row in table.rows] == [("Tonnelier", "42"), ("Jean Le Goff", "")]
 
 
 def test_vcards_are_written_for_persons_and_for_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:
@@ -275,11 +275,12 @@ def test_vcards_are_written_for_persons_and_for_the_contacts_of_organisations(ap
         ("Filiale", "Filiale"),
         ("=Formule & Cie", "=Formule & Cie"),
     }
+    # The organisation's own e-mail and phone would come back as this contact's.
     without_details = next(card for card in cards if card.full_name == "Max Roux")
-    assert (without_details.emails, without_details.telephones) == (
-        (),
-        (),
-    )  # the organisation's own would come back as his
+    assert without_details.emails == ()
+    assert without_details.telephones == ()
+
+    # Importing the cards back changes nothing.
     report = app.imports.import_file(tmp_path / "contacts.vcf")
     assert (report.new, report.changed, report.refused) == (0, 0, 0)
 
@@ -330,6 +331,7 @@ def test_former_names_import_back(app: Application, other: Application, tmp_path
     app.members.edit_member(EditMember(party_id=record.id, version=record.version, former_names=names))
 
     app.overview.export_members(tmp_path / f"un{suffix}")
-    for _twice in range(2):
+    # A second import must not add the names again.
+    for _attempt in range(2):
         other.imports.import_file(tmp_path / f"un{suffix}")
     assert other.members.member(other.overview.rows()[0].id).former_names == names

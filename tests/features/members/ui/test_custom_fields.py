@@ -91,6 +91,7 @@ def test_a_custom_field_can_be_filtered_on_and_its_column_is_remembered(
     shown = build_exportable_list(page.view)
     assert shown.columns[-1].text(shown.rows[0]) == "Bois"
 
+    # Sort by another custom field, then open the page again with the same settings.
     page.view.rows_model().sort_by("extra.Surface")
     page.filtering.clear()
     reopened = open_page(
