@@ -66,9 +66,8 @@ def find_mentions(window: MainWindow, texts: Iterable[tuple[str, str]]) -> list[
 
 
 def test_no_screen_or_menu_mentions_a_feature_that_is_off(window_without_features: MainWindow) -> None:
-    texts = iter_all_screens(
-        window_without_features, skipped={"bank", "features", "history"}
-    )  # « bank » imports a statement
+    # « features » lists the switches themselves; « bank » imports a statement.
+    texts = iter_all_screens(window_without_features, skipped={"bank", "features", "history"})
     assert not "\n".join(find_mentions(window_without_features, texts))
 
 

@@ -163,7 +163,7 @@ def test_date_field_arrows_stay_within_the_accepted_years(qtbot: QtBot, app_them
     assert field.value() == today, "an absurd date from an old file restarts from today"
 
 
-def test_the_calendar_starts_on_monday_and_closes_on_a_choice(qtbot: QtBot, app_theme: Theme) -> None:
+def test_the_calendar_starts_on_monday_and_fills_the_field_with_the_chosen_day(qtbot: QtBot, app_theme: Theme) -> None:
     from PySide6.QtWidgets import QCalendarWidget
 
     field = DateEdit(DateTense.EITHER, TODAY, today=lambda: TODAY)
@@ -238,18 +238,24 @@ def test_tags_are_added_without_duplicates_and_removed_with_backspace(qtbot: QtB
     assert field.value() == ("Audit",)
 
 
-def test_escape_empties_a_search_and_the_arrow_leaves_it(qtbot: QtBot, app_theme: Theme) -> None:
+def test_typing_in_a_search_field_searches_and_escape_empties_it(qtbot: QtBot, app_theme: Theme) -> None:
     field = SearchField("Nom, SIRET, ville…", key="Ctrl+F")
     qtbot.addWidget(field)
 
     with qtbot.waitSignal(field.searched, check_params_cb=lambda text: text == "cob"):
         qtbot.keyClicks(field, "cob")
 
-    with qtbot.waitSignal(field.list_focus_requested):
-        qtbot.keyClick(field, Qt.Key.Key_Down)
-
     qtbot.keyClick(field, Qt.Key.Key_Escape)
     assert field.text() == ""
+
+
+def test_down_arrow_in_a_search_field_asks_to_focus_the_list(qtbot: QtBot, app_theme: Theme) -> None:
+    field = SearchField("Nom, SIRET, ville…", key="Ctrl+F")
+    qtbot.addWidget(field)
+    qtbot.keyClicks(field, "cob")
+
+    with qtbot.waitSignal(field.list_focus_requested):
+        qtbot.keyClick(field, Qt.Key.Key_Down)
 
 
 def test_field_shows_its_error_instead_of_its_help_and_gives_it_to_screen_readers(
@@ -355,7 +361,9 @@ def test_long_error_uses_the_full_width_of_a_narrow_panel(editor: FormPanel) -> 
     assert_no_cut_text(editor)
 
 
-def test_errors_of_the_command_are_shown_beside_their_fields(qtbot: QtBot, app_theme: Theme) -> None:
+def test_errors_of_the_command_are_shown_beside_their_field_or_else_in_the_summary(
+    qtbot: QtBot, app_theme: Theme
+) -> None:
     def make(values: dict[str, Any]) -> object:
         raise ValidationError({"jobs": UserError("Trop."), "elsewhere": UserError("Ailleurs.")})
 
@@ -371,7 +379,7 @@ def test_errors_of_the_command_are_shown_beside_their_fields(qtbot: QtBot, app_t
     assert form_editor.problems.accessibleName() == "Ce numéro est déjà pris."
 
 
-def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: FormPanel, qtbot: QtBot) -> None:
+def test_leaving_a_form_keeps_a_draft_that_is_offered_again_until_it_is_saved(editor: FormPanel, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["name"].control, "Tramontane")
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "31/5")
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
@@ -395,7 +403,7 @@ def test_drafts_are_persisted_only_when_they_change(app_theme: Theme) -> None:
     assert saved == [{"payment": {"amount": "300"}}, {}]
 
 
-def test_drafts_survive_a_crash_and_stay_with_their_association(tmp_path: Path) -> None:
+def test_drafts_are_reloaded_from_the_file_of_their_association_which_goes_with_the_last_draft(tmp_path: Path) -> None:
     mine = tmp_path / "drafts" / "mine.json"
     other = tmp_path / "drafts" / "other.json"
     drafts = FormDrafts()
@@ -437,6 +445,7 @@ def test_hovering_over_the_last_visible_option_keeps_it_under_the_pointer(qtbot:
     QApplication.sendEvent(view.viewport(), move)
     assert view.currentIndex().row() == view.indexAt(pointer).row() == hovered
 
+    # The keyboard still scrolls the list.
     qtbot.keyClick(view, Qt.Key.Key_End)
     assert view.viewport().rect().contains(view.visualRect(view.currentIndex()).center())
     field.hidePopup()

@@ -50,13 +50,17 @@ def test_dialog_falls_back_to_the_home_folder_and_is_in_french(
 
 def test_cancelled_file_dialog_returns_none(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(QFileDialog, "exec", lambda _dialog: 0)
-    assert (ask_open_file(None, "a"), ask_save_file(None, "b", "c.pdf"), ask_folder(None, "d")) == (None, None, None)
+    assert ask_open_file(None, "a") is None
+    assert ask_save_file(None, "b", "c.pdf") is None
+    assert ask_folder(None, "d") is None
 
 
-def test_a_dialog_gives_the_file_that_was_chosen(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_open_dialog_gives_the_file_that_was_chosen(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (home / "liste.csv").write_text("a")
     monkeypatch.setattr(QFileDialog, "exec", lambda dialog: dialog.selectFile(str(home / "liste.csv")) or 1)
     assert ask_open_file(None, "a", [("Listes", "*.csv")]) == home / "liste.csv"
 
+
+def test_save_dialog_gives_the_proposed_file(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(QFileDialog, "exec", lambda _dialog: 1)
     assert ask_save_file(None, "b", "cartes.pdf", [("PDF", "*.pdf")]) == home / "cartes.pdf"

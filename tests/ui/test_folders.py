@@ -61,15 +61,14 @@ def test_notice_of_a_saved_file_fits_in_the_smallest_window(window: MainWindow, 
     assert notice.text.width() >= notice.text.fontMetrics().horizontalAdvance(notice.text.text())
 
 
-def test_an_attached_document_opens_and_a_program_is_not_started(
-    window: MainWindow, home: Path, opened: list[object]
-) -> None:
+def test_an_attached_document_is_opened(window: MainWindow, home: Path, opened: list[object]) -> None:
     documents = ["Comptes 2026.PDF", "budget.ods", "photo.jpeg", "note.docx"]
     for name in documents:
         open_file(window.context, home / name)
     assert opened == [home / name for name in documents]
 
-    opened.clear()
+
+def test_an_attached_program_is_not_started(window: MainWindow, home: Path, opened: list[object]) -> None:
     programs = "a.exe a.pdf.scr a.lnk a.url a.js a.vbs a.bat a.ps1 a.jar a.msi a.hta a.reg a.desktop a.sh a.app a"
     for name in (*programs.split(), "a.exe.", "a.pdf "):
         open_file(window.context, home / name)

@@ -83,7 +83,8 @@ def check_keys(picker: NamePicker[object], user: SimulatedUser) -> None:
     picker.clear()
     picker.insert("wy zo")
     user.press("Return")
-    assert (picker.text(), picker.value(), picker.isVisible()) == ("Zoé Wyx", person.value, True)
+    assert (picker.text(), picker.value()) == ("Zoé Wyx", person.value)
+    assert picker.isVisible()
 
     if picker.outsiders is not Outsiders.AS_TYPED:
         picker.setFocus()
@@ -113,10 +114,15 @@ def check_scanned_card(form: FormWidget, form_source: FormBuilder, user: Simulat
     if field is not None:
         field.setFocus()
         field.selectAll()
-        before = field.text(), True, app.history(limit=1)
+        text = field.text()
+        history = app.history(limit=1)
+
         user.type("ASSO1|M")
         user.press("Return")
-        assert (field.text(), field.hasFocus(), app.history(limit=1)) == before, form_source
+
+        assert field.text() == text, form_source
+        assert field.hasFocus(), form_source
+        assert app.history(limit=1) == history, form_source
 
 
 def check_date_fields(form: FormWidget, form_source: FormBuilder, this_year: int) -> None:

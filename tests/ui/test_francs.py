@@ -109,10 +109,12 @@ def _iter_visible_texts(page: QWidget) -> Iterator[str]:
 
 
 def assert_francs(name: str, text: str) -> None:
-    assert ("FCFP" in text, EURO_OR_DECIMAL.findall(text)) == (True, []), name
+    assert "FCFP" in text, name
+    assert EURO_OR_DECIMAL.findall(text) == [], name
 
 
 def test_no_screen_shows_a_decimal_or_a_euro(demo_window: MainWindow) -> None:
+    # The imported statement gives the bank screen amounts to show.
     assert sorted(line.amount for line in get_app(demo_window).service(BankService).lines()) == [-1237, 15001]
     for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
         page = show(demo_window, name)

@@ -76,9 +76,11 @@ def test_f1_from_the_same_screen_returns_to_the_page_being_read(window: MainWind
     window.show_help()
     assert get_page_name(guide) == "demonstration"
 
+    # Back returns to the first page.
     guide.back.click()
     assert get_page_name(guide) == "creer-association"
 
+    # The guide closes with the main window.
     window.close()
     assert not guide.isVisible()
 

@@ -161,7 +161,9 @@ def test_the_tooltip_of_a_shortened_label_is_plain_text(app_theme: object, pictu
     shortened.show()
     for _hover in range(2):  # Qt creates the tooltip, then reuses it
         (tip,) = iter_tooltips(shortened)
-        assert (tip.text(), is_plain(tip), tip.height() < 90) == (text, True, True)
+        assert tip.text() == text
+        assert is_plain(tip)
+        assert tip.height() < 90  # the height of the picture
     shortened.close()
 
 
@@ -174,13 +176,18 @@ def has_picture(document: QTextDocument) -> bool:
     return False
 
 
-def test_minutes_editor_loads_no_image_from_typed_or_pasted_markup(app_theme: object, picture: Path) -> None:
+def test_minutes_editor_loads_no_image_from_typed_markup(app_theme: object, picture: Path) -> None:
     text = MinutesTextEdit()
     text.show_text(f"![x]({picture}) <img src='{picture}'>", (), ("Titre", "Jour"), is_locked=False)
     assert f"<img src='{picture}'>" in text.toPlainText()
     resource = text.document().resource(QTextDocument.ResourceType.ImageResource.value, QUrl(str(picture)))
     assert isinstance(resource, QImage)
     assert resource.isNull()
+
+
+def test_minutes_editor_keeps_only_the_text_of_pasted_markup(app_theme: object, picture: Path) -> None:
+    text = MinutesTextEdit()
+    text.show_text("Texte", (), ("Titre", "Jour"), is_locked=False)
 
     page = QMimeData()
     head = f'<head><link rel="stylesheet" href="{picture}"></head>'

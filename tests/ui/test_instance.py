@@ -73,6 +73,7 @@ def test_second_start_passes_its_file_to_the_first_and_exits(
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))
     assert first.poll() is None
 
+    # The first one runs until it is asked to quit, and then closes its file.
     assert start("--quit").wait(LIMIT_S) == 0
     assert first.wait(LIMIT_S) == 0
     assert not list(files[1].parent.glob("*-wal"))
@@ -87,7 +88,7 @@ def test_quit_option_fails_when_the_window_stays_open(
 ) -> None:
     running_instance = SingleInstance()
     assert running_instance.claim()
-    monkeypatch.setattr(instances.ask_to_quit, "__defaults__", (50,))
+    monkeypatch.setattr(instances.ask_to_quit, "__defaults__", (50,))  # shortens the wait
     assert main(["--quit"]) == 1
     assert "est encore ouvert" in capsys.readouterr().err
 
@@ -209,6 +210,8 @@ def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
     second = start("open", files[1])
     assert quitting.wait(LIMIT_S) == 0
     assert first.wait(LIMIT_S) == 0
+
+    # The second start may have passed its file to the closing window and ended.
     if second.poll() is None:
         qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))
 
